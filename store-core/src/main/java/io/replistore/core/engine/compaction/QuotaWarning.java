@@ -2,36 +2,34 @@ package io.replistore.core.engine.compaction;
 
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.engine.state.Quota;
+import io.replistore.core.time.LogThrottle;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Warns when a store approaches its quota. */
 public final class QuotaWarning {
-  private static final long REPEAT_NANOS = Duration.ofHours(1).toNanos();
 
   private final Quota quota;
   private final boolean reclaimsHistory;
-  private final Ticker ticker;
+  private final LogThrottle throttle;
   private final Consumer<String> log;
-  private volatile long nextNanos;
 
   /** If the store {@code reclaimsHistory} near its quota, only current data can fill it. */
   public QuotaWarning(Quota quota, boolean reclaimsHistory, Ticker ticker, Consumer<String> log) {
     this.quota = quota;
     this.reclaimsHistory = reclaimsHistory;
-    this.ticker = ticker;
+    this.throttle = new LogThrottle(ticker::nanos, Duration.ofHours(1));
     this.log = log;
-    this.nextNanos = ticker.nanos();
   }
 
   /** Warns if {@code size} is near the quota, at most once an hour. */
   public void check(StoreSize size) {
     long used = reclaimsHistory ? size.latestBytes() : size.liveBytes();
-    if (!quota.isNear(used) || ticker.nanos() - nextNanos < 0) {
+    if (!quota.isNear(used) || !throttle.isDue()) {
       return;
     }
-    nextNanos = ticker.nanos() + REPEAT_NANOS;
+
     log.accept(
         "the store uses "
             + (long) (100.0 * used / quota.bytes())

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.call;
 
+import io.replistore.core.time.LogThrottle;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -11,27 +12,21 @@ import org.slf4j.LoggerFactory;
  */
 final class FailureLog {
   private static final Logger log = LoggerFactory.getLogger(FailureLog.class);
-  private static final Duration PAUSE = Duration.ofSeconds(30);
 
-  private final Ticker ticker;
+  private final LogThrottle throttle;
 
-  // All guarded by this.
-  private boolean reported;
-  private long reportedNanos;
+  /** The failures since the last line. Guarded by this. */
   private long times;
 
   FailureLog(Ticker ticker) {
-    this.ticker = ticker;
+    throttle = new LogThrottle(ticker::nanos, Duration.ofSeconds(30));
   }
 
   synchronized void failed(int type, Throwable cause) {
     times++;
-    if (reported && ticker.nanos() - reportedNanos < PAUSE.toNanos()) {
-      return;
+    if (throttle.isDue()) {
+      log.error("a request of another member failed type={} times={}", type, times, cause);
+      times = 0;
     }
-    log.error("a request of another member failed type={} times={}", type, times, cause);
-    reported = true;
-    reportedNanos = ticker.nanos();
-    times = 0;
   }
 }

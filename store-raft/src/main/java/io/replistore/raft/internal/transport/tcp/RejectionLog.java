@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import io.replistore.core.time.LogThrottle;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,6 +19,7 @@ final class RejectionLog {
 
   private final LongSupplier nanos;
   private final Consumer<String> sink;
+  private final LogThrottle window;
 
   // All guarded by this.
   private final Map<Object, Reason> reasons =
@@ -29,12 +31,11 @@ final class RejectionLog {
           return size() > REASONS_MAX;
         }
       };
-  private long windowStart;
+
   private int lines;
 
-  private static final class Reason {
-    long reportedNanos;
-    boolean reported;
+  private final class Reason {
+    final LogThrottle throttle = new LogThrottle(nanos, PAUSE);
     long times;
   }
 
@@ -42,29 +43,25 @@ final class RejectionLog {
   RejectionLog(LongSupplier nanos, Consumer<String> sink) {
     this.nanos = nanos;
     this.sink = sink;
-    windowStart = nanos.getAsLong();
+    window = new LogThrottle(nanos, PAUSE);
   }
 
   /** Records a rejected connection. Reasons of one {@code kind} differ only in their details. */
   synchronized void rejected(String from, Object kind, String reason) {
-    long now = nanos.getAsLong();
-    Reason known = reasons.computeIfAbsent(kind, unused -> new Reason());
+    Reason known = reasons.computeIfAbsent(kind, key -> new Reason());
     known.times++;
-    boolean isChange = !known.reported || now - known.reportedNanos >= PAUSE.toNanos();
-    if (!isChange || !takeLine(now)) {
-      return;
+    if (hasLinesLeft() && known.throttle.isDue()) {
+      lines++;
+      sink.accept(
+          "connection rejected from=" + from + " times=" + known.times + " reason=" + reason);
+      known.times = 0;
     }
-    sink.accept("connection rejected from=" + from + " times=" + known.times + " reason=" + reason);
-    known.reported = true;
-    known.reportedNanos = now;
-    known.times = 0;
   }
 
-  private boolean takeLine(long now) {
-    if (now - windowStart >= PAUSE.toNanos()) {
-      windowStart = now;
+  private boolean hasLinesLeft() {
+    if (window.isDue()) {
       lines = 0;
     }
-    return lines++ < LINES_MAX;
+    return lines < LINES_MAX;
   }
 }
