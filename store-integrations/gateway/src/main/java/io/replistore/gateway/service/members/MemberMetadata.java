@@ -15,7 +15,6 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.Txn;
 import io.replistore.gateway.service.flow.DelayedExecutor;
-import io.replistore.gateway.service.members.PendingMembers.Invitation;
 import io.replistore.gateway.translate.EtcdIds;
 import io.replistore.gateway.translate.ReservedKeys;
 import java.time.Duration;
