@@ -2,24 +2,21 @@ package io.replistore.cli;
 
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StorageException;
+import io.replistore.core.storage.EtcdMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Keeps the data of etcd and of Replistore in separate directories. */
 final class EtcdDirectory {
-  /** etcd's only subdirectory. etcd exits if it cannot create it. */
-  private static final String MEMBER = "member";
-
   private EtcdDirectory() {}
 
   /** Throws if {@code directory} is etcd's, which is needed for a rollback, or is in its data. */
   static void requireOutside(Path directory) {
-    for (Path at = directory.toAbsolutePath().normalize().resolve(MEMBER);
-        at != null;
+    for (Path at = directory.toAbsolutePath().normalize().resolve(EtcdMarker.NAME);
+        at.getParent() != null;
         at = at.getParent()) {
-      if (at.endsWith(MEMBER)
-          && (Files.exists(at.resolve("snap")) || Files.exists(at.resolve("wal")))) {
+      if (at.endsWith(EtcdMarker.NAME) && EtcdMarker.hasEtcdData(at.getParent())) {
         throw rejection(directory, at + " contains etcd data");
       }
     }
@@ -27,8 +24,8 @@ final class EtcdDirectory {
 
   /** Throws if {@link #keepEtcdOut} would find a directory in its way. */
   static void requireNoMember(Path directory) {
-    if (Files.isDirectory(directory.resolve(MEMBER))) {
-      throw rejection(directory, "it has etcd's subdirectory " + MEMBER);
+    if (Files.isDirectory(directory.resolve(EtcdMarker.NAME))) {
+      throw rejection(directory, "it has etcd's subdirectory " + EtcdMarker.NAME);
     }
   }
 
@@ -41,10 +38,10 @@ final class EtcdDirectory {
 
   /** Makes etcd fail to start on {@code directory}, as store-server does when it starts. */
   static void keepEtcdOut(Path directory) {
-    Path member = directory.resolve(MEMBER);
     try {
-      Files.writeString(member, "This file stops etcd from serving an empty store here.\n");
+      EtcdMarker.write(directory);
     } catch (IOException e) {
+      Path member = directory.resolve(EtcdMarker.NAME);
       throw new StorageException("the data is restored, but " + member + " cannot be written", e);
     }
   }

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The storage format of users and roles: JSON, to which later releases may add fields. */
+/**
+ * The storage format of users and roles: JSON, to which later releases may add fields. The CLI does
+ * not depend on the gateway, so its {@code EtcdUsers} also reads and writes this format.
+ */
 final class AuthCodec {
   private AuthCodec() {}
 

@@ -8,6 +8,7 @@ import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.EtcdMarker;
 import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.ClusterId;
@@ -48,9 +49,9 @@ public final class DamagedDirectory {
 
   private static final List<String> PARTS = List.of("log", "meta", "snapshot", "state");
 
-  /** {@code member} is the file with which store-server keeps etcd out. */
   private static final String FIRST_FILES =
-      "(IDENTITY|REPAIRS)(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|member|meta/WITNESS";
+      "(IDENTITY|REPAIRS)(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|meta/WITNESS|"
+          + EtcdMarker.NAME;
 
   /** The free space that the new copy needs, as a multiple of the old one. */
   private static final int HEADROOM = 2;
