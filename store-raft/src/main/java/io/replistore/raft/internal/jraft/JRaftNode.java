@@ -147,6 +147,7 @@ public final class JRaftNode implements AutoCloseable {
    */
   private static RpcClient clientFor(GuardedNode loaded, Environment around) {
     FailStop.watch(loaded);
+    AppendTracker.install(loaded.ballotBox());
     around.onLoaded.accept(NodeProgress.of(loaded));
     return around.client;
   }
@@ -258,6 +259,11 @@ public final class JRaftNode implements AutoCloseable {
   public boolean isLogNeeded() {
     return members.others().stream()
         .anyMatch(id -> parts().isLogNeededBy(peerId(id)) && isResponding(id));
+  }
+
+  /** Whether {@code peer} responds to this leader, and needs a snapshot to catch up. */
+  public boolean isSendingSnapshotTo(PeerId peer) {
+    return isResponding(PeerIds.memberAt(peer)) && parts().needsSnapshot(peer);
   }
 
   /** Whether this member is the leader and {@code id} has responded within its timeout. */

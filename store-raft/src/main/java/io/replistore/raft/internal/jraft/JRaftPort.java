@@ -2,7 +2,6 @@ package io.replistore.raft.internal.jraft;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.OverloadedException;
-import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.context.RaftPort;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
@@ -113,6 +112,8 @@ public final class JRaftPort implements RaftPort {
     private final ByteBuffer entry;
     private final EntryListener listener;
     private final long proposedNanos = System.nanoTime();
+    private final boolean wasLeading = isLeading();
+    private volatile boolean isAppended;
 
     public ProposalClosure(ByteBuffer entry, EntryListener listener) {
       this.entry = entry;
@@ -133,38 +134,26 @@ public final class JRaftPort implements RaftPort {
       return System.nanoTime() - proposedNanos;
     }
 
+    void markAppended() {
+      isAppended = true;
+    }
+
     /**
      * Only called for entries that are not applied; otherwise the state machine calls the listener.
      */
     @Override
     public void run(Status status) {
-      if (isNotLeader(status)) {
-        listener.onNotProposed(null);
-      } else if (status.getRaftError() == RaftError.EBUSY) {
-        listener.onNotProposed(busy());
-      } else {
+      if (isAppended) {
         listener.onUnknown("leadership was lost before the outcome was known");
+      } else if (status.getRaftError() == RaftError.EBUSY && wasLeading && isLeading()) {
+        // jraft also uses EBUSY during a leadership transfer, but is not leading then.
+        listener.onNotProposed(
+            new OverloadedException(
+                "the share of memoryBytes for bytes in the log that wait to be applied",
+                logBytesMax));
+      } else {
+        listener.onNotProposed(null);
       }
-    }
-
-    private StoreException busy() {
-      return new OverloadedException(
-          "the share of memoryBytes for bytes in the log that wait to be applied", logBytesMax);
-    }
-
-    /**
-     * Whether the command was certainly not appended, because this member is not the leader. The
-     * same error code, EPERM, also means that it was appended before leadership was lost. Only the
-     * text differs, so an unknown text counts as the latter.
-     */
-    private static boolean isNotLeader(Status status) {
-      String text = String.valueOf(status.getErrorMsg());
-      return switch (status.getRaftError()) {
-        case EPERM -> text.equals("Is not leader.") || text.startsWith("expected_term=");
-        case EBUSY -> text.equals("Is transferring leadership.");
-        case ENODESHUTDOWN -> text.equals("Node is shutting down.");
-        default -> false;
-      };
     }
   }
 }

@@ -210,6 +210,13 @@ public record NodeProgress(
     return replicator != null && cut > 0 && Replicator.getNextIndexUnsafe(replicator) <= cut + 1;
   }
 
+  /** Whether the log no longer has the entry that precedes the next one for {@code peer}. */
+  boolean needsSnapshot(PeerId peer) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    return replicator != null
+        && Replicator.getNextIndexUnsafe(replicator) <= log.getFirstLogIndex();
+  }
+
   /**
    * Whether the follower {@code peer} is responding. Never blocks.
    *

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
   private static final Logger log = LoggerFactory.getLogger(RejectedSnapshots.class);
 
   private final NodeImpl node;
+  private final Predicate<PeerId> isSending;
   private final SnapshotReads reads;
   private final BooleanSupplier transfer;
 
@@ -37,8 +39,10 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
 
   private boolean isDamaged;
 
-  RejectedSnapshots(NodeImpl node, SnapshotReads reads, BooleanSupplier transfer) {
+  RejectedSnapshots(
+      NodeImpl node, Predicate<PeerId> isSending, SnapshotReads reads, BooleanSupplier transfer) {
     this.node = node;
+    this.isSending = isSending;
     this.reads = reads;
     this.transfer = transfer;
   }
@@ -51,16 +55,16 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
    */
   public static void follow(JRaftNode started, SnapshotReads reads, BooleanSupplier transfer) {
     NodeImpl node = started.node();
-    node.addReplicatorStateListener(new RejectedSnapshots(node, reads, transfer));
+    node.addReplicatorStateListener(
+        new RejectedSnapshots(node, started::isSendingSnapshotTo, reads, transfer));
   }
 
-  /** Called for all replication failures, which differ only in their text. */
+  /** Called for all replication failures; an unreachable follower also causes EINTERNAL. */
   @Override
   public void onError(PeerId peer, Status status) {
-    if (status.getRaftError() == RaftError.EINTERNAL
-        && String.valueOf(status.getErrorMsg()).contains("Fail to copy snapshot")) {
+    if (status.getRaftError() == RaftError.EINTERNAL && isSending.test(peer)) {
       try {
-        reads.executor().execute(this::checkUnlessOneDoes);
+        reads.executor().execute(this::checkUnlessChecking);
       } catch (RejectedExecutionException | OutOfMemoryError e) {
         log.debug("snapshot verification deferred until the next rejection", e);
       }
@@ -68,7 +72,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
   }
 
   /** Verification is slow and shares its threads. Skipping is safe: the rejection will recur. */
-  private void checkUnlessOneDoes() {
+  private void checkUnlessChecking() {
     if (checking.tryLock()) {
       try {
         check();
@@ -83,7 +87,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
       read(node.snapshotExecutor().getSnapshotStorage().open());
     }
     if (isDamaged) {
-      boolean unused = transfer.getAsBoolean();
+      transfer.getAsBoolean();
     }
   }
 
@@ -99,7 +103,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
       if (meta != null && meta.getLastIncludedIndex() != readIndex) {
         readIndex = meta.getLastIncludedIndex();
         isDamaged = false;
-        boolean unused = reads.verify(sent);
+        reads.verify(sent);
       }
     } catch (IOException | StoreException e) {
       isDamaged = true;

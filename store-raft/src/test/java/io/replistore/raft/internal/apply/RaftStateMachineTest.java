@@ -348,22 +348,4 @@ class RaftStateMachineTest {
     assertThat(iterator.rolledBack).isEqualTo(3);
     assertThat(machine.batches).isEmpty();
   }
-
-  @Test
-  void closure_statusOfTheRaftImplementation_reportsWhetherTheLogMayHoldIt() {
-    assertThat(receivedAfter(1008, "Is not leader.")).isEqualTo("not proposed");
-    assertThat(receivedAfter(1008, "expected_term=1 doesn't match current_term=2"))
-        .isEqualTo("not proposed");
-    assertThat(receivedAfter(1009, "Is transferring leadership.")).isEqualTo("not proposed");
-    assertThat(receivedAfter(1009, "Node x log manager is busy.")).isEqualTo("not proposed");
-    assertThat(receivedAfter(1008, "Leader stepped down")).isEqualTo("unknown");
-    assertThat(receivedAfter(1004, "whatever")).isEqualTo("unknown");
-    assertThat(receivedAfter(10002, "StateMachine meet critical error")).isEqualTo("unknown");
-  }
-
-  private String receivedAfter(int code, String text) {
-    Listener listener = new Listener();
-    listener.closure(new byte[0]).run(new Status(code, text));
-    return listener.received.get(0);
-  }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class RejectedSnapshotsTest {
   private static final PeerId PEER = new PeerId("b", 1);
-  private static final Status REJECTION = new Status(RaftError.EINTERNAL, "Fail to copy snapshot");
+  private static final Status REJECTION = new Status(RaftError.EINTERNAL, "any text");
 
   private final AtomicInteger checks = new AtomicInteger();
   private final CompletableFuture<Void> isRead = new CompletableFuture<>();
@@ -52,7 +52,7 @@ class RejectedSnapshotsTest {
   void onError_aSnapshotIsBeingChecked_blocksNoOtherThread() {
     Queue<Runnable> tasks = new ArrayDeque<>();
     RejectedSnapshots rejected =
-        new RejectedSnapshots(node, new SnapshotReads(tasks::add), () -> true);
+        new RejectedSnapshots(node, PEER::equals, new SnapshotReads(tasks::add), () -> true);
     rejected.onError(PEER, REJECTION);
     rejected.onError(PEER, REJECTION);
 
@@ -73,6 +73,7 @@ class RejectedSnapshotsTest {
     RejectedSnapshots rejected =
         new RejectedSnapshots(
             node,
+            PEER::equals,
             new SnapshotReads(
                 task -> {
                   throw new RejectedExecutionException("full");
@@ -83,5 +84,16 @@ class RejectedSnapshotsTest {
     rejected.onError(PEER, REJECTION);
 
     assertThat(checks).hasValue(0);
+  }
+
+  @Test
+  void onError_noSnapshotIsBeingSentToThatPeer_verifiesNothing() {
+    Queue<Runnable> tasks = new ArrayDeque<>();
+    RejectedSnapshots rejected =
+        new RejectedSnapshots(node, PEER::equals, new SnapshotReads(tasks::add), () -> true);
+
+    rejected.onError(new PeerId("c", 1), REJECTION);
+
+    assertThat(tasks).isEmpty();
   }
 }
