@@ -87,7 +87,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
       read(node.snapshotExecutor().getSnapshotStorage().open());
     }
     if (isDamaged) {
-      transfer.getAsBoolean();
+      boolean unused = transfer.getAsBoolean();
     }
   }
 
