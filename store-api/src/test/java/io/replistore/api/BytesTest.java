@@ -25,7 +25,7 @@ class BytesTest {
   }
 
   @Test
-  void order_isUnsigned_andAPrefixComesFirst_S3_5() {
+  void order_isUnsigned_andPrefixSortsFirst_S3_5() {
     List<Bytes> ordered =
         List.of(
             Bytes.empty(),
@@ -46,7 +46,7 @@ class BytesTest {
   }
 
   @Test
-  void of_array_isACopyBothWays() {
+  void of_array_copiesOnInputAndOutput() {
     byte[] array = {1, 2};
     Bytes bytes = Bytes.of(array);
     array[0] = 9;
@@ -56,7 +56,7 @@ class BytesTest {
   }
 
   @Test
-  void copyOf_buffer_takesWhatRemainsAndDoesNotMoveIt() {
+  void copyOf_buffer_copiesRemainingBytesAndKeepsPosition() {
     ByteBuffer buffer = ByteBuffer.wrap(new byte[] {1, 2, 3, 4}, 1, 2);
 
     assertThat(Bytes.copyOf(buffer)).isEqualTo(bytes(2, 3));
@@ -73,7 +73,7 @@ class BytesTest {
   }
 
   @Test
-  void slice_withinTheSequence_isThatPart() {
+  void slice_withinBounds_returnsSubsequence() {
     Bytes bytes = bytes(1, 2, 3);
 
     assertThat(bytes.slice(0, 3)).isEqualTo(bytes);
@@ -85,7 +85,7 @@ class BytesTest {
   }
 
   @Test
-  void at_outside_isRejected() {
+  void at_outOfBounds_isRejected() {
     assertThat(bytes(7).at(0)).isEqualTo((byte) 7);
     assertThatThrownBy(() -> bytes(7).at(1)).isInstanceOf(IndexOutOfBoundsException.class);
   }
@@ -111,7 +111,7 @@ class BytesTest {
   }
 
   @Test
-  void utf8_halfOfASurrogatePair_isRejectedWithItsPlace() {
+  void utf8_unpairedSurrogate_isRejectedWithItsIndex() {
     String pair = "\ud83d\ude00";
     assertThat(Bytes.utf8("a?" + pair)).isEqualTo(bytes('a', '?', 0xf0, 0x9f, 0x98, 0x80));
     for (String half : List.of("\ud83d", "\ude00", "\ud83dx", "\ude00\ud83d")) {
@@ -135,7 +135,7 @@ class BytesTest {
   }
 
   @Test
-  void toString_printable_isText_elseHex_andLongIsCut() {
+  void toString_usesTextOrHex_andTruncatesLongValues() {
     assertThat(Bytes.utf8("/a b")).hasToString("/a b");
     assertThat(bytes('a', 0, 0xff)).hasToString("0x6100ff");
     assertThat(Bytes.utf8("ü")).hasToString("0xc3bc");

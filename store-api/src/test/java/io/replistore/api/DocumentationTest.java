@@ -22,7 +22,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 
-/** Everything that a user can reach has a comment; what is in it is the contract. */
+/** Everything in the public API must have Javadoc, which is its contract. */
 class DocumentationTest {
   private static final Path SOURCES = Path.of("src/main/java");
 
@@ -46,7 +46,7 @@ class DocumentationTest {
     assertThat(missing).isEmpty();
   }
 
-  /** Walks declarations that are public, or lie in an interface. */
+  /** Visits public declarations and interface members. */
   private static final class MissingComments extends TreePathScanner<Void, Void> {
     private final DocTrees docs;
     private final List<String> missing;

@@ -24,7 +24,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void prefix_of0xffThroughout_hasNoEnd_S3_4() {
+  void prefix_all0xff_hasNoEnd_S3_4() {
     KeyRange range = KeyRange.prefix(FF.concat(FF));
 
     assertThat(range.endExclusive()).isNull();
@@ -40,7 +40,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void single_holdsExactlyItsKey_S3_2() {
+  void single_containsOnlyItsKey_S3_2() {
     KeyRange range = KeyRange.single("a");
 
     assertThat(range.isSingle()).isTrue();
@@ -54,7 +54,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void closedOpen_holdsItsStartButNotItsEnd_S3_2() {
+  void closedOpen_includesStartAndExcludesEnd_S3_2() {
     KeyRange range = KeyRange.closedOpen(A, B);
 
     assertThat(range.contains(A)).isTrue();
@@ -81,7 +81,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void none_holdsNothing() {
+  void none_containsNothing() {
     assertThat(KeyRange.none().isEmpty()).isTrue();
     assertThat(KeyRange.none().contains(Bytes.of((byte) 0))).isFalse();
     assertThat(KeyRange.none().intersects(KeyRange.all())).isFalse();
@@ -91,7 +91,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void intersects_touchingRanges_doNot() {
+  void intersects_adjacentRanges_isFalse() {
     KeyRange low = KeyRange.closedOpen(A, B);
 
     assertThat(low.intersects(KeyRange.atLeast(B))).isFalse();
@@ -116,7 +116,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void prefix_randomKeys_containsExactlyThoseThatStartWithIt() {
+  void prefix_randomKeys_containsExactlyTheKeysWithThatPrefix() {
     Random random = new Random(SEED);
     for (int i = 0; i < 5000; i++) {
       Bytes prefix = randomKey(random);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the values of the API refuse to be. */
+/** Validation in the API's value types. */
 class ValuesTest {
   @Test
   void revision_negative_isRejected() {
@@ -49,7 +49,7 @@ class ValuesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", " ", "a b", "a/b", "ü"})
-  void memberId_illegalName_isRejectedWithIt(String name) {
+  void memberId_illegalName_isRejectedWithTheName(String name) {
     assertThatThrownBy(() -> MemberId.of(name))
         .isInstanceOfSatisfying(
             InvalidConfigException.class, e -> assertThat(e.value()).isEqualTo(name));
@@ -109,7 +109,7 @@ class ValuesTest {
   }
 
   @Test
-  void storeLimits_leaseTimes_mustBePositiveInOrderAndCountable() {
+  void storeLimits_leaseTtls_mustBePositiveOrderedAndNotOverflow() {
     assertThatThrownBy(() -> StoreLimits.builder().leaseTtlMin(Duration.ZERO).build())
         .isInstanceOf(InvalidConfigException.class);
     assertThatThrownBy(() -> StoreLimits.builder().leaseTtlMin(Duration.ofMillis(-1)).build())
@@ -123,7 +123,7 @@ class ValuesTest {
   }
 
   @Test
-  void keyValue_withoutValue_keepsTheRest() {
+  void keyValue_withoutValue_keepsOtherFields() {
     KeyValue full =
         new KeyValue(
             Bytes.utf8("a"), Bytes.utf8("v"), Revision.of(2), Revision.of(3), 2, LeaseId.of(7));

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Compares the answer of a store with the recorded one. What is an accident of etcd is evened out
- * first, on both sides; everything that is left must be equal.
+ * Compares a store's response with the recorded one. Both are first normalized to remove etcd's
+ * quirks; the rest must be equal.
  */
 final class AnswerComparison {
-  /** Mark of a sort without an order: etcd applies the limit before it sorts. */
+  /** Marks a sort without an order: etcd applies the limit before it sorts. */
   static final String LIMIT_BEFORE_SORT = "3.15";
 
   private final boolean limitBeforeSort;
@@ -21,20 +21,20 @@ final class AnswerComparison {
     this.limitBeforeSort = limitBeforeSort;
   }
 
-  /** Where and how {@code response} differs from what the step recorded; empty if it does not. */
+  /** Describes how {@code response} differs from the recorded one; empty if they are equal. */
   static Optional<String> difference(Step step, ObjectNode response) {
     ObjectNode expected = step.result().deepCopy();
     ObjectNode actual = response.deepCopy();
     AnswerComparison comparison = new AnswerComparison(step.hangsOn(LIMIT_BEFORE_SORT));
     if (step.type().equals("range")) {
-      comparison.evenOutRange(step.op(), expected, actual);
+      comparison.normalizeRange(step.op(), expected, actual);
     } else if (step.type().equals("txn")) {
-      comparison.evenOutTxn(step.op(), expected, actual, expected.path("rev").asLong());
+      comparison.normalizeTxn(step.op(), expected, actual, expected.path("rev").asLong());
     }
     return firstDifference("", expected, actual);
   }
 
-  private void evenOutTxn(JsonNode op, ObjectNode expected, ObjectNode actual, long revision) {
+  private void normalizeTxn(JsonNode op, ObjectNode expected, ObjectNode actual, long revision) {
     JsonNode branch = op.path(expected.path("succeeded").asBoolean() ? "success" : "failure");
     JsonNode recorded = expected.path("responses");
     JsonNode responded = actual.path("responses");
@@ -42,28 +42,29 @@ final class AnswerComparison {
       return;
     }
     for (int i = 0; i < recorded.size(); i++) {
-      evenOutResponse(
+      normalizeResponse(
           branch.get(i), (ObjectNode) recorded.get(i), (ObjectNode) responded.get(i), revision);
     }
   }
 
-  private void evenOutResponse(JsonNode op, ObjectNode expected, ObjectNode actual, long revision) {
+  private void normalizeResponse(
+      JsonNode op, ObjectNode expected, ObjectNode actual, long revision) {
     if (!expected.path("type").equals(actual.path("type"))) {
       return;
     }
     if (op.path("type").asText().equals("range")) {
-      evenOutRange(op, expected, actual);
+      normalizeRange(op, expected, actual);
     } else if (op.path("type").asText().equals("txn")) {
-      takeOutNestedRevision(actual, revision);
-      evenOutTxn(op, expected, actual, revision);
+      removeNestedRevision(actual, revision);
+      normalizeTxn(op, expected, actual, revision);
     }
   }
 
   /**
-   * etcd does not tell the revision in the answer to a nested transaction, a store does: the one
-   * before or after the outermost transaction, and not below that of any answer inside.
+   * etcd omits the revision from a nested transaction's response. A store reports the revision
+   * before or after the outermost transaction, and never one below that of an inner response.
    */
-  private static void takeOutNestedRevision(ObjectNode nested, long revision) {
+  private static void removeNestedRevision(ObjectNode nested, long revision) {
     long reported = nested.path("rev").asLong();
     long lowest = revision - 1;
     for (JsonNode response : nested.path("responses")) {
@@ -74,7 +75,7 @@ final class AnswerComparison {
     }
   }
 
-  private void evenOutRange(JsonNode op, ObjectNode expected, ObjectNode actual) {
+  private void normalizeRange(JsonNode op, ObjectNode expected, ObjectNode actual) {
     boolean hasTies = expected.remove("ties") != null;
     boolean limitCutsTies = expected.remove("tiesAtLimit") != null;
     if (!expected.has("kvs") || !actual.has("kvs")) {

@@ -22,13 +22,13 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Writes the answers of the public API as those of a transcript: what is default is left out. */
+/** Converts API responses to the transcript format, omitting default values. */
 final class AnswerWriter {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private AnswerWriter() {}
 
-  /** An answer that says nothing but the revision. */
+  /** A response that contains only the revision. */
   static ObjectNode plain(Result result) {
     return NODES.objectNode().put("rev", result.revision().value());
   }
@@ -131,7 +131,7 @@ final class AnswerWriter {
     return NODES.textNode(new String(array, ISO_8859_1));
   }
 
-  /** In seconds; a duration that is not whole is written so that it equals no recorded one. */
+  /** In seconds. A fractional duration is written so that it matches no recorded value. */
   private static ObjectNode put(ObjectNode node, String field, Duration ttl) {
     return ttl.toMillisPart() == 0
         ? node.put(field, ttl.toSeconds())

@@ -34,8 +34,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store behind the public API, in its blocking form. A read that could be asked in other ways too
- * is asked in all of them, and the answers must agree.
+ * Accesses a store through the blocking API. A read that has several API forms is issued in all of
+ * them, and the results must agree.
  */
 final class ApiStore implements StoreUnderTest {
   private final ReplicatedStore store;

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** A store behind the futures of the public API, where there are any. */
+/** Accesses a store through the asynchronous API where one exists. */
 final class AsyncApiStore implements StoreUnderTest {
   private final ReplicatedStore store;
   private final AsyncStore async;

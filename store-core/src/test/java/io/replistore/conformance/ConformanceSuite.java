@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * A store behaves as etcd does: all recordings of etcd are replayed against it.
+ * Checks that a store behaves like etcd by replaying all recordings of etcd against it.
  *
  * <pre>{@code
  * class InMemoryConformanceTest extends ConformanceSuite {
@@ -28,17 +28,17 @@ public abstract class ConformanceSuite {
   private final ReplaySummary total = new ReplaySummary();
 
   /**
-   * Opens an empty store with these limits. It is closed by the suite. Its leases must live for the
-   * time of a test, so either its time stands still, or it is the real one.
+   * Opens an empty store with these limits; the suite closes it. Leases must outlive a test, so the
+   * store needs a stopped clock or the system clock.
    */
   protected abstract ReplicatedStore open(StoreLimits limits);
 
-  /** Which recordings to replay; all, unless a store is too slow to open for that. */
+  /** The recordings to replay: all by default. Override for stores that are slow to open. */
   protected List<String> transcripts() {
     return Transcript.names();
   }
 
-  /** Which recordings to replay once more through the futures: two of each kind. */
+  /** The recordings to replay through the asynchronous API as well: two of each kind. */
   protected List<String> asyncTranscripts() {
     return transcripts().stream().filter(name -> name.matches(".*-[12]")).toList();
   }
@@ -53,7 +53,7 @@ public abstract class ConformanceSuite {
     return replays(asyncTranscripts(), limits -> new AsyncApiStore(open(limits)));
   }
 
-  /** Tells how much was compared, and what was skipped for which reason. */
+  /** Prints how many steps were compared, and how many were skipped for each reason. */
   @AfterAll
   void report(TestReporter reporter) {
     reporter.publishEntry("conformance", total.toString());

@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The order that a recorded range asked for. Ties are in order of their keys, which etcd's are not.
- */
+/** The sort order of a recorded range request. Unlike etcd, breaks ties by key. */
 final class EntryOrder {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -26,17 +24,17 @@ final class EntryOrder {
     this.keysOnly = range.path("keysOnly").asBoolean();
   }
 
-  /** Whether there is a target, but neither ascending nor descending. */
+  /** Whether the request has a sort target but no sort order. */
   boolean isOrderMissing() {
     return orderMissing;
   }
 
-  /** Whether the answer does not show what it is sorted by. */
+  /** Whether the response omits the sort field. */
   boolean isBlanked() {
     return keysOnly && target.equals("VALUE");
   }
 
-  /** The entries in the order asked for, or in that of their keys if it is blanked. */
+  /** The entries in the requested order, or in key order if the sort field is omitted. */
   ArrayNode sorted(JsonNode entries) {
     Comparator<JsonNode> byTarget =
         switch (target) {
@@ -50,7 +48,7 @@ final class EntryOrder {
     return NODES.arrayNode().addAll(list);
   }
 
-  /** Of each entry only what it is sorted by, which is nothing if that is blanked. */
+  /** The sort field of each entry, which is empty if the response omits it. */
   ArrayNode sortKeys(JsonNode entries) {
     ArrayNode keys = NODES.arrayNode();
     entries.forEach(entry -> keys.add(NODES.textNode(entry.path(field()).toString())));

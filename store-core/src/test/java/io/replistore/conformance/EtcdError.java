@@ -14,7 +14,7 @@ import io.replistore.api.error.StoreException;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which exception stands for which refusal. */
+/** Maps etcd's errors to exceptions. */
 final class EtcdError {
   private static final Map<String, Class<? extends StoreException>> BY_MESSAGE =
       Map.of(
@@ -29,12 +29,12 @@ final class EtcdError {
           "etcdserver: mvcc: required revision is a future revision", FutureRevisionException.class,
           "mvcc: watcher range is empty", InvalidRangeException.class);
 
-  /** Mark of a transaction whose puts and deletes overlap in a way that only etcd lets through. */
+  /** Marks a transaction with overlapping puts and deletes that only etcd accepts. */
   static final String OVERLAP_ACCEPTED = "5.9";
 
   private EtcdError() {}
 
-  /** What a store must throw at {@code step}, or empty if it must answer. */
+  /** The exception that a store must throw at {@code step}; empty if it must succeed. */
   static Optional<Class<? extends StoreException>> expected(Step step) {
     if (step.isRejected()) {
       return Optional.of(of(step.message()));
@@ -62,7 +62,7 @@ final class EtcdError {
   private static Class<? extends StoreException> of(String message) {
     Class<? extends StoreException> type = BY_MESSAGE.get(message);
     if (type == null) {
-      throw new IllegalArgumentException("no exception stands for: " + message);
+      throw new IllegalArgumentException("no exception is mapped to: " + message);
     }
     return type;
   }

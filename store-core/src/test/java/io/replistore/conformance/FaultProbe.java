@@ -26,22 +26,21 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Finds all faults of a request. A store may complain of any of them, but only of one that is
- * there, and with its particulars. What must be known of the store is asked of the store itself;
- * the request that failed has changed nothing.
+ * Finds all errors in a request. A store may report any one of them, with the correct details. The
+ * probe queries the store itself for state, since a failed request changes nothing.
  *
- * @param revision the current one
- * @param compactRevision below zero if never compacted
- * @param txnOpsMax the budget of a transaction
+ * @param revision the current revision
+ * @param compactRevision negative if never compacted
+ * @param txnOpsMax the maximum number of operations in a transaction
  */
 record FaultProbe(StoreUnderTest store, long revision, long compactRevision, int txnOpsMax) {
   private static final Duration TTL_MAX = Duration.ofSeconds(9_000_000_000L);
   private static final Set<String> NEED_KEY = Set.of("put", "range", "delete", "compare");
 
-  /** Whether {@code fault} and {@code error} are of one kind, and say the same. */
+  /** Whether {@code fault} and {@code error} have the same type and details. */
   static boolean isSame(StoreException fault, StoreException error) {
     if (fault instanceof LimitExceededException real && error instanceof LimitExceededException e) {
-      // A store may stop counting at the first operation too many.
+      // A store may stop counting at the first operation over the limit.
       return real.limit().equals(e.limit())
           && real.maximum() == e.maximum()
           && e.actual() > e.maximum();
@@ -95,13 +94,13 @@ record FaultProbe(StoreUnderTest store, long revision, long compactRevision, int
     return Stream.concat(shape, faults(path(request))).toList();
   }
 
-  /** The operations that the transaction would carry out, without the nesting. */
+  /** The operations that the transaction would execute, flattened. */
   private Stream<Op> path(TxnRequest request) {
     if (request.compares().size() > txnOpsMax) {
-      return Stream.empty(); // Nobody can tell which branch it would take.
+      return Stream.empty(); // The branch cannot be determined.
     }
-    TxnRequest question = new TxnRequest(request.compares(), List.of(), List.of());
-    List<Op> branch = store.txn(question).succeeded() ? request.success() : request.failure();
+    TxnRequest comparesOnly = new TxnRequest(request.compares(), List.of(), List.of());
+    List<Op> branch = store.txn(comparesOnly).succeeded() ? request.success() : request.failure();
     return branch.stream()
         .flatMap(op -> op instanceof Op.Nested inner ? path(inner.request()) : Stream.of(op));
   }
@@ -136,12 +135,12 @@ record FaultProbe(StoreUnderTest store, long revision, long compactRevision, int
         .flatMap(requested -> ofRevision(requested.value(), compactRevision));
   }
 
-  private Stream<StoreException> ofRevision(long asked, long lowest) {
-    Revision requested = Revision.of(asked);
-    if (asked < lowest) {
+  private Stream<StoreException> ofRevision(long revisionNumber, long lowest) {
+    Revision requested = Revision.of(revisionNumber);
+    if (revisionNumber < lowest) {
       return Stream.of(new CompactedException(requested, Revision.of(compactRevision)));
     }
-    return asked > revision
+    return revisionNumber > revision
         ? Stream.of(new FutureRevisionException(requested, Revision.of(revision)))
         : Stream.empty();
   }

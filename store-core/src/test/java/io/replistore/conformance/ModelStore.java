@@ -44,9 +44,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data model of etcd in the plainest form there is, to compare real stores with: a whole copy
- * of all entries for each revision that can be read. For one thread; time stands still, so that no
- * lease ends by itself.
+ * A minimal reference model of etcd, which keeps a full copy of all entries for each readable
+ * revision. Not thread-safe. It has no clock, so leases never expire.
  */
 public final class ModelStore implements StoreUnderTest {
   private static final MemberId SELF = MemberId.of("model");
@@ -154,7 +153,7 @@ public final class ModelStore implements StoreUnderTest {
     }
   }
 
-  /** All entries as they are at {@code revision}. */
+  /** All entries at {@code revision}. */
   public NavigableMap<Bytes, KeyValue> state(Revision revision) {
     if (revision.compareTo(revision()) > 0) {
       throw new FutureRevisionException(revision, revision());
@@ -178,7 +177,7 @@ public final class ModelStore implements StoreUnderTest {
     List.copyOf(watchers).forEach(watcher -> watcher.take(txn.events(), revision()));
   }
 
-  /** Goes on to the next revision without a change; as seen by those who do not see the change. */
+  /** Advances the revision without a change, like a write outside the namespace. */
   void skipRevision() {
     states.put(revision().next(), states.lastEntry().getValue());
   }
@@ -260,7 +259,7 @@ public final class ModelStore implements StoreUnderTest {
     return watcher;
   }
 
-  /** Whether what was before a change at {@code revision} is lost to a watcher that comes now. */
+  /** Whether the previous entry of a change at {@code revision} is unavailable to a new watcher. */
   boolean isPreviousCompacted(Revision revision) {
     return compactRevision != null && revision.compareTo(compactRevision) <= 0;
   }

@@ -7,13 +7,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The model answers as etcd did: this checks the model by the recordings, and the replayer by it.
- */
+/** Replays etcd's recordings against the model, which checks both the model and the replayer. */
 @Tag("heavy")
 class ModelStoreTest {
-  // All steps there are, without those that the types of the API cannot express (609) and those
-  // after a transaction that etcd accepts and a store refuses (1721, all in the profile quirk).
+  // All steps, except those that the API cannot express (609) and those after a transaction that
+  // etcd accepts and a store rejects (1721, all in the quirk profile).
   private static final int COMPARED_MIN = 42_700;
   private static final ReplaySummary TOTAL = new ReplaySummary();
 

@@ -8,11 +8,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A store answers random requests as the model does: puts, reads, transactions, leases, watches and
- * compactions, and if it is durable, closing and opening again.
+ * Compares a store with the model on random puts, reads, transactions, leases, watches and
+ * compactions. A durable store is also closed and reopened.
  *
- * <p>A failure tells its seed. {@code -Dreplistore.seed=42} runs just that one, {@code
- * -Dreplistore.seeds=1000} runs as many from 1 on.
+ * <p>A failure reports its seed. {@code -Dreplistore.seed=42} runs only that seed, and {@code
+ * -Dreplistore.seeds=1000} runs seeds 1 to 1000.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class ModelTest {
@@ -21,20 +21,20 @@ public abstract class ModelTest {
   // Small, so that some transactions exceed it.
   private static final StoreLimits LIMITS = StoreLimits.builder().txnOpsMax(7).build();
 
-  /** Opens an empty store with these limits. It is closed by the test. */
+  /** Opens an empty store with these limits; the test closes it. */
   protected abstract ReplicatedStore open(StoreLimits limits);
 
-  /** Whether a store goes on, when it is opened again, where it was closed. */
+  /** Whether the store keeps its state when it is closed and reopened. */
   protected boolean isDurable() {
     return false;
   }
 
-  /** Opens the store again that was opened, and then closed, last. */
+  /** Reopens the most recently closed store. */
   protected ReplicatedStore reopen(StoreLimits limits) {
     throw new UnsupportedOperationException("not durable");
   }
 
-  /** How many requests to make between two openings. */
+  /** The number of requests between reopens. */
   protected int requestCount() {
     return 400;
   }
@@ -48,7 +48,7 @@ public abstract class ModelTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void run_randomRequests_respondsAsModel(long seed) {
+  void run_randomRequests_matchesModel(long seed) {
     try (RandomRun run = new RandomRun(seed, LIMITS, openUnderTest(LIMITS))) {
       for (int round = 0; round < ROUNDS; round++) {
         run.run(requestCount());

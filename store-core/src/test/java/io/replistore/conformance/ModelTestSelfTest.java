@@ -9,7 +9,7 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.watch.WatchSignal;
 import org.junit.jupiter.api.Test;
 
-/** The random test passes when the model is compared with itself, and notices faults. */
+/** The random test passes when the model is compared with itself, and detects injected faults. */
 class ModelTestSelfTest extends ModelTest {
   private StoreUnderTest store = new ModelStore(StoreLimits.DEFAULT);
 
@@ -35,8 +35,8 @@ class ModelTestSelfTest extends ModelTest {
   }
 
   @Test
-  void run_untrueError_differs() {
-    assertNotices(
+  void run_wrongError_differs() {
+    assertDetects(
         Saboteur.throwing(
             new ModelStore(StoreLimits.DEFAULT),
             "range",
@@ -45,7 +45,7 @@ class ModelTestSelfTest extends ModelTest {
 
   @Test
   void run_eventsLost_differs() {
-    assertNotices(
+    assertDetects(
         Saboteur.signalling(
             new ModelStore(StoreLimits.DEFAULT),
             (signal, listener) -> {
@@ -55,7 +55,7 @@ class ModelTestSelfTest extends ModelTest {
             }));
   }
 
-  private static void assertNotices(StoreUnderTest store) {
+  private static void assertDetects(StoreUnderTest store) {
     RandomRun run = new RandomRun(1, StoreLimits.DEFAULT, store);
     assertThatThrownBy(() -> run.run(1_000))
         .isInstanceOf(AssertionError.class)

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request on its way through a {@link ModelStore}: works on a copy of the entries and collects
- * the changes. Compares see the store as it was before; operations see those before them.
+ * Executes one request for a {@link ModelStore} on a copy of the entries, and collects the changes.
+ * Compares see the state before the request; operations see the effects of earlier operations.
  */
 final class ModelTxn {
   private final ModelStore store;
@@ -51,12 +51,12 @@ final class ModelTxn {
     return entries;
   }
 
-  /** In the order in which they were made. */
+  /** In execution order. */
   List<Event> events() {
     return events;
   }
 
-  /** The one that this request makes, or the current one as long as it has changed nothing. */
+  /** The revision that this request creates, or the current one if it has changed nothing yet. */
   Revision revision() {
     return events.isEmpty() ? begin : begin.next();
   }
@@ -65,7 +65,7 @@ final class ModelTxn {
     return ModelStore.header(revision());
   }
 
-  /** The operations that will be carried out, those of nested transactions included. */
+  /** The operations that will be executed, including those of nested transactions. */
   List<Op> path(TxnRequest request) {
     return branch(request).stream()
         .flatMap(

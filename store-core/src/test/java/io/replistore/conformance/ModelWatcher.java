@@ -28,7 +28,7 @@ final class ModelWatcher implements Watcher {
     this.listener = listener;
   }
 
-  /** Delivers what of {@code events} is wanted, now that the store is at {@code revision}. */
+  /** Delivers the matching {@code events} once the store has reached {@code revision}. */
   void take(List<Event> events, Revision revision) {
     List<Event> wanted = events.stream().filter(this::isWanted).map(this::shown).toList();
     if (!wanted.isEmpty()) {

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A wrong answer, to see whether the replayer notices it.
+ * Alters a recorded response to check that the replayer detects it.
  *
- * @param name what is wrong
- * @param transcript a recording that has a step for it
- * @param type of which request
- * @param change makes a step wrong, or leaves it alone if it has nothing to change
+ * @param name describes the alteration
+ * @param transcript a recording with a suitable step
+ * @param type the request type
+ * @param change alters a step, or leaves it unchanged if it is not applicable
  */
 record Mutation(String name, String transcript, String type, Consumer<ObjectNode> change) {
-  /** The recording up to the first step that could be made wrong; that one is the last. */
+  /** The recording up to and including the first step that could be altered. */
   Transcript apply() {
     Transcript original = Transcript.load(transcript);
     List<Step> steps = new ArrayList<>();
@@ -46,22 +46,22 @@ record Mutation(String name, String transcript, String type, Consumer<ObjectNode
     return name;
   }
 
-  /** Adds to a number, if it is there. */
+  /** Adds to a number, if present. */
   static Consumer<ObjectNode> add(String pointer, long delta) {
     return at(pointer, (parent, field) -> parent.put(field, parent.path(field).asLong() + delta));
   }
 
-  /** Turns a truth value round, if it is there. */
+  /** Negates a boolean, if present. */
   static Consumer<ObjectNode> negate(String pointer) {
     return at(pointer, (parent, field) -> parent.put(field, !parent.path(field).asBoolean()));
   }
 
-  /** Puts another text in the place of what is there. */
+  /** Replaces a text, if present. */
   static Consumer<ObjectNode> replace(String pointer) {
     return at(pointer, (parent, field) -> parent.put(field, "another"));
   }
 
-  /** Takes a field out. */
+  /** Removes a field. */
   static Consumer<ObjectNode> remove(String pointer) {
     return at(pointer, ObjectNode::remove);
   }
@@ -97,7 +97,7 @@ record Mutation(String name, String transcript, String type, Consumer<ObjectNode
     };
   }
 
-  /** Swaps the first two elements of a list, if there are as many. */
+  /** Swaps the first two elements of a list, if it has at least two. */
   static Consumer<ObjectNode> swap(String pointer) {
     return step -> {
       if (step.at(pointer) instanceof ArrayNode list && list.size() > 1) {
@@ -107,21 +107,21 @@ record Mutation(String name, String transcript, String type, Consumer<ObjectNode
     };
   }
 
-  /** Makes an answer out of a refusal. */
+  /** Turns an error into a response. */
   static void respond(ObjectNode step) {
     if (step.remove("err") != null) {
       step.putObject("res").put("rev", 1);
     }
   }
 
-  /** Makes a refusal out of an answer. */
+  /** Turns a response into an error. */
   static void reject(ObjectNode step) {
     if (step.remove("res") != null) {
       step.putObject("err").put("message", "etcdserver: key not found");
     }
   }
 
-  /** Lets a refusal name a reason that only watches can have. */
+  /** Replaces an error with one that only watches can produce. */
   static void blame(ObjectNode step) {
     if (step.get("err") instanceof ObjectNode error) {
       error.put("message", "mvcc: watcher range is empty");

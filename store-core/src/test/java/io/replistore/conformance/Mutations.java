@@ -10,7 +10,7 @@ import static io.replistore.conformance.Mutation.swap;
 
 import java.util.stream.Stream;
 
-/** The wrong answers that the replayer must notice: each kind of answer, each part of it. */
+/** The wrong responses that the replayer must detect, covering each field of each response type. */
 final class Mutations {
   private Mutations() {}
 

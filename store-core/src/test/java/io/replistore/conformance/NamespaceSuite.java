@@ -24,14 +24,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A namespace behaves as a store of its own, whatever happens beside it. */
+/** A namespace behaves like a separate store, regardless of writes outside it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class NamespaceSuite {
   private static final int REQUESTS = 400;
   private static final int ROUNDS = 3;
   private static final StoreLimits LIMITS = StoreLimits.builder().txnOpsMax(7).build();
 
-  /** Some have nothing above them, or look like keys that are used inside. */
+  /** Includes prefixes with no upper bound, and prefixes that resemble keys used inside. */
   private static final List<Bytes> PREFIXES =
       List.of(
           Bytes.utf8("/team-a/"),
@@ -41,7 +41,7 @@ public abstract class NamespaceSuite {
           Bytes.of((byte) 0xff, (byte) 0xff),
           Bytes.of((byte) 'a', (byte) 0xff));
 
-  /** Opens an empty store with these limits. It is closed by the suite. */
+  /** Opens an empty store with these limits; the suite closes it. */
   protected abstract ReplicatedStore open(StoreLimits limits);
 
   @TestFactory
@@ -75,12 +75,10 @@ public abstract class NamespaceSuite {
     return one == null ? LongStream.rangeClosed(1, PREFIXES.size()) : LongStream.of(one);
   }
 
-  /**
-   * The answers are those of the model, and the keys beside the namespace stay as they were put.
-   */
+  /** Responses match the model, and keys outside the namespace are unchanged. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void run_randomRequestsBesideOthers_respondsAsAStoreOfItsOwn(long seed) {
+  void run_randomRequestsWithOutsideWrites_behavesLikeASeparateStore(long seed) {
     Bytes prefix = PREFIXES.get((int) (seed % PREFIXES.size()));
     ReplicatedStore store = open(LIMITS);
     Neighbours neighbours = new Neighbours(store, prefix, new Random(seed));
@@ -94,7 +92,7 @@ public abstract class NamespaceSuite {
     }
   }
 
-  /** Puts and deletes keys beside a namespace, and knows which there must be. */
+  /** Puts and deletes keys outside a namespace, and tracks which must exist. */
   private static final class Neighbours {
     private final ReplicatedStore store;
     private final Bytes prefix;
@@ -106,11 +104,11 @@ public abstract class NamespaceSuite {
       this.store = store;
       this.prefix = prefix;
       this.random = random;
-      this.keys = keysBeside(prefix);
+      this.keys = keysOutside(prefix);
     }
 
-    /** Below, equal to and above the prefix, also the nearest ones, and those used inside. */
-    private static List<Bytes> keysBeside(Bytes prefix) {
+    /** Keys below, equal to and above the prefix, including adjacent keys and keys used inside. */
+    private static List<Bytes> keysOutside(Bytes prefix) {
       List<Bytes> beside = new ArrayList<>(RandomRequests.KEYS);
       beside.add(prefix);
       Bytes shorter = prefix.slice(0, prefix.length() - 1);
@@ -131,7 +129,7 @@ public abstract class NamespaceSuite {
       return key.startsWith(prefix) && !key.equals(prefix);
     }
 
-    /** One revision: two keys put, or one deleted. */
+    /** Creates one revision by putting two keys or deleting one. */
     void changeSomething() {
       Bytes one = keys.get(random.nextInt(keys.size()));
       if (expected.remove(one) != null) {

@@ -8,8 +8,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 
 /**
- * A part of a store, asked through its namespace. What is refused there, because it concerns the
- * whole store, is asked of that: compaction and close.
+ * Accesses a store through a namespace. Compaction and close affect the whole store, so they go to
+ * the underlying store.
  */
 final class NamespaceUnderTest {
   private NamespaceUnderTest() {}

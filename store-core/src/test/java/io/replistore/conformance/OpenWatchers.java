@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The watchers of one sequence, by label. A store may deliver later than it answers, so whatever is
- * looked at is first awaited.
+ * The watchers of one sequence, by label. A store may deliver events after it responds, so every
+ * check first waits for delivery.
  */
 final class OpenWatchers {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -27,7 +27,7 @@ final class OpenWatchers {
     this.store = store;
   }
 
-  /** Where they are open. */
+  /** The store that the watchers are open on. */
   StoreUnderTest store() {
     return store;
   }
@@ -49,9 +49,8 @@ final class OpenWatchers {
   }
 
   /**
-   * Opens the watchers that have not ended once more, on the same store or on another that goes on
-   * where it was closed. They go on where the old ones had come to, and what those were told is
-   * read.
+   * Reopens the active watchers, on the same store or on its reopened successor. Each resumes at
+   * its predecessor's position, and the predecessor's signals are read.
    */
   OpenWatchers resume(StoreUnderTest reopened, long revision) {
     OpenWatchers resumed = new OpenWatchers(reopened);
@@ -65,7 +64,6 @@ final class OpenWatchers {
     return resumed;
   }
 
-  /** Closes them all. */
   void close() {
     byLabel.values().forEach(open -> open.watcher().close());
   }
@@ -75,7 +73,7 @@ final class OpenWatchers {
     return List.copyOf(byLabel.keySet());
   }
 
-  /** What the watchers were told since the last call, now that the store is at {@code revision}. */
+  /** The signals received since the last call, once the store has reached {@code revision}. */
   ArrayNode read(long revision) {
     ArrayNode records = JsonNodeFactory.instance.arrayNode();
     byLabel.forEach(
@@ -87,30 +85,28 @@ final class OpenWatchers {
     return records;
   }
 
-  /**
-   * A watcher whose start is still to come gets nothing until then, and may not tell of progress.
-   */
+  /** A watcher with a future start revision may receive nothing until then, not even progress. */
   private static void awaitCovered(Open open, long revision) {
     if (open.options().start().filter(start -> start.value() > revision).isEmpty()) {
       open.watcher().requestProgress();
       require(open.log().awaitCovered(revision, TIMEOUT), "no progress to " + revision, open);
     }
-    requirePromises(open);
+    requireContract(open);
   }
 
   /** Waits for the last signals after the store was closed. */
   void awaitClosed() {
     for (Open open : byLabel.values()) {
       require(open.log().awaitEnd(TIMEOUT), "no last signal after the store was closed", open);
-      require(open.log().isClosedOrderly(), "the last signal tells of a fault", open);
+      require(open.log().isClosedGracefully(), "the last signal reports an error", open);
       require(open.watcher().isEnded(), "not ended after the last signal", open);
-      requirePromises(open);
+      requireContract(open);
     }
   }
 
-  private static void requirePromises(Open open) {
-    var broken = open.log().brokenPromises();
-    require(broken.isEmpty(), "the listener was promised that " + broken, open);
+  private static void requireContract(Open open) {
+    var broken = open.log().contractViolations();
+    require(broken.isEmpty(), "violated listener contract: " + broken, open);
   }
 
   private static void require(boolean condition, String what, Open open) {

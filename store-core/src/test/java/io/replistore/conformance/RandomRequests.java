@@ -19,11 +19,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Makes up the parts of requests. Keys, values, leases and revisions are drawn from small sets, so
- * that requests meet each other's effects, and some of them miss.
+ * Generates parts of requests. Keys, values, leases and revisions come from small sets, so that
+ * requests interact and some of them miss.
  */
 public final class RandomRequests {
-  /** All keys that are ever used. */
+  /** All keys used in a run. */
   public static final List<Bytes> KEYS =
       List.of(
           Bytes.of((byte) 0),
@@ -49,7 +49,7 @@ public final class RandomRequests {
     this.random = random;
   }
 
-  /** Around which revision to draw others. */
+  /** The revision around which revisions are drawn. */
   public void follow(long current) {
     revision = current;
   }
@@ -66,7 +66,7 @@ public final class RandomRequests {
     return list.get(random.nextInt(list.size()));
   }
 
-  /** One of {@code parts}; what it does not choose is not made up. */
+  /** Picks one of {@code parts}, and generates only that one. */
   private <T> T oneOf(List<Supplier<T>> parts) {
     return any(parts).get();
   }
@@ -81,7 +81,7 @@ public final class RandomRequests {
             Bytes::empty,
             () -> Bytes.of((byte) random.nextInt(256)),
             () -> Bytes.utf8("value-" + random.nextInt(4)),
-            // Up to 1 KiB a value lies in the index as well, above that only in its record.
+            // Values up to 1 KiB are also stored in the index; larger ones only in their record.
             () -> Bytes.of(new byte[1024 + random.nextInt(2)])));
   }
 
@@ -105,7 +105,7 @@ public final class RandomRequests {
     return from.compareTo(to) < 0 ? KeyRange.closedOpen(from, to) : KeyRange.single(from);
   }
 
-  /** Mostly not far below the current revision, now and then above it. */
+  /** Usually slightly below the current revision, occasionally above it. */
   public Revision revision() {
     return Revision.of(Math.max(1, revision + 2 - random.nextInt(20)));
   }
@@ -114,7 +114,7 @@ public final class RandomRequests {
     return LeaseId.of(random.nextInt(LEASE_MAX) - 1 == 0 ? -7 : 1 + random.nextInt(LEASE_MAX));
   }
 
-  /** Long enough that no lease ends by itself; whole seconds or not. */
+  /** Long enough that no lease expires. Not always whole seconds. */
   Duration ttl() {
     return Duration.ofMillis(1_000_000 + random.nextInt(5_000));
   }

@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/** Makes one random sequence of requests of a store and of the model, and compares all answers. */
+/**
+ * Sends one random sequence of requests to a store and to the model, and compares all responses.
+ */
 final class RandomRun implements AutoCloseable {
   private static final int CONTEXT_REQUESTS = 10;
   private static final int WATCHERS_MAX = 5;
@@ -41,9 +43,9 @@ final class RandomRun implements AutoCloseable {
   }
 
   /**
-   * A run on a part of a store.
+   * A run in a namespace.
    *
-   * @param changeOutside makes one revision of the store that nobody sees in that part
+   * @param changeOutside creates one revision that is invisible in the namespace
    */
   RandomRun(long seed, StoreLimits limits, StoreUnderTest store, Optional<Runnable> changeOutside) {
     this.seed = seed;
@@ -55,10 +57,10 @@ final class RandomRun implements AutoCloseable {
     this.changeOutside = changeOutside;
   }
 
-  /** Makes {@code count} requests, and at the end reads everything that can be read. */
+  /** Sends {@code count} requests, then compares the entire readable state. */
   void run(int count) {
     for (int i = 0; i < count; i++) {
-      changeOutside.ifPresent(this::changeNowAndThen);
+      changeOutside.ifPresent(this::changeOccasionally);
       compare(next());
       random.follow(revision());
     }
@@ -66,7 +68,7 @@ final class RandomRun implements AutoCloseable {
     compare(audit());
   }
 
-  private void changeNowAndThen(Runnable outside) {
+  private void changeOccasionally(Runnable outside) {
     if (random.chance(20)) {
       outside.run();
       model.skipRevision();
@@ -74,7 +76,7 @@ final class RandomRun implements AutoCloseable {
     }
   }
 
-  /** Goes on with the store that {@code reopening} gives, after the one so far was closed. */
+  /** Closes the current store and continues with the one that {@code reopening} returns. */
   void reopen(Supplier<StoreUnderTest> reopening) {
     compare(sync());
     actual.store().close();
@@ -164,7 +166,7 @@ final class RandomRun implements AutoCloseable {
     };
   }
 
-  /** After a sync, so that no watcher that lags by chance meets the compaction. */
+  /** Syncs first, so that a lagging watcher is not hit by the compaction. */
   private Request compact() {
     compare(sync());
     Revision revision = random.revision();
@@ -208,7 +210,7 @@ final class RandomRun implements AutoCloseable {
     return Request.ofWatchers("sync", watchers -> watchers.read(revision()));
   }
 
-  /** Everything: all entries at every revision that can be read, and all leases with their keys. */
+  /** Compares all entries at every readable revision, and all leases with their keys. */
   private Request audit() {
     return Request.ofStore(
         "audit",

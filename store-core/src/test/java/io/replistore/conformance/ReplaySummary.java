@@ -4,19 +4,19 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What became of the steps of one or more transcripts. */
+/** The outcomes of the steps of one or more transcripts. */
 final class ReplaySummary {
   private final Map<SkipReason, Integer> skipped = new EnumMap<>(SkipReason.class);
   private final Map<String, Integer> notReached = new TreeMap<>();
   private int compared;
   private int otherFaults;
 
-  /** A step whose answer was as recorded. */
+  /** A step whose response matched the recording. */
   void countCompared() {
     compared++;
   }
 
-  /** A request with several faults, of which the store named another than etcd. */
+  /** A request with several errors, for which the store and etcd reported different ones. */
   void countOtherFault() {
     otherFaults++;
   }
@@ -43,7 +43,7 @@ final class ReplaySummary {
 
   @Override
   public String toString() {
-    return "%d steps compared (%d refused for another fault than etcd's); skipped %s; cut off %s"
+    return "%d steps compared (%d rejected with a different error than etcd's); skipped %s; not reached %s"
         .formatted(compared, otherFaults, skipped, notReached);
   }
 }

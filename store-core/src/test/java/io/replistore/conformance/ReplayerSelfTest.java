@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The replayer notices wrong answers and wrong errors, and says where. */
+/** The replayer detects wrong responses and wrong errors, and reports the step. */
 class ReplayerSelfTest {
   @ParameterizedTest
   @MethodSource("io.replistore.conformance.Mutations#all")
@@ -31,7 +31,7 @@ class ReplayerSelfTest {
         .hasMessageContaining(last.json().toString());
   }
 
-  static List<RuntimeException> untrueErrors() {
+  static List<RuntimeException> wrongErrors() {
     return List.of(
         new KeyNotFoundException(Bytes.utf8("no such key in any recording")),
         new LeaseNotFoundException(LeaseId.of(-1)),
@@ -45,25 +45,25 @@ class ReplayerSelfTest {
 
   @ParameterizedTest
   @MethodSource("untrueErrors")
-  void replay_untrueErrorOfPut_differs(RuntimeException error) {
+  void replay_wrongErrorOfPut_differs(RuntimeException error) {
     assertDiffers("lease-1", "put", error);
   }
 
   @ParameterizedTest
   @MethodSource("untrueErrors")
-  void replay_untrueErrorOfRange_differs(RuntimeException error) {
+  void replay_wrongErrorOfRange_differs(RuntimeException error) {
     assertDiffers("compact-1", "range", error);
   }
 
   @ParameterizedTest
   @MethodSource("untrueErrors")
-  void replay_untrueErrorOfTxn_differs(RuntimeException error) {
+  void replay_wrongErrorOfTxn_differs(RuntimeException error) {
     assertDiffers("txn-1", "txn", error);
   }
 
   @ParameterizedTest
   @MethodSource("untrueErrors")
-  void replay_untrueErrorOfRevoke_differs(RuntimeException error) {
+  void replay_wrongErrorOfRevoke_differs(RuntimeException error) {
     assertDiffers("lease-1", "revoke", error);
   }
 
@@ -76,7 +76,7 @@ class ReplayerSelfTest {
   }
 
   @Test
-  void difference_tiesNotInOrderOfKeys_isOne() {
+  void difference_tiesNotInKeyOrder_isReported() {
     Step step =
         new Step(
             2,

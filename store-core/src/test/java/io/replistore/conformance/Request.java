@@ -8,20 +8,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that can be made of several stores, to compare what comes out.
+ * A request that can be sent to several stores to compare the results.
  *
- * @param text what a report shows
- * @param call makes the request, and gives the answer in a form that can be compared
- * @param asTxn the same as a transaction, if it could have several faults at once
+ * @param text the description for reports
+ * @param call sends the request and returns the response in a comparable form
+ * @param asTxn the equivalent transaction, if the request could have several errors at once
  */
 record Request(String text, Function<OpenWatchers, JsonNode> call, @Nullable TxnRequest asTxn) {
 
-  /** A request of the store, with one possible fault at most. */
+  /** A request to the store with at most one possible error. */
   static Request ofStore(String text, Function<StoreUnderTest, JsonNode> call) {
     return new Request(text, watchers -> call.apply(watchers.store()), null);
   }
 
-  /** A request of the watchers that are open on the store. */
+  /** A request to the store's open watchers. */
   static Request ofWatchers(String text, Function<OpenWatchers, JsonNode> call) {
     return new Request(text, call, null);
   }
@@ -50,7 +50,7 @@ record Request(String text, Function<OpenWatchers, JsonNode> call, @Nullable Txn
     return new Request(txn.toString(), w -> AnswerWriter.txn(w.store().txn(txn)), txn);
   }
 
-  /** Makes the request of the store that {@code watchers} are open on. */
+  /** Sends the request to the store that {@code watchers} are open on. */
   Outcome madeOf(OpenWatchers watchers) {
     try {
       return new Outcome(call.apply(watchers), null);
@@ -59,16 +59,16 @@ record Request(String text, Function<OpenWatchers, JsonNode> call, @Nullable Txn
     }
   }
 
-  /** Either an answer or an error. */
-  record Outcome(@Nullable JsonNode answer, @Nullable StoreException error) {
-    /** Whether the two are the same answer, or the same error with the same particulars. */
+  /** Either a response or an error. */
+  record Outcome(@Nullable JsonNode response, @Nullable StoreException error) {
+    /** Whether both are the same response, or the same error with the same details. */
     boolean isSame(Outcome other) {
       return toString().equals(other.toString());
     }
 
     @Override
     public String toString() {
-      return error == null ? String.valueOf(answer) : error.toString();
+      return error == null ? String.valueOf(response) : error.toString();
     }
   }
 }

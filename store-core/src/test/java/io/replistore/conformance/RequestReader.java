@@ -21,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the requests of a transcript as those of the public API. A request without a key throws
- * what the API throws, {@link io.replistore.api.error.EmptyKeyException}.
+ * Converts transcript requests to API requests. Like the API, throws {@link
+ * io.replistore.api.error.EmptyKeyException} for a request without a key.
  */
 final class RequestReader {
   private static final Bytes ZERO_BYTE = Bytes.of((byte) 0);
@@ -42,7 +42,7 @@ final class RequestReader {
     return range(bytes(op.path("key")), op.path("end"));
   }
 
-  /** What a watcher without a key watches begins at the lowest key. */
+  /** A watch without a key starts at the lowest key. */
   static KeyRange watchRange(JsonNode op) {
     Bytes key = bytes(op.path("key"));
     return range(key.isEmpty() ? ZERO_BYTE : key, op.path("end"));
@@ -79,7 +79,7 @@ final class RequestReader {
 
   static RangeOptions rangeOptions(JsonNode op) {
     RangeOptions options = filtered(op, RangeOptions.DEFAULT).sort(sort(op));
-    // Zero and less mean the newest revision, and no limit.
+    // Zero or less means the latest revision, or no limit.
     if (op.path("rev").asLong() > 0) {
       options = options.atRevision(revision(op, "rev"));
     }
@@ -126,7 +126,7 @@ final class RequestReader {
           case "VALUE" -> Sort.Target.VALUE;
           default -> throw new IllegalArgumentException("unknown sort target: " + op);
         };
-    // No order sorts ascending, unless the target is the key, where it is the same.
+    // Without a sort order, etcd sorts ascending, which is already the case for keys.
     return new Sort(target, op.path("sortOrder").asText().equals("DESCEND"));
   }
 

@@ -9,11 +9,11 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Puts a fault into a store, to see whether the tests notice. */
+/** Injects a fault into a store to check that the tests detect it. */
 final class Saboteur {
   private Saboteur() {}
 
-  /** The store, but what the method {@code name} throws is something else. */
+  /** Wraps the store so that the method {@code name} throws a different exception. */
   static StoreUnderTest throwing(
       StoreUnderTest store, String name, UnaryOperator<RuntimeException> fault) {
     return proxy(
@@ -26,7 +26,7 @@ final class Saboteur {
         });
   }
 
-  /** The store, but signals to its watchers go through {@code fault}, which passes them on. */
+  /** Wraps the store so that watch signals pass through {@code fault}. */
   static StoreUnderTest signalling(
       StoreUnderTest store, BiConsumer<WatchSignal, WatchListener> fault) {
     return proxy(

@@ -21,7 +21,7 @@ class SemanticsTest {
       Pattern.compile("(?<![A-Za-z0-9])(?:S(\\d+_\\d+)|(D\\d+))(?![A-Za-z0-9])");
 
   @Test
-  void numbersInTests_standInTheDocumentation() throws IOException {
+  void ruleNumbersInTests_existInTheDocumentation() throws IOException {
     Set<String> used = new TreeSet<>();
     for (Path test : tests()) {
       used.addAll(references(Files.readString(test)));

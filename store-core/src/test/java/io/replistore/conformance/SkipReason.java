@@ -3,24 +3,25 @@ package io.replistore.conformance;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
-/**
- * Why a request of a transcript cannot be made: the types of the public API have no place for it.
- */
+/** Why the public API cannot express a transcript request. */
 enum SkipReason {
-  /** A put that names a value and keeps the old one. */
+  /** A put that both sets a value and keeps the old one. */
   VALUE_GIVEN_AND_KEPT,
-  /** A put that names a lease and keeps the old one. */
+  /** A put that both sets a lease and keeps the old one. */
   LEASE_GIVEN_AND_KEPT,
-  /** An operation of a transaction that asks for nothing. */
+  /** An empty operation in a transaction. */
   EMPTY_OPERATION,
   /** A sort order that does not exist. */
   UNKNOWN_ENUM,
-  /** A watch that starts, or a compaction that ends, below zero. */
+  /** A watch or compaction with a negative revision. */
   NEGATIVE_REVISION,
-  /** A read in a transaction below zero, which etcd refuses; elsewhere it means the newest. */
+  /**
+   * A read at a negative revision in a transaction. etcd rejects it there; elsewhere it means the
+   * latest revision.
+   */
   NEGATIVE_REVISION_IN_TXN;
 
-  /** Why {@code step} cannot be made, if so. */
+  /** The reason to skip {@code step}, if any. */
   static Optional<SkipReason> of(Step step) {
     return of(step.op(), step.isRejected());
   }

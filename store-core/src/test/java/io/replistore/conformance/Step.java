@@ -4,38 +4,37 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * One request of a transcript and how etcd answered it.
+ * One request of a transcript, with etcd's response.
  *
- * @param line where it stands in the file, from 1
- * @param json all of it
+ * @param line the 1-based line number in the file
+ * @param json the whole line
  */
 record Step(int line, ObjectNode json) {
-  /** The request. */
   JsonNode op() {
     return json.path("op");
   }
 
-  /** What is asked for: {@code put}, {@code range} and so on. */
+  /** The request type: {@code put}, {@code range} and so on. */
   String type() {
     return op().path("type").asText();
   }
 
-  /** Whether etcd refused the request. */
+  /** Whether etcd rejected the request. */
   boolean isRejected() {
     return json.has("err");
   }
 
-  /** The answer; missing if etcd refused. */
+  /** The response; missing if etcd rejected the request. */
   JsonNode result() {
     return json.path("res");
   }
 
-  /** The text of the refusal; empty if etcd answered. */
+  /** The error text; empty if the request succeeded. */
   String message() {
     return json.path("err").path("message").asText();
   }
 
-  /** Whether the answer hangs on this accident of etcd, by its number in the list of marks. */
+  /** Whether the response depends on the etcd quirk with this number in the list of marks. */
   boolean hangsOn(String quirk) {
     for (JsonNode mark : json.path("quirks")) {
       if (mark.asText().equals(quirk)) {

@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the requests of one transcript, step by step, and judges the answers. */
+/** Sends the requests of one transcript, step by step, and checks the responses. */
 final class StepRunner {
-  // Any time to live that a lease cannot have in etcd either: both raise it to the minimum.
+  // A TTL below etcd's minimum too: both raise it to the minimum.
   private static final Duration SHORT_TTL = Duration.ofMillis(1);
 
   private final StoreUnderTest store;
@@ -34,9 +34,7 @@ final class StepRunner {
     this.watchers = new OpenWatchers(store);
   }
 
-  /**
-   * Makes the request, unless the types do not let it; returns how the answer differs, if it does.
-   */
+  /** Sends the request if the API can express it, and returns any difference in the response. */
   Optional<String> run(Step step) {
     Optional<SkipReason> skip = SkipReason.of(step);
     if (skip.isPresent()) {
@@ -59,7 +57,7 @@ final class StepRunner {
     return difference.map(text -> text + "\nanswer: " + response);
   }
 
-  /** A request may have several faults. What etcd says must be one of them, and what we say too. */
+  /** A request may have several errors. etcd and the store must each report one of them. */
   private Optional<String> judge(
       Step step, Class<? extends StoreException> recorded, StoreException actual) {
     FaultProbe probe = new FaultProbe(store, revision, compactRevision, limits.txnOpsMax());
@@ -67,7 +65,7 @@ final class StepRunner {
     if (faults.stream().noneMatch(recorded::isInstance)
         || faults.stream().noneMatch(fault -> FaultProbe.isSame(fault, actual))) {
       return Optional.of(
-          "expected %s, but was %s; true are %s"
+          "expected %s, but was %s; valid errors are %s"
               .formatted(recorded.getSimpleName(), actual, faults));
     }
     if (!recorded.isInstance(actual)) {
@@ -77,10 +75,10 @@ final class StepRunner {
   }
 
   private static Optional<String> unexpected(StoreException e) {
-    return Optional.of("expected an answer, but was " + e);
+    return Optional.of("expected a response, but was " + e);
   }
 
-  /** Whether the store has refused, on purpose, what changed something in etcd. */
+  /** Whether the store deliberately rejected a write that etcd applied. */
   boolean isDiverging(Step step) {
     return step.hangsOn(EtcdError.OVERLAP_ACCEPTED)
         && step.result().path("rev").asLong() > revision;
@@ -119,17 +117,17 @@ final class StepRunner {
     RangeResult result = store.range(RequestReader.range(op), options);
     boolean limitCutsTies = step.json().path("tiesAtLimit").asBoolean();
     if (limitCutsTies || step.hangsOn(AnswerComparison.LIMIT_BEFORE_SORT)) {
-      requireBeginning(result, options, op);
+      requirePrefix(result, options, op);
     }
     return AnswerWriter.range(result);
   }
 
-  /** A limit shows the beginning of what would be shown without it. */
-  private void requireBeginning(RangeResult limited, RangeOptions options, JsonNode op) {
+  /** A limited result must be a prefix of the unlimited one. */
+  private void requirePrefix(RangeResult limited, RangeOptions options, JsonNode op) {
     RangeResult whole = store.range(RequestReader.range(op), options.limit(RangeOptions.UNLIMITED));
     int shown = limited.keyValues().size();
     if (!whole.keyValues().subList(0, shown).equals(limited.keyValues())) {
-      throw new AssertionError("not the beginning of " + whole + ": " + limited);
+      throw new AssertionError("not a prefix of " + whole + ": " + limited);
     }
   }
 
@@ -153,7 +151,7 @@ final class StepRunner {
   private ObjectNode timeToLive(LeaseId id, boolean withKeys) {
     LeaseStatus status = store.timeToLive(id);
     if (status.remaining().isNegative()) {
-      throw new AssertionError("less than nothing is left: " + status);
+      throw new AssertionError("negative remaining TTL: " + status);
     }
     return AnswerWriter.leaseStatus(status, withKeys);
   }

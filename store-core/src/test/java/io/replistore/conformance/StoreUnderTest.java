@@ -24,11 +24,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that etcd and a store have in common, one method for each. They mean, answer and
- * throw what the methods of the same name in the public API do.
+ * The requests that etcd and a store have in common. Each method behaves like the public API method
+ * of the same name.
  */
 public interface StoreUnderTest extends AutoCloseable {
-  /** Puts {@code value}, or the value that is there if it is null. */
+  /** Puts {@code value}, or keeps the current value if it is null. */
   PutResult put(Bytes key, @Nullable Bytes value, PutOptions options);
 
   RangeResult range(KeyRange range, RangeOptions options);
@@ -37,7 +37,7 @@ public interface StoreUnderTest extends AutoCloseable {
 
   TxnResult txn(TxnRequest request);
 
-  /** Compacts, and waits until the old versions are gone. */
+  /** Compacts, and waits until the old versions are removed. */
   CompactResult compact(Revision revision);
 
   Lease grant(LeaseId id, Duration ttl);

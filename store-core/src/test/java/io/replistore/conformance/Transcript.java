@@ -19,12 +19,12 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * One recorded sequence of requests to an etcd that was empty at first. The format is described in
- * {@code conformance/README.md} among the test resources.
+ * One recorded sequence of requests to an initially empty etcd. The test resource {@code
+ * conformance/README.md} describes the format.
  *
- * @param name the file without its extension
- * @param limits the settings that the recorded server had
- * @param steps in the order in which they were sent
+ * @param name the file name without its extension
+ * @param limits the settings of the recorded server
+ * @param steps the requests, in the order in which they were sent
  */
 record Transcript(String name, StoreLimits limits, List<Step> steps) {
   // Numbers are equal as JSON only if they have the same Java type.
@@ -35,7 +35,7 @@ record Transcript(String name, StoreLimits limits, List<Step> steps) {
   private static final int SEED_MAX = 20;
   private static final int FORMAT = 1;
 
-  /** The names of all recordings. Not listed from the directory: it may lie inside a jar. */
+  /** The names of all recordings. The directory cannot be listed, since it may be inside a jar. */
   static List<String> names() {
     return PROFILES.stream()
         .flatMap(p -> IntStream.rangeClosed(1, SEED_MAX).mapToObj(seed -> p + "-" + seed))

@@ -8,16 +8,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Sends the requests of a transcript to a store and compares every answer with the recorded one. It
- * stops at the first difference, because all that follows would differ too.
+ * Sends the requests of a transcript to a store and compares each response with the recorded one.
+ * Stops at the first difference, because all later steps would differ too.
  */
 final class TranscriptReplayer {
   private final Function<StoreLimits, StoreUnderTest> factory;
 
   /**
-   * Makes a replayer.
+   * Creates a replayer.
    *
-   * @param factory opens an empty store; it is closed at the end of the transcript
+   * @param factory opens an empty store, which is closed at the end of the transcript
    */
   TranscriptReplayer(Function<StoreLimits, StoreUnderTest> factory) {
     this.factory = factory;
@@ -26,7 +26,7 @@ final class TranscriptReplayer {
   /**
    * Replays {@code transcript}.
    *
-   * @throws Divergence at the first step that is not as recorded
+   * @throws Divergence at the first step that differs from the recording
    */
   ReplaySummary replay(Transcript transcript) {
     ReplaySummary summary = new ReplaySummary();
@@ -48,7 +48,7 @@ final class TranscriptReplayer {
     return summary;
   }
 
-  /** What breaks while a step is made is a difference too. */
+  /** An unexpected exception during a step also counts as a difference. */
   private static Optional<String> difference(Supplier<Optional<String>> run) {
     try {
       return run.get();

@@ -10,11 +10,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What can be said of a transaction without looking at the store. */
+/** Properties of a transaction that do not depend on the store's state. */
 public final class TxnShape {
   private TxnShape() {}
 
-  /** The longest of the three lists, plus the dearest transaction nested in them. */
+  /**
+   * The length of the longest of the three lists, plus the cost of the most expensive nested
+   * transaction.
+   */
   static int cost(TxnRequest request) {
     int own =
         Math.max(
@@ -36,7 +39,7 @@ public final class TxnShape {
     return conflicts;
   }
 
-  /** All that a list of operations could change; each pair of them must not touch the same key. */
+  /** Collects what a list of operations could write. No two operations may write the same key. */
   private static Changes changes(List<Op> ops, Set<Bytes> conflicts) {
     Changes all = new Changes(new TreeSet<>(), new ArrayList<>());
     for (Op op : ops) {

@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what one watcher is told, and notices when a promise of the listener's contract is broken.
- * Works on stores that deliver on the calling thread and on those that deliver later.
+ * Records one watcher's signals and detects violations of the listener contract. Supports both
+ * synchronous and asynchronous delivery.
  */
 final class WatchLog implements WatchListener {
   private final WatchOptions options;
@@ -48,12 +48,12 @@ final class WatchLog implements WatchListener {
   }
 
   private void take(WatchSignal.Events signal) {
-    require(!signal.events().isEmpty(), "a signal of events has some", signal);
+    require(!signal.events().isEmpty(), "an events signal is not empty", signal);
     long last = covered + 1;
     for (Event event : signal.events()) {
       require(event.revision().value() >= last, "revisions are in order and whole", signal);
-      require(isWanted(event), "only what was asked for is delivered", event);
-      require(isPreviousConsistent(event), "an event tells what was before it", event);
+      require(isWanted(event), "only matching events are delivered", event);
+      require(isPreviousConsistent(event), "an event has a consistent previous entry", event);
       last = event.revision().value();
     }
     require(signal.revision().value() >= last, "a signal covers its events", signal);
@@ -91,34 +91,32 @@ final class WatchLog implements WatchListener {
     }
   }
 
-  /** The promises that were broken so far. */
-  synchronized List<String> brokenPromises() {
+  /** The contract violations so far. */
+  synchronized List<String> contractViolations() {
     return List.copyOf(broken);
   }
 
-  /** Whether the last signal has come. */
+  /** Whether the final signal has arrived. */
   synchronized boolean isEnded() {
     return end != null;
   }
 
-  /** Whether the last signal was that the watcher was closed, by nobody's fault. */
-  synchronized boolean isClosedOrderly() {
+  /** Whether the final signal was a close without an error. */
+  synchronized boolean isClosedGracefully() {
     return end instanceof WatchSignal.Closed closed && closed.isOrderly();
   }
 
-  /** Where a new watcher goes on after what this one was told. */
+  /** The revision from which a new watcher would resume. */
   synchronized Revision resumeFrom() {
     return Revision.of(covered + 1);
   }
 
-  /**
-   * Waits until everything up to {@code revision} has come, or the end; false if it takes longer.
-   */
+  /** Waits until {@code revision} is covered or the watcher ends; returns false on timeout. */
   boolean awaitCovered(long revision, Duration timeout) {
     return await(() -> covered >= revision || end != null, timeout);
   }
 
-  /** Waits for the last signal; false if it takes longer. */
+  /** Waits for the final signal; returns false on timeout. */
   boolean awaitEnd(Duration timeout) {
     return await(() -> end != null, timeout);
   }
@@ -140,7 +138,7 @@ final class WatchLog implements WatchListener {
     return true;
   }
 
-  /** What came since the last call, as a transcript has it; empty if nothing did. */
+  /** The signals since the last call, in transcript format; empty if there were none. */
   synchronized Optional<ObjectNode> read(long label) {
     ObjectNode node = JsonNodeFactory.instance.objectNode().put("w", label);
     if (!unread.isEmpty()) {

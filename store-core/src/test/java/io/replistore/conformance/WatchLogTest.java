@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** A watcher that breaks a promise is noticed when recordings are replayed. */
+/** Replay detects a watcher that violates its contract. */
 class WatchLogTest {
   @Test
-  void replay_soundSignals_doesNotDiffer() {
+  void replay_correctSignals_doesNotDiffer() {
     replay((signal, listener) -> listener.onSignal(signal));
   }
 
@@ -100,7 +100,7 @@ class WatchLogTest {
   }
 
   @Test
-  void replay_closedForACause_differs() {
+  void replay_closedWithAnError_differs() {
     assertDiffers(
         (signal, listener) ->
             listener.onSignal(

@@ -14,18 +14,18 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.command.Outcome;
 
-/** Outcomes without what differs from member to member. */
+/** Normalizes outcomes by removing what differs between members. */
 final class Answers {
   private static final MemberId ANY_MEMBER = MemberId.of("any");
 
   private Answers() {}
 
-  /** The answer in {@code outcome} as any member gives it; null if it is a refusal. */
+  /** The member-independent response in {@code outcome}; null for a rejection. */
   static Result comparable(Outcome outcome) {
     return outcome instanceof Outcome.Done done ? comparable(done.result()) : null;
   }
 
-  /** What {@code outcome} was refused with, in words; empty if it was not. */
+  /** The rejection message of {@code outcome}; empty if it was not rejected. */
   static String rejection(Outcome outcome) {
     return outcome instanceof Outcome.Rejected rejected ? rejected.reason().toString() : "";
   }

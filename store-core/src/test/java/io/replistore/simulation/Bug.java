@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Faults that one member has, each of which the simulation must notice. */
+/** Bugs injected into one member, each of which the simulation must detect. */
 enum Bug {
   LOSES_A_FLUSH(
       () ->
@@ -55,7 +55,7 @@ enum Bug {
   COUNTS_TOO_FAST(LeaseFault::fastClock),
   ENDS_LEASES_AFTER_ITS_TERM(160, LeaseFault::actingAfterItsTerm),
   KEEPS_LEASES_OVER_A_SNAPSHOT(LeaseFault::keptOverSnapshot),
-  IS_DEAF_FOR_ENDS(60, LeaseFault::deafForEnds);
+  IGNORES_LEASE_ENDS(60, LeaseFault::ignoringLeaseEnds);
 
   private final int firstSeed;
   private final Supplier<Sabotage> sabotage;
@@ -69,12 +69,12 @@ enum Bug {
     this.sabotage = sabotage;
   }
 
-  /** Where to begin to look. Few runs notice some faults, and one of those is near this seed. */
+  /** The first seed to try. Few runs detect some bugs, and one such run is near this seed. */
   int firstSeed() {
     return firstSeed;
   }
 
-  /** The fault, for one run. */
+  /** Creates the fault for one run. */
   Sabotage sabotage() {
     return sabotage.get();
   }
@@ -100,7 +100,7 @@ enum Bug {
     return new Change(change.table(), change.key(), wrong.encode());
   }
 
-  /** With the record that follows each one that is removed. */
+  /** Also removes the record after each removed one. */
   private static List<Change> compactingMore(List<Change> changes) {
     List<Change> more = new ArrayList<>(changes);
     for (Change change : changes) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A batch that can be looked at, altered and written again. */
+/** A batch that can be inspected, altered and rewritten. */
 final class ChangeList implements StorageBatch {
   private final List<Change> changes = new ArrayList<>();
 

@@ -3,7 +3,7 @@ package io.replistore.simulation;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How often runs came to what they are there for: a simulation that does nothing finds nothing. */
+/** Counts how often runs reach each situation of interest, to show that they exercise it. */
 final class Coverage {
   private final Map<String, Long> counts = new TreeMap<>();
 

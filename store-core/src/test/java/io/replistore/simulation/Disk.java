@@ -3,19 +3,19 @@ package io.replistore.simulation;
 import io.replistore.core.storage.OrderedStorage;
 import java.util.Random;
 
-/** What outlives a crash of a member. */
+/** The storage that survives a member's crash. */
 interface Disk {
   /** Opens the storage on it, once. */
   OrderedStorage open();
 
   /**
-   * The disk as a crash at this moment leaves it. The storage so far is given up; it may be closed
-   * afterwards, which does nothing to the new disk.
+   * The disk as a crash at this moment would leave it. The current storage is abandoned; closing it
+   * afterwards does not affect the new disk.
    *
-   * @param random chooses among what the contract of the storage allows
+   * @param random chooses among the states that the storage contract allows
    */
   Disk afterCrash(Random random);
 
-  /** The disk as it is once its storage was closed. */
+  /** The disk after its storage was closed. */
   Disk afterClose();
 }

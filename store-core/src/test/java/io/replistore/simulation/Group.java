@@ -5,17 +5,17 @@ import io.replistore.core.command.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** What a member asks of the others. */
+/** A member's interface to the rest of the cluster. */
 interface Group {
   /**
-   * Puts into the log what the clock of leases of {@code from} wants to be done, if {@code from}
-   * still leads in {@code term}; completes when {@code from} has applied it.
+   * Appends a proposal from the lessor of {@code from}, if {@code from} is still the leader in
+   * {@code term}. Completes when {@code from} has applied it.
    */
   CompletableFuture<Outcome> propose(Replica from, long term, Command command);
 
-  /** A renewal asked for at {@code call} is answered. */
+  /** Records that a renewal requested at {@code call} was acknowledged. */
   void renewed(Command.GrantedLease lease, long ttlMillis, Duration call);
 
-  /** Something is wrong; thrown when this step is over, as some callers would swallow it. */
+  /** Records a failure, which is thrown after this step because some callers would swallow it. */
   void fail(AssertionError failure);
 }

@@ -22,21 +22,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What must hold of every member after every step, whatever happened to it before. */
+/** The invariants that every member must satisfy after every step. */
 final class Invariants {
   private final Truth truth;
 
-  /** The hash that the first member found, by what has been applied and compacted. */
+  /** The first hash that any member computed, by applied and compacted revision. */
   private final Map<List<Long>, Long> hashes = new HashMap<>();
 
-  /** The words of the first member that refused a command. */
+  /** The message of the first member that rejected each command. */
   private final Map<Long, String> rejections = new HashMap<>();
 
   Invariants(Truth truth) {
     this.truth = truth;
   }
 
-  /** The outcomes of {@code commands} are what the truth says, and those of the other members. */
+  /** The outcomes of {@code commands} match the model and the other members. */
   void checkOutcomes(Replica replica, List<Slot> commands, List<Outcome> outcomes) {
     assertThat(outcomes).as("one outcome for each command").hasSameSizeAs(commands);
     for (int i = 0; i < outcomes.size(); i++) {
@@ -54,13 +54,13 @@ final class Invariants {
     assertThat(result).as("outcome of %s", slot).isEqualTo(expected);
     if (result == null) {
       String first = rejections.computeIfAbsent(slot.index(), i -> Answers.rejection(outcome));
-      assertThat(Answers.rejection(outcome)).as("refusal of %s", slot).isEqualTo(first);
+      assertThat(Answers.rejection(outcome)).as("rejection of %s", slot).isEqualTo(first);
     } else {
       assertThat(((Outcome.Done) outcome).result().term().value()).isEqualTo(slot.term());
     }
   }
 
-  /** The whole state of {@code replica} is that of its place in the log. */
+  /** The whole state of {@code replica} matches the model at its log index. */
   void check(Replica replica) {
     Truth.State expected = truth.stateAt(replica.appliedIndex());
     assertThat(replica.revision()).as("revision").isEqualTo(expected.revision());
@@ -120,7 +120,7 @@ final class Invariants {
         .isEqualTo(hashes.computeIfAbsent(at, a -> hash));
   }
 
-  /** A new leader gives each lease what it had left as far as is written, and the extension. */
+  /** A new leader gives each lease its checkpointed remaining TTL plus the extension. */
   void checkPromoted(Replica replica) {
     truth
         .stateAt(replica.appliedIndex())
@@ -129,12 +129,12 @@ final class Invariants {
             (id, lease) -> {
               long left = lease.remainingMillis() > 0 ? lease.remainingMillis() : lease.ttlMillis();
               assertThat(replica.lessor().remainingMillis(id))
-                  .as("what lease %s has left", id)
+                  .as("remaining TTL of lease %s", id)
                   .hasValue(left + Replica.EXTENSION.toMillis());
             });
   }
 
-  /** A read of the past is answered as the truth does, or refused for the reason that holds. */
+  /** A historical read matches the model, or is rejected for the correct reason. */
   void checkPast(Replica replica, long revision) {
     if (revision > replica.revision()) {
       assertThatThrownBy(() -> range(replica, revision))

@@ -10,11 +10,11 @@ import io.replistore.simulation.ChangeList.Change;
 import java.time.Duration;
 import java.util.List;
 
-/** Faults in how a member counts the time of leases, and in what it knows of them. */
+/** Faults in a member's lease timing and lease table. */
 final class LeaseFault {
   private LeaseFault() {}
 
-  /** A clock that runs twice as fast as those of the others. */
+  /** A clock that runs twice as fast as the other members' clocks. */
   static Sabotage fastClock() {
     return new Sabotage() {
       @Override
@@ -43,7 +43,7 @@ final class LeaseFault {
     };
   }
 
-  /** Leases have what they had before a snapshot was installed. */
+  /** Leases keep their state from before a snapshot was installed. */
   static Sabotage keptOverSnapshot() {
     return new Sabotage() {
       @Override
@@ -53,8 +53,8 @@ final class LeaseFault {
     };
   }
 
-  /** Its clock goes on with leases that are gone. */
-  static Sabotage deafForEnds() {
+  /** The lessor keeps tracking leases that have ended. */
+  static Sabotage ignoringLeaseEnds() {
     return new Sabotage() {
       @Override
       LeaseListener leaseListener(LeaseListener listener) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * When leases may end at the earliest, whoever leads: a full time to live after the application
- * made the request to grant or to renew that was answered last.
+ * The earliest time at which each lease may expire, under any leader: one full TTL after the
+ * application sent the last acknowledged grant or renewal.
  */
 final class LeaseTimes {
   private final Map<GrantedLease, Duration> notBefore = new HashMap<>();
@@ -22,15 +22,15 @@ final class LeaseTimes {
     notBefore.put(lease, call.plusMillis(ttlMillis));
   }
 
-  /** A renewal that was asked for at {@code call} was answered. */
+  /** A renewal requested at {@code call} was acknowledged. */
   void renewed(GrantedLease lease, long ttlMillis, Duration call) {
     if (expired.contains(lease)) {
-      throw new AssertionError(lease + " was renewed after its end was agreed on");
+      throw new AssertionError(lease + " was renewed after its end was committed");
     }
     notBefore.merge(lease, call.plusMillis(ttlMillis), (a, b) -> a.compareTo(b) > 0 ? a : b);
   }
 
-  /** The log takes in {@code command} from a clock of leases. */
+  /** A lessor's {@code command} is appended to the log. */
   void appended(Command.LeaseExpire command, Duration now) {
     for (GrantedLease lease : command.leases()) {
       Duration earliest = notBefore.getOrDefault(lease, Duration.ZERO);
@@ -41,7 +41,7 @@ final class LeaseTimes {
     }
   }
 
-  /** {@code replica}, which has just come to lead, lets no lease end too early. */
+  /** Checks that the new leader {@code replica} will expire no lease too early. */
   void checkPromoted(Replica replica) {
     notBefore.forEach(
         (lease, earliest) -> {

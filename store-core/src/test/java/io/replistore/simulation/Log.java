@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the members have agreed on. The first entry has index 1. */
+/** The committed log. The first entry has index 1. */
 final class Log {
   private final List<Slot> slots = new ArrayList<>();
   private long truncated;
@@ -49,12 +49,12 @@ final class Log {
     }
   }
 
-  /** Gives away what is in the snapshot. */
+  /** Discards the entries that the snapshot covers. */
   void truncate() {
     truncated = snapshot == null ? 0 : snapshot.last().index();
   }
 
-  /** Whether there still is what comes after {@code index}. */
+  /** Whether the log still has the entries after {@code index}. */
   boolean reachesBackTo(long index) {
     return index >= truncated;
   }

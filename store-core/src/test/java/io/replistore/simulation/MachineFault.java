@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** A state machine that applies something else than what the log says. */
+/** A state machine that deviates from the log. */
 class MachineFault implements StateMachine {
   private final StateMachine machine;
 
@@ -28,7 +28,7 @@ class MachineFault implements StateMachine {
     };
   }
 
-  /** Applies the last entry of each batch again, without telling. */
+  /** Silently applies the last entry of each batch twice. */
   static Sabotage applyingTwice() {
     return of(
         machine ->
@@ -42,7 +42,7 @@ class MachineFault implements StateMachine {
             });
   }
 
-  /** After a crash passes over the first entry, whose outcome it still knows. */
+  /** After a crash, skips the first entry whose outcome it still remembers. */
   static Sabotage skippingAtReplay() {
     Map<Long, Outcome> known = new HashMap<>();
     return of(
@@ -69,7 +69,7 @@ class MachineFault implements StateMachine {
             });
   }
 
-  /** Chooses by itself how long a lease lives. */
+  /** Chooses lease TTLs by itself. */
   static Sabotage choosingByItself() {
     return of(
         machine ->

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The members, their log, and who leads; everything that happens to them is checked at once. */
+/** The members, their log and the leader. Every event is checked immediately. */
 final class Members implements Group {
-  /** One in so many proposals, and one in so many answers, is lost. */
+  /** One in this many proposals, and one in this many responses, is lost. */
   private static final int LOSS = 20;
 
   private final Random random;
@@ -71,7 +71,7 @@ final class Members implements Group {
     return slot;
   }
 
-  /** An application makes a request; whether it hears of the answer makes no difference. */
+  /** An application sends a request. Whether it receives the response does not matter. */
   void request(Command command) {
     Slot slot = append(command);
     if (command instanceof Command.LeaseGrant grant) {
@@ -86,11 +86,11 @@ final class Members implements Group {
   public CompletableFuture<Outcome> propose(Replica from, long in, Command command) {
     boolean rejected = from != leader || in != term;
     if (rejected && from.isBoundToTerm()) {
-      coverage.count("leader of the past refused");
+      coverage.count("deposed leader rejected");
       return CompletableFuture.failedFuture(new UnavailableException("not leader"));
     }
     if (random.nextInt(LOSS) == 0) {
-      return new CompletableFuture<>(); // nobody ever hears of it
+      return new CompletableFuture<>(); // the proposal is lost
     }
     Slot slot = append(command);
     if (command instanceof Command.LeaseExpire expire) {
@@ -110,7 +110,7 @@ final class Members implements Group {
         && log.reachesBackTo(replica.delivered());
   }
 
-  /** Has {@code replica} apply the next entries in one batch. */
+  /** Makes {@code replica} apply the next entries in one batch. */
   void deliver(Replica replica, int sizeMax) {
     List<Slot> slots = log.after(replica.delivered(), sizeMax);
     note(replica + " applies " + slots.size() + " after " + replica.delivered());
@@ -124,9 +124,9 @@ final class Members implements Group {
     }
   }
 
-  /** Keeps the others from {@code replica}. If it led, it leads no more, and does not know. */
+  /** Partitions {@code replica}. If it was the leader, it loses leadership without knowing. */
   void partitioned(Replica replica) {
-    note(replica + " is cut off");
+    note(replica + " is partitioned");
     partitioned.add(replica);
     leader = leader == replica ? null : leader;
   }
@@ -139,7 +139,7 @@ final class Members implements Group {
     return replica.isUp() && !partitioned.contains(replica);
   }
 
-  boolean isLed() {
+  boolean hasLeader() {
     return leader != null;
   }
 
@@ -154,14 +154,14 @@ final class Members implements Group {
     append(null);
   }
 
-  /** Whoever leads applies all that there is, and so comes to know it. */
+  /** The leader applies the whole log, and so learns that it is the leader. */
   void promoteSoon() {
     if (leader != null && leader.promotedTerm() != term) {
       deliver(leader, Integer.MAX_VALUE);
     }
   }
 
-  /** A member has come to the entry with which a term begins. */
+  /** A member has reached the first entry of a term. */
   private void learnOfTerm(Replica replica, long begun) {
     if (replica == leader && begun == term) {
       replica.promote(term);
@@ -173,14 +173,14 @@ final class Members implements Group {
     }
   }
 
-  /** One that leads no more comes to know it, or one that does steps down. */
+  /** A deposed leader learns of it, or the current leader steps down. */
   void demote(Replica replica) {
     note(replica + " stops leading term " + replica.promotedTerm());
     leader = replica == leader ? null : leader;
     replica.demote();
   }
 
-  /** A holder of lease {@code id}, if there is one, asks whoever leads to renew it. */
+  /** The holder of lease {@code id}, if any, sends a renewal to the leader. */
   void renew(LeaseId id) {
     if (leader != null && leader.promotedTerm() == term) {
       note(leader + " renews " + id);
@@ -255,7 +255,7 @@ final class Members implements Group {
     note(replica + " saves a snapshot at " + last.index());
     replica.saveSnapshot(last, to);
     log.take(new Log.Snapshot(last, to));
-    // A leader keeps what it has not applied yet.
+    // A leader retains the entries that it has not applied yet.
     boolean kept = leader != null && leader.delivered() < log.snapshot().last().index();
     if (!kept && random.nextBoolean()) {
       log.truncate();
@@ -281,7 +281,7 @@ final class Members implements Group {
     invariants.check(replica);
   }
 
-  /** Has {@code replica} do all that there is to do. */
+  /** Runs all pending work of {@code replica}. */
   void catchUp(Replica replica) {
     if (!log.reachesBackTo(replica.delivered())) {
       loadSnapshot(replica);

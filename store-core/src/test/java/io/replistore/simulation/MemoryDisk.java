@@ -13,8 +13,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk on the heap that forgets as much in a crash as a storage may: what was flushed survives,
- * and of the commits after that any prefix.
+ * An in-memory disk that loses as much in a crash as the storage contract allows: flushed commits
+ * survive, plus any prefix of the later ones.
  */
 final class MemoryDisk implements Disk, OrderedStorage {
   private final InMemoryStorage live;
@@ -45,7 +45,7 @@ final class MemoryDisk implements Disk, OrderedStorage {
 
   @Override
   public MemoryDisk afterClose() {
-    // Whoever closes the storage so far flushes it: that must not reach this one any more.
+    // Closing the old storage flushes it, which must no longer affect this disk.
     return new MemoryDisk(copy(durable), copy(durable));
   }
 

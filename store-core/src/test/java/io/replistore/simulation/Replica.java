@@ -33,9 +33,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A member: the real state, watchers and clock of leases, over a disk that outlives it. */
+/** A member with the real state, watch hub and lessor, on a disk that survives crashes. */
 final class Replica {
-  /** What each lease has more after a change of leader. */
+  /** The extension that each lease gets after a leader change. */
   static final Duration EXTENSION = Duration.ofSeconds(1);
 
   private static final long CACHE_BYTES_MAX = 1 << 20;
@@ -48,10 +48,10 @@ final class Replica {
   private Disk disk;
   private boolean up;
 
-  /** What it had applied when it was last flushed; it must not come back before that. */
+  /** The applied index at the last flush. The member must not restart below it. */
   private long durableIndex;
 
-  // What is gone with a crash.
+  // The volatile state, which a crash loses.
   private ManualTicker ticker;
   private Duration startedAt;
   private Tasks dispatcher;
@@ -72,7 +72,7 @@ final class Replica {
     this.sabotage = sabotage;
   }
 
-  /** Starts it, on what its disk holds. */
+  /** Starts the member from its disk. */
   void start(Duration now) {
     ticker = new ManualTicker();
     startedAt = now;
@@ -97,7 +97,7 @@ final class Replica {
     up = true;
   }
 
-  /** Reads are answered from here and now; nothing is proposed by this way. */
+  /** Serves reads locally; nothing is proposed through this path. */
   private StoreEngine.Seams seams() {
     return new StoreEngine.Seams(
         (command, timeout) -> CompletableFuture.failedFuture(new UnavailableException("unused")),
@@ -117,21 +117,21 @@ final class Replica {
     return up;
   }
 
-  /** Ends it; {@code random} says what of it the disk keeps. */
+  /** Crashes the member; {@code random} chooses what the disk keeps. */
   void crash(Random random) {
     Disk left = disk.afterCrash(random);
     end();
     disk = left;
   }
 
-  /** Ends it in good order. */
+  /** Stops the member gracefully. */
   void stop() {
     noteDurable();
     end();
     disk = disk.afterClose();
   }
 
-  /** The work in hand is done first, as whoever closes the state waits for it. */
+  /** Pending work runs first, because closing the state waits for it. */
   private void end() {
     up = false;
     proposed.clear();
@@ -140,7 +140,7 @@ final class Replica {
     engine.close();
   }
 
-  /** Applies {@code slots}, the next ones of the log, in one batch. */
+  /** Applies {@code slots}, the next log entries, in one batch. */
   List<Outcome> deliver(List<Slot> slots) {
     List<LogEntry> entries =
         slots.stream().filter(Slot::isCommand).map(s -> s.entry(isAwaited(s))).toList();
@@ -156,7 +156,7 @@ final class Replica {
     return outcomes;
   }
 
-  /** Whether somebody at this member waits for the answer; not the same at every member. */
+  /** Whether a caller on this member awaits the response. This differs between members. */
   boolean isAwaited(Slot slot) {
     return (slot.index() + self.hashCode()) % 3 != 0;
   }
@@ -199,14 +199,14 @@ final class Replica {
     }
   }
 
-  /** Puts it in charge of the leases. */
+  /** Promotes its lessor. */
   void promote(long term) {
     promotedTerm = term;
     lessor.promote(
         LessorListener.leaseStates(state), EXTENSION, new TermProposals(this, group, term));
   }
 
-  /** Takes it out of charge. */
+  /** Demotes its lessor. */
   void demote() {
     promotedTerm = 0;
     lessor.demote();
@@ -216,12 +216,12 @@ final class Replica {
         outcome -> outcome.completeExceptionally(new IndeterminateException("not leader")));
   }
 
-  /** The term in which it is in charge of the leases; zero if it is not. */
+  /** The term in which its lessor was promoted; zero if it is demoted. */
   long promotedTerm() {
     return promotedTerm;
   }
 
-  /** Asks its clock of leases to renew {@code id}; {@code isReceived} if the answer arrives. */
+  /** Renews {@code id} on its lessor; {@code isReceived} is whether the response arrives. */
   void renew(LeaseId id, boolean isReceived) {
     Duration call = now();
     LeaseCodec.Entry requested = state.leases().get(id);
@@ -260,7 +260,7 @@ final class Replica {
     ticker.advance(duration);
   }
 
-  /** Its time, which is that of all. */
+  /** Its clock, which all members share. */
   Duration now() {
     return startedAt.plusNanos(ticker.nanos());
   }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** A real directory; a copy of the files of an open storage stands for what a crash leaves. */
+/** A real directory. A crash is simulated by copying the files of the open storage. */
 final class RocksDisk implements Disk {
   private final Path root;
   private final int generation;
@@ -51,7 +51,7 @@ final class RocksDisk implements Disk {
     return new RocksDisk(root, generation);
   }
 
-  /** RocksDB may be clearing up meanwhile; a crash would catch it at one moment. */
+  /** RocksDB may delete files during the copy, whereas a crash captures a single moment. */
   private static void copy(Path from, Path to) throws IOException {
     while (!isCopied(from, to)) {
       DurableFiles.deleteTree(to);

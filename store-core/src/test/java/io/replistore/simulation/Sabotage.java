@@ -10,8 +10,8 @@ import io.replistore.simulation.ChangeList.Change;
 import java.util.List;
 
 /**
- * The places at which a fault can be built into a member, to see whether the simulation notices. As
- * it is, it does nothing. One object lives as long as the member, over all its crashes.
+ * Hooks for injecting a bug into a member, to check that the simulation detects it. The defaults do
+ * nothing. One instance lasts across all crashes of the member.
  */
 class Sabotage {
   /** The changes that are written instead of {@code changes}. */
@@ -24,7 +24,7 @@ class Sabotage {
     return snapshot;
   }
 
-  /** Whether a flush is carried out. */
+  /** Whether a flush is performed. */
   boolean isFlushed() {
     return true;
   }
@@ -32,17 +32,17 @@ class Sabotage {
   /** The content of {@code storage} was replaced by a snapshot; {@code before} is the old one. */
   void onRestored(OrderedStorage storage, List<Change> before) {}
 
-  /** What applies instead of {@code machine}, of a member that has just begun. */
+  /** Replaces the {@code machine} of a member that has just started. */
   StateMachine onStart(StateMachine machine) {
     return machine;
   }
 
-  /** What the clock of leases reads instead of {@code ticker}. */
+  /** Replaces the lessor's {@code ticker}. */
   Ticker leaseTicker(Ticker ticker) {
     return ticker;
   }
 
-  /** What hears of leases instead of {@code listener}. */
+  /** Replaces the lease {@code listener}. */
   LeaseListener leaseListener(LeaseListener listener) {
     return listener;
   }
@@ -52,7 +52,7 @@ class Sabotage {
     return listener;
   }
 
-  /** Whether a leader of the past is refused. */
+  /** Whether proposals from a deposed leader are rejected. */
   boolean isBoundToTerm() {
     return true;
   }

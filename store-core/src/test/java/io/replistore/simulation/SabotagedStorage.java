@@ -59,7 +59,7 @@ final class SabotagedStorage implements OrderedStorage {
     sabotage.onRestored(storage, before);
   }
 
-  /** Everything in {@code storage}, as what would write it. */
+  /** The whole content of {@code storage}, as a list of changes. */
   static List<Change> content(OrderedStorage storage) {
     ChangeList all = new ChangeList();
     try (StorageSnapshot snapshot = storage.snapshot()) {

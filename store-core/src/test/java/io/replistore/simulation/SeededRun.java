@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/** One run, of which the seed says everything. */
+/** One run, fully determined by its seed. */
 final class SeededRun {
-  /** Every so many seeds one is run on real files, and shorter. */
+  /** One in this many seeds runs on real files, with fewer steps. */
   private static final int ON_FILES_EVERY = 25;
 
   private static final int STEPS = 500;

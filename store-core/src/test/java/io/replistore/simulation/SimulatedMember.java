@@ -14,7 +14,7 @@ import io.replistore.core.engine.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
 
-/** What the public interface of a member wants to know of its cluster, and no test asks for. */
+/** A stub of the cluster state that a member's public API needs, but no test queries. */
 record SimulatedMember(MemberId self) implements ClusterState {
   @Override
   public String name() {

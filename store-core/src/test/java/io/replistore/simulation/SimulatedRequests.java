@@ -13,13 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** Makes up the commands of applications. */
+/** Generates application commands. */
 final class SimulatedRequests {
-  /** All keys that are ever used. */
+  /** All keys used in a run. */
   static final List<Bytes> KEYS = RandomRequests.KEYS;
 
   private static final int LEASES_MANY = 5;
-  private static final long ANSWER_BYTES_MAX = 1 << 30;
+  private static final long RESPONSE_BYTES_MAX = 1 << 30;
 
   private final Random random;
   private final RandomRequests requests;
@@ -35,7 +35,7 @@ final class SimulatedRequests {
     this.longLeasePercent = random.nextInt(100);
   }
 
-  /** A revision that can be read, or not any more, or not yet. */
+  /** A readable, compacted or future revision. */
   long revision() {
     requests.follow(truth.revision());
     return requests.revision().value();
@@ -69,7 +69,7 @@ final class SimulatedRequests {
       return new Command.Put(requests.put(), 0);
     } else if (dice < 57) {
       return new Command.Delete(
-          new Op.Delete(requests.range(), requests.deleteOptions()), ANSWER_BYTES_MAX);
+          new Op.Delete(requests.range(), requests.deleteOptions()), RESPONSE_BYTES_MAX);
     } else if (dice < 77) {
       return txn();
     } else if (dice < 95 || truth.leases().size() < LEASES_MANY) {
@@ -78,16 +78,16 @@ final class SimulatedRequests {
     return new Command.LeaseRevoke(requests.lease());
   }
 
-  /** One that gets past the checks that are made before anything is proposed. */
+  /** A command that passes the validation done before proposing. */
   private Command txn() {
     TxnRequest request = requests.txn();
     while (!TxnShape.keysChangedTwice(request).isEmpty()) {
       request = requests.txn();
     }
-    return new Command.Txn(request, ANSWER_BYTES_MAX, 0);
+    return new Command.Txn(request, RESPONSE_BYTES_MAX, 0);
   }
 
-  /** Some end soon; some are so long that what they have left is written down. */
+  /** Some leases expire soon; others are long enough to be checkpointed. */
   private Duration ttl() {
     if (random.nextInt(100) < longLeasePercent) {
       return Duration.ofMinutes(6 + random.nextInt(30));

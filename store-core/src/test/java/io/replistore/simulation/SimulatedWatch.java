@@ -16,11 +16,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch as an application holds it: when its member is gone, it is opened again at another one,
- * at the revision that it has come to. Compares everything that it is told with what happened.
+ * A watch as an application uses it: when its member stops, it resumes on another member at the
+ * revision that it has reached. Checks every signal against the history.
  *
- * <p>One rule says most of it: a signal up to revision {@code R} carries exactly the wanted events
- * between what was covered before and {@code R}.
+ * <p>The main rule: a signal up to revision {@code R} carries exactly the matching events between
+ * the previously covered revision and {@code R}.
  */
 final class SimulatedWatch implements WatchListener {
   private final Truth truth;
@@ -28,7 +28,7 @@ final class SimulatedWatch implements WatchListener {
   private final KeyRange range;
   private final WatchOptions options;
 
-  /** Everything up to this revision has been told, or is not wanted. */
+  /** All matching events up to this revision have been delivered. */
   private long covered;
 
   private @Nullable Replica replica;
@@ -44,21 +44,21 @@ final class SimulatedWatch implements WatchListener {
     this.options = options;
   }
 
-  /** Opens it at {@code at} for the first time. */
+  /** Opens the watch on {@code at} for the first time. */
   void open(Replica at) {
     covered = options.start().map(start -> start.value() - 1).orElse(at.revision());
     replica = at;
     watcher = at.watch(range, options, this);
   }
 
-  /** Opens it again, where it has come to. */
+  /** Reopens the watch at the revision that it has reached. */
   void resume(Replica at) {
     replica = at;
     watcher = at.watch(range, options.from(Revision.of(covered + 1)), this);
     coverage.count("watch resumed");
   }
 
-  /** Its member is gone, without a word. */
+  /** Its member has stopped without a final signal. */
   void lose() {
     replica = null;
     watcher = null;
@@ -68,17 +68,17 @@ final class SimulatedWatch implements WatchListener {
     return replica == other;
   }
 
-  /** Whether its member is gone, and it is to be opened again. */
+  /** Whether its member has stopped and it must be reopened. */
   boolean isLost() {
     return replica == null && !isOver();
   }
 
-  /** Whether it runs at a member. */
+  /** Whether it is open on a member. */
   boolean isOpen() {
     return replica != null && !isOver();
   }
 
-  /** Whether nothing more is to come, or nobody wants it. */
+  /** Whether it has ended or was closed. */
   boolean isOver() {
     return end != null || closing;
   }
@@ -95,7 +95,7 @@ final class SimulatedWatch implements WatchListener {
   @Override
   public void onSignal(WatchSignal signal) {
     if (replica == null) {
-      return; // what a member that crashed had left to say is heard by nobody
+      return; // a crashed member's remaining signals are dropped
     }
     try {
       check(end == null, "a call after the last", signal);
@@ -123,7 +123,10 @@ final class SimulatedWatch implements WatchListener {
       coverage.count("watch compacted");
     } else {
       end = signal;
-      check(closing && signal.equals(new WatchSignal.Closed(null)), "nobody closed it", signal);
+      check(
+          closing && signal.equals(new WatchSignal.Closed(null)),
+          "it was not closed by the application",
+          signal);
     }
   }
 
@@ -177,11 +180,11 @@ final class SimulatedWatch implements WatchListener {
     }
   }
 
-  /** With nothing going on any more, it has ended or been told all that it wants. */
+  /** Once the simulation is idle, it has ended or received all matching events. */
   void checkComplete() {
     List<Event> missed = wanted(covered + 1, truth.revision());
     if (!isOver() && !missed.isEmpty()) {
-      throw new AssertionError(this + " was never told of " + missed);
+      throw new AssertionError(this + " never received " + missed);
     }
   }
 

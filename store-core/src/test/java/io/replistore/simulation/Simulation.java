@@ -12,10 +12,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Some members behind one log. What is appended to it counts as agreed on; everything else is left
- * to chance, on one thread, and said by the seed: when and in which batches members apply it, when
- * they crash, what their disks keep, who leads and who knows it, how the time passes, and when
- * watchers get their turn.
+ * Several members on one log, where every appended entry counts as committed. Everything runs on
+ * one thread, and the seed determines the rest: when and in which batches members apply entries,
+ * when they crash, what their disks keep, which member leads and which members know it, how time
+ * advances, and when watchers run.
  */
 final class Simulation {
   static final StoreLimits LIMITS =
@@ -36,16 +36,16 @@ final class Simulation {
   private final List<SimulatedWatch> watches = new ArrayList<>();
   private final List<Choice> choices = new ArrayList<>();
 
-  /** How many of the times that pass are brief, for one that is long. */
+  /** The number of short clock advances for each long one. */
   private final int briefPasses;
 
   private record Choice(int weight, Runnable step) {}
 
   /**
-   * A run that has not begun.
+   * Creates a run without starting it.
    *
-   * @param disks makes the disk of a member with a directory of its own
-   * @param sabotage of the first member; all others are as they are
+   * @param disks creates a member's disk in its own directory
+   * @param sabotage applies to the first member only
    */
   Simulation(
       long seed, Path directory, Function<Path, Disk> disks, Sabotage sabotage, Coverage coverage) {
@@ -63,7 +63,7 @@ final class Simulation {
     makeChoices();
   }
 
-  /** Each run has its own idea of what is frequent. */
+  /** Each run has its own step frequencies. */
   private void makeChoices() {
     choose(50, this::request);
     choose(60, withAny(members::hasMoreFor, this::deliver));
@@ -75,7 +75,7 @@ final class Simulation {
     choose(4, withAny(Replica::isUp, this::crash));
     choose(2, withAny(Replica::isUp, this::stop));
     choose(8, withAny(r -> !r.isUp(), members::start));
-    choose(20, withAny(r -> !members.isLed() && members.canLead(r), members::elect));
+    choose(20, withAny(r -> !members.hasLeader() && members.canLead(r), members::elect));
     choose(2, withAny(members::canLead, members::elect));
     choose(1, withAny(r -> r.isUp() && r.promotedTerm() != 0, members::demote));
     choose(10, members::promoteSoon);
@@ -103,7 +103,7 @@ final class Simulation {
     };
   }
 
-  /** Takes {@code count} steps, then lets everybody recover, and sees that all end up the same. */
+  /** Runs {@code count} steps, then lets all members recover and checks that they converge. */
   void run(int count) {
     try {
       for (int i = 0; i < count; i++) {
@@ -131,7 +131,7 @@ final class Simulation {
   }
 
   private void request() {
-    if (members.isLed()) {
+    if (members.hasLeader()) {
       members.request(requests.next());
     }
   }
@@ -146,7 +146,7 @@ final class Simulation {
     }
   }
 
-  /** Mostly a moment, now and then so long that leases end, or are written down. */
+  /** Usually a short time, occasionally long enough for leases to expire or be checkpointed. */
   private void passTime() {
     members.pass(
         switch (random.nextInt(briefPasses)) {
@@ -202,12 +202,12 @@ final class Simulation {
     members.invariants().checkPast(replica, requests.revision());
   }
 
-  /** Everybody comes back, one leads, all is applied: then nothing may be missing anywhere. */
+  /** Recovers all members, elects a leader and applies the log. Then nothing may be missing. */
   private void recover() {
     members.note("recovery");
     members.reconnect();
     members.all().stream().filter(r -> !r.isUp()).forEach(members::start);
-    if (!members.isLed()) {
+    if (!members.hasLeader()) {
       withAny(members::canLead, members::elect).run();
     }
     catchUp();
@@ -218,7 +218,7 @@ final class Simulation {
       catchUp();
     }
     if (!truth.leases().isEmpty()) {
-      throw new AssertionError("leases never end: " + truth.leases());
+      throw new AssertionError("leases never expire: " + truth.leases());
     }
     while (watches.stream().anyMatch(SimulatedWatch::isLost)) {
       resumeWatch(members.all().get(random.nextInt(members.all().size())));

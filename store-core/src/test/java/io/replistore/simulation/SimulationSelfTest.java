@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The simulation can fail: one member with a fault is enough, within a few seeds. That it passes
- * without one is {@link SimulationTest}.
+ * The simulation detects a bug in one member within a few seeds. {@link SimulationTest} shows that
+ * it passes without bugs.
  */
 class SimulationSelfTest {
   private static final int SEEDS_MAX = 300;
@@ -20,11 +20,11 @@ class SimulationSelfTest {
   @ParameterizedTest
   @EnumSource
   @Tag("slow")
-  void run_memberWithBug_isNoticed(Bug bug) {
-    assertThat(seedsToNotice(bug)).as("seeds to notice %s", bug).isLessThanOrEqualTo(SEEDS_MAX);
+  void run_memberWithBug_isDetected(Bug bug) {
+    assertThat(seedsToDetect(bug)).as("seeds to detect %s", bug).isLessThanOrEqualTo(SEEDS_MAX);
   }
 
-  private int seedsToNotice(Bug bug) {
+  private int seedsToDetect(Bug bug) {
     for (int tried = 1; tried <= SEEDS_MAX; tried++) {
       int seed = bug.firstSeed() + tried - 1;
       try {

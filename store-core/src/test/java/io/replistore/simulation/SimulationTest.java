@@ -12,12 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Members that crash, lag, lead and lose their leadership come to the same state, and tell watchers
- * and holders of leases nothing but the truth.
+ * Members that crash, lag, and gain and lose leadership reach the same state, and report only
+ * correct results to watchers and lease holders.
  *
- * <p>A failure tells its seed. {@code -Dreplistore.simulation.seed=42} runs just that one, {@code
- * -Dreplistore.simulation.seeds=1000} runs as many, from {@code -Dreplistore.simulation.first=1}
- * on.
+ * <p>A failure reports its seed. {@code -Dreplistore.simulation.seed=42} runs only that seed.
+ * {@code -Dreplistore.simulation.seeds=1000} runs that many, starting at {@code
+ * -Dreplistore.simulation.first=1}.
  */
 @Tag("heavy")
 class SimulationTest {
@@ -35,7 +35,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void run_anySeed_nothingButTheTruth(long seed) {
+  void run_anySeed_matchesTheModel(long seed) {
     SeededRun.run(seed, directory, COVERAGE);
   }
 
@@ -49,7 +49,7 @@ class SimulationTest {
                   "replayed",
                   "snapshot loaded",
                   "promoted",
-                  "leader of the past refused",
+                  "deposed leader rejected",
                   "lease expired",
                   "lease renewed",
                   "lease checkpoint",

@@ -5,9 +5,9 @@ import io.replistore.core.command.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place of the log.
+ * A log entry.
  *
- * @param command what to do; null for the entry with which a term begins
+ * @param command the command; null for the first entry of a term
  */
 record Slot(long index, long term, @Nullable Command command) {
   boolean isCommand() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class StorageFault {
   private StorageFault() {}
 
-  /** Writes {@code fault} of the changes of each commit. */
+  /** Applies {@code fault} to the changes of each commit. */
   static Sabotage writing(UnaryOperator<List<Change>> fault) {
     return new Sabotage() {
       @Override
@@ -45,7 +45,7 @@ final class StorageFault {
     return change.table() == table && change.key()[0] == part;
   }
 
-  /** Does not see one in {@code every} of the changes when it reads the past for watchers. */
+  /** Skips one in {@code every} changes when it reads the history for watchers. */
   static Sabotage skippingInCatchUp(int every) {
     int[] count = new int[1];
     return new Sabotage() {
@@ -70,7 +70,7 @@ final class StorageFault {
     @Override
     public StorageIterator iterator(Table table, byte[] from, byte @Nullable [] to) {
       StorageIterator iterator = snapshot.iterator(table, from, to);
-      // Only the reader of events walks the revisions without an end.
+      // Only the event reader iterates over revisions without an upper bound.
       if (table == Table.REVISIONS && to == null && iterator.isValid() && chance.strikes()) {
         iterator.next();
       }

@@ -4,7 +4,7 @@ import io.replistore.core.threads.Dispatcher;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A thread pool whose work is done when the simulation says so, on its only thread. */
+/** An executor whose tasks the simulation runs on its single thread. */
 final class Tasks implements Dispatcher {
   private static final int TASKS_MAX = 100_000;
 
@@ -18,7 +18,7 @@ final class Tasks implements Dispatcher {
   @Override
   public void settle() {}
 
-  /** Does one task, if there is any. */
+  /** Runs one task, if there is one. */
   void runOne() {
     Runnable task = tasks.pollFirst();
     if (task != null) {
@@ -29,7 +29,7 @@ final class Tasks implements Dispatcher {
   void runAll() {
     for (int count = 0; !tasks.isEmpty(); count++) {
       if (count > TASKS_MAX) {
-        throw new AssertionError("the tasks do not come to an end");
+        throw new AssertionError("the tasks do not terminate");
       }
       runOne();
     }

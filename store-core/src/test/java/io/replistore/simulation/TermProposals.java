@@ -5,7 +5,7 @@ import io.replistore.core.lease.LeaseProposals;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What the clock of leases of a member proposes while it is in charge in one term. */
+/** The proposals of a member's lessor during one term as leader. */
 record TermProposals(Replica replica, Group group, long term) implements LeaseProposals {
   @Override
   public CompletableFuture<?> expire(List<Command.GrantedLease> leases) {

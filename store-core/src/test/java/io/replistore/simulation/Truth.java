@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every member must come to: a plain model of the store carries out each command as soon as it
- * is in the log, and remembers everything.
+ * The expected state of every member: a simple model that executes each command as soon as it is
+ * appended, and keeps the full history.
  */
 final class Truth {
   private final ModelStore model;
@@ -42,8 +42,8 @@ final class Truth {
    * The store after a log entry.
    *
    * @param entries all keys
-   * @param leases all leases, as the table holds them
-   * @param size what all that counts
+   * @param leases all leases, as stored in the table
+   * @param size the total size that counts toward the quota
    */
   record State(
       long revision,
@@ -69,7 +69,7 @@ final class Truth {
     return events.computeIfAbsent(revision, r -> new ArrayList<>());
   }
 
-  /** Carries out the command at {@code index} of the log; null for an entry of the log's own. */
+  /** Executes the command at {@code index}; the command is null for an internal log entry. */
   void append(long index, @Nullable Command command) {
     if (command != null) {
       outcomes.put(index, outcome(index, command));
@@ -169,13 +169,13 @@ final class Truth {
     }
   }
 
-  /** Whether {@code lease} is there, and not another one with its id. */
+  /** Whether {@code lease} exists, rather than another lease with the same ID. */
   boolean exists(GrantedLease lease) {
     LeaseCodec.Entry entry = leases.get(lease.id());
     return entry != null && entry.grantedIndex() == lease.grantedIndex();
   }
 
-  /** All leases that there are. */
+  /** All existing leases. */
   List<GrantedLease> leases() {
     return leases.entrySet().stream()
         .map(lease -> new GrantedLease(lease.getKey(), lease.getValue().grantedIndex()))
@@ -186,7 +186,7 @@ final class Truth {
     return model.revision().value();
   }
 
-  /** What came of the command at {@code index}. */
+  /** The outcome of the command at {@code index}. */
   Outcome outcome(long index) {
     return outcomes.get(index);
   }
@@ -196,7 +196,7 @@ final class Truth {
     return byIndex.floorEntry(index).getValue();
   }
 
-  /** All keys as they were at {@code revision}, however long ago. */
+  /** All keys at {@code revision}, even if it was compacted. */
   NavigableMap<Bytes, KeyValue> entriesAt(long revision) {
     return states.get((int) revision);
   }

@@ -12,11 +12,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 
-/** A hub that signals something else than what happened. */
+/** A hub that sends incorrect signals. */
 final class WatchFault {
   private WatchFault() {}
 
-  /** Signals what {@code fault} makes of one signal. */
+  /** Passes each signal through {@code fault}. */
   static Sabotage signalling(Function<WatchSignal, List<WatchSignal>> fault) {
     return new Sabotage() {
       @Override

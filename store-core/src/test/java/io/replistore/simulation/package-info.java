@@ -1,5 +1,5 @@
 /**
- * Deterministic simulation: several members behind a log that is agreed on by definition, with a
- * clock, a disk and threads that the simulation moves. One seed is one run.
+ * Deterministic simulation of several members on a log whose entries are committed by definition.
+ * The simulation controls the clock, the disks and the threads, and one seed determines one run.
  */
 package io.replistore.simulation;

@@ -12,12 +12,12 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The codecs that come with the library: pairs, and total. */
+/** The built-in codecs round-trip every value and reject invalid bytes. */
 class CodecTest {
   private static final Random RANDOM = new Random(11);
 
   @Test
-  void utf8_anyText_comesBack() {
+  void utf8_anyText_roundTrips() {
     for (String text : List.of("", "a", "ä", "€", "\ud83d\ude00", "\u0000", "\uffff")) {
       assertThat(Codec.utf8().decode(Codec.utf8().encode(text))).isEqualTo(text);
     }
@@ -25,7 +25,7 @@ class CodecTest {
   }
 
   @Test
-  void utf8_halfAPair_isRejected() {
+  void utf8_unpairedSurrogate_isRejected() {
     assertThatThrownBy(() -> Codec.utf8().encode("\ud83d"))
         .isInstanceOf(InvalidArgumentException.class);
   }
@@ -41,7 +41,7 @@ class CodecTest {
   }
 
   @Test
-  void int64_randomNumbers_comeBackAndKeepTheirOrder() {
+  void int64_randomNumbers_roundTripAndKeepTheirOrder() {
     for (int i = 0; i < 1_000; i++) {
       long a = RANDOM.nextLong();
       long b = RANDOM.nextBoolean() ? RANDOM.nextLong() : a + RANDOM.nextInt(3) - 1;
@@ -52,7 +52,7 @@ class CodecTest {
   }
 
   @Test
-  void decode_randomBytes_givesWhatIsEncodedToThemOrRejects() {
+  void decode_randomBytes_roundTripsOrRejects() {
     for (int i = 0; i < 5_000; i++) {
       byte[] random = new byte[RANDOM.nextInt(10)];
       RANDOM.nextBytes(random);
@@ -86,7 +86,7 @@ class CodecTest {
   }
 
   @Test
-  void of_twoFunctions_isTheirPair() {
+  void of_twoFunctions_encodesAndDecodesWithThem() {
     Codec<UUID> ids =
         Codec.of(id -> Bytes.utf8(id.toString()), bytes -> UUID.fromString(bytes.utf8()));
     UUID id = new UUID(1, 2);

@@ -8,7 +8,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.lease.LeaseId;
 import org.junit.jupiter.api.Test;
 
-/** However the key and the operand are written, the condition is the same. */
+/** All overloads for keys and operands build the same condition. */
 class CompareTest {
   private static final Bytes KEY = Bytes.utf8("k");
   private static final KeyRange RANGE = KeyRange.single(KEY);
@@ -26,7 +26,7 @@ class CompareTest {
   }
 
   @Test
-  void exists_isAboutTheVersion() {
+  void exists_comparesTheVersion() {
     assertThat(Compare.exists("k"))
         .isEqualTo(Compare.exists(KEY))
         .isEqualTo(Compare.exists(RANGE))

@@ -12,7 +12,7 @@ class OpTest {
   private static final Bytes KEY = Bytes.utf8("k");
 
   @Test
-  void shortForms_areTheLongOnesWithDefaults() {
+  void shortForms_equalLongFormsWithDefaults() {
     assertThat(Op.put("k", "v")).isEqualTo(Op.put(KEY, Bytes.utf8("v")));
     assertThat(Op.range(KeyRange.all())).isEqualTo(Op.range(KeyRange.all(), o -> o));
     assertThat(Op.delete("k")).isEqualTo(Op.delete(KEY));
@@ -20,7 +20,7 @@ class OpTest {
     assertThat(Op.get("k")).isEqualTo(Op.range(KeyRange.single(KEY)));
   }
 
-  /** Inside, no value means the one that is there; nobody must get that by accident. */
+  /** Internally a null value means "keep the current value", which must not happen by accident. */
   @Test
   void put_nullValue_isRejected() {
     assertThatThrownBy(() -> Op.put(KEY, null)).isInstanceOf(NullPointerException.class);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What the comments of the options say about bounds. */
+/** The bounds that the options' Javadoc specifies. */
 class OptionBoundsTest {
   private static final List<Consumer<Duration>> TIMEOUTS =
       List.of(
@@ -23,7 +23,7 @@ class OptionBoundsTest {
           TxnOptions.DEFAULT::timeout);
 
   @Test
-  void timeout_atItsBounds_isTaken() {
+  void timeout_atItsBounds_isAccepted() {
     for (Consumer<Duration> timeout : TIMEOUTS) {
       timeout.accept(Duration.ofNanos(1));
       timeout.accept(Duration.ofDays(1));
@@ -55,7 +55,7 @@ class OptionBoundsTest {
   }
 
   @Test
-  void limit_notPositive_isRejectedByItsValue() {
+  void limit_notPositive_isRejectedWithItsValue() {
     assertThatThrownBy(() -> RangeOptions.DEFAULT.limit(0))
         .isInstanceOf(InvalidArgumentException.class)
         .hasMessageContaining("at least 1: 0");

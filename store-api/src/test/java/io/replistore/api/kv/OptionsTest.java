@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What options refuse, also when they are made without the help of their methods. */
+/** Validation of options, including those built directly through their constructors. */
 class OptionsTest {
   private static final Duration LONGEST = Duration.ofDays(1);
 
@@ -81,7 +81,7 @@ class OptionsTest {
   }
 
   @Test
-  void range_setters_changeOnePartEach() {
+  void range_setters_changeOneFieldEach() {
     RangeOptions options =
         RangeOptions.DEFAULT
             .atRevision(Revision.of(3))
@@ -129,7 +129,7 @@ class OptionsTest {
   }
 
   @Test
-  void put_emptyKey_isRejectedWhereItIsMade() {
+  void put_emptyKey_isRejectedOnConstruction() {
     assertThatThrownBy(() -> Op.put("", "v")).isInstanceOf(EmptyKeyException.class);
     assertThatThrownBy(() -> Op.touch(Bytes.empty(), o -> o)).isInstanceOf(EmptyKeyException.class);
     assertThatThrownBy(() -> Op.get("")).isInstanceOf(EmptyKeyException.class);
@@ -145,7 +145,7 @@ class OptionsTest {
   }
 
   @Test
-  void compare_operators_holdAsTheirNamesReport() {
+  void compare_operators_matchTheirNames() {
     assertThat(Compare.Operator.EQUAL.holds(0)).isTrue();
     assertThat(Compare.Operator.EQUAL.holds(1)).isFalse();
     assertThat(Compare.Operator.NOT_EQUAL.holds(-1)).isTrue();
