@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.assertj.core.api.ThrowableAssert;
 
-/** A call that may wait, on a thread of its own. */
+/** Runs a blocking call on its own thread. */
 public final class Attempt<T> {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -23,7 +23,7 @@ public final class Attempt<T> {
     thread.start();
   }
 
-  /** Begins {@code call}. */
+  /** Starts {@code call}. */
   public static <T> Attempt<T> of(Callable<T> call) {
     return new Attempt<>(call);
   }
@@ -41,12 +41,12 @@ public final class Attempt<T> {
     result.complete(value);
   }
 
-  /** Whether it still waits. */
+  /** Whether the call is still blocked. */
   public boolean isWaiting() {
     return !result.isDone();
   }
 
-  /** Waits until its thread stands still, or the call has ended. */
+  /** Waits until the thread blocks or the call has ended. */
   public void awaitWaiting() {
     await()
         .atMost(TIMEOUT)
@@ -55,12 +55,11 @@ public final class Attempt<T> {
         .until(() -> thread.getState() == Thread.State.WAITING || result.isDone());
   }
 
-  /** The outcome, once there is one. */
+  /** The outcome of the call. */
   public CompletableFuture<T> result() {
     return result;
   }
 
-  /** Interrupts it. */
   public void interrupt() {
     thread.interrupt();
   }
@@ -71,12 +70,12 @@ public final class Attempt<T> {
     return interruptedAtEnd;
   }
 
-  /** What it gave, waiting for it. */
+  /** Waits for the call and returns its result. */
   public T value() {
     return result.join();
   }
 
-  /** What it threw, waiting for it. */
+  /** Waits for the call and returns its exception. */
   public Throwable failure() {
     return ThrowableAssert.catchThrowable(
         () -> {

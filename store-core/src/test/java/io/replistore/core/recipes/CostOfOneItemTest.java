@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A call about one item costs about the same among five times as many. The measure is what the
- * caller allocates, which does not depend on the machine's load.
+ * A call on one item costs about the same with 5x as many items. The cost is measured as the
+ * caller's allocation, which does not depend on the machine's load.
  */
 @Tag("heavy")
 class CostOfOneItemTest {

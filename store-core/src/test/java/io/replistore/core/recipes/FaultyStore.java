@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
-/** A store as one process sees it whose network fails. */
+/** A store as seen by a process with a faulty network. */
 public final class FaultyStore {
   private final ReplicatedStore store;
   private final Deque<Fault> faults = new ArrayDeque<>();
@@ -36,15 +36,15 @@ public final class FaultyStore {
   private final AtomicReference<Error> error = new AtomicReference<>();
   private volatile boolean unreachable;
 
-  /** What may happen to a change. */
+  /** The faults that can hit a write. */
   public enum Fault {
-    /** It is carried out, but the answer is lost. */
+    /** The write is applied, but the response is lost. */
     RESPONSE_LOST,
-    /** It is carried out, but there is no memory for the answer. */
+    /** The write is applied, but there is no memory for the response. */
     NO_MEMORY,
-    /** It is carried out much later, when nobody expects it any more; the outcome is unknown. */
+    /** The outcome is unknown, and the write is applied much later. */
     EXECUTED_LATE,
-    /** It is certainly not carried out. */
+    /** The write is definitely not applied. */
     REJECTED
   }
 
@@ -78,35 +78,33 @@ public final class FaultyStore {
             });
   }
 
-  /** What happens to the next changes, in order. */
-  public void next(Fault... coming) {
-    faults.addAll(List.of(coming));
+  /** Sets the faults of the next writes, in order. */
+  public void next(Fault... injected) {
+    faults.addAll(List.of(injected));
   }
 
-  /**
-   * The next transaction that somebody waits for is carried out, and then throws {@code coming}.
-   */
-  public void throwAfterNext(Error coming) {
-    error.set(coming);
+  /** The next blocking transaction is applied, and then throws {@code injected}. */
+  public void throwAfterNext(Error injected) {
+    error.set(injected);
   }
 
-  /** How often watchers were asked for. */
+  /** The number of watch requests. */
   public int watches() {
     return watches.get();
   }
 
-  /** Whether there is no leader from now on: requests are refused, those that read as well. */
+  /** Simulates having no leader: all requests are rejected, including reads. */
   public void setUnreachable(boolean now) {
     unreachable = now;
   }
 
-  /** No fault comes any more; what is late may still be carried out. */
+  /** Stops injecting faults. Delayed writes may still be applied. */
   public void heal() {
     unreachable = false;
     faults.clear();
   }
 
-  /** Carries out what is late. */
+  /** Applies the delayed writes. */
   public void executeLate() {
     while (!late.isEmpty()) {
       late.poll().run();
@@ -129,7 +127,7 @@ public final class FaultyStore {
     };
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // it is the answer, like any other
+  @SuppressWarnings("FutureReturnValueIgnored") // the future is the proxied call's return value
   private Object change(Method method, Object[] args, Object target, boolean onlyReads)
       throws Throwable {
     if (unreachable) {
@@ -169,7 +167,7 @@ public final class FaultyStore {
     }
   }
 
-  /** Is committed as {@link AsyncStore#txn}, with the same faults. */
+  /** Commits through {@link AsyncStore#txn}, with the same faults. */
   private final class FaultyTxn implements Txn {
     private final List<Compare> compares = new ArrayList<>();
     private final List<Op> success = new ArrayList<>();

@@ -8,7 +8,7 @@ import io.replistore.core.recipes.queue.QueueContract;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 
-/** The contracts of the recipes, on the store in memory with threads of its own. */
+/** The recipe contracts on an in-memory store with real threads. */
 class InMemoryManyClientsTest {
   private final ReplicatedStore store = InMemoryStore.create();
 

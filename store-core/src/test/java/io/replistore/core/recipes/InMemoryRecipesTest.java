@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 
-/** The contracts of the recipes, in memory with a clock of the test's own. */
+/** The recipe contracts on an in-memory store with a manual clock. */
 class InMemoryRecipesTest {
   private final ManualTicker ticker = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker));

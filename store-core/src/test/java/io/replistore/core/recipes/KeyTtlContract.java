@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a put with a TTL promises, on any store. */
+/** The guarantees of a put with a TTL, on any store. */
 public abstract class KeyTtlContract extends RecipeContract {
   private LeaseId put(String key) {
     store().kv().put(key, "1", o -> o.ttl(LONG));

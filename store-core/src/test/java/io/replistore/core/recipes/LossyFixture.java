@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 
-/** A store in memory, and recipes over it whose outcomes get lost as a test says. */
+/** An in-memory store, and recipes on it whose outcomes are lost as the test specifies. */
 public final class LossyFixture implements AutoCloseable {
   public final ManualTicker clock = new ManualTicker();
   public final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
@@ -36,18 +36,20 @@ public final class LossyFixture implements AutoCloseable {
         .over(part);
   }
 
-  /** The fates of the next changes; those after them are answered. */
+  /** Sets the faults of the next writes; later writes succeed. */
   public void next(Fate... planned) {
     fates.addAll(List.of(planned));
   }
 
-  /** The next change has that fate, and interrupts the thread that makes it. */
+  /** The next write has this fault, and interrupts the calling thread. */
   public void interruptAtNext(Fate fate) {
     interrupts = true;
     next(fate);
   }
 
-  /** The store as a client sees it of whose changes one in three loses its outcome, never two. */
+  /**
+   * The store as seen by a client that loses the outcome of one write in three, never two in a row.
+   */
   public ReplicatedStore randomly(Random random) {
     Fate[] all = Fate.values();
     boolean[] lost = {false};

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** A store of which the outcomes of transactions that change something can get lost. */
+/** A store that can lose the outcomes of write transactions. */
 public final class LossyStore {
   private final ReplicatedStore store;
   private final Supplier<Fate> fates;
@@ -21,13 +21,15 @@ public final class LossyStore {
 
   /** What happens to a transaction. */
   public enum Fate {
-    /** It is carried out, and answered. */
+    /** It is applied, and the response arrives. */
     RESPONDED,
-    /** It is carried out, but the answer is lost. */
+    /** It is applied, but the response is lost. */
     RESPONSE_LOST,
-    /** It is never carried out, but nobody knows. */
+    /** It is never applied, and the outcome is unknown. */
     REQUEST_LOST,
-    /** It is carried out after the next one, or when {@link #deliver} says so; nobody knows. */
+    /**
+     * It is applied after the next transaction or by {@link #deliver}, and the outcome is unknown.
+     */
     DELAYED
   }
 
@@ -36,7 +38,7 @@ public final class LossyStore {
     this.fates = fates;
   }
 
-  /** Carries out what is on its way. */
+  /** Applies the delayed transactions. */
   public void deliver() {
     List<Txn> late = List.copyOf(delayed);
     delayed.clear();

@@ -10,20 +10,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** What the contracts of recipes share: they hold for any store, through any of its members. */
+/** Base class for recipe contracts that hold for any store, through any of its members. */
 public abstract class ManyClientsContract {
-  /** Longer than anything takes; nothing waits for it unless it fails. */
+  /** A timeout that only a failing test reaches. */
   protected static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** The store as client {@code number} sees it: another member for each, if there are several. */
+  /** The store for client {@code number}. Clients use different members if there are several. */
   protected abstract ReplicatedStore store(int number);
 
-  /** The recipes as client {@code number} sees them. */
+  /** The recipes for client {@code number}. */
   protected final Coordination client(int number) {
     return store(number).coordination();
   }
 
-  /** Runs {@code task} for so many clients at the same time, and gives what each of them gave. */
+  /** Runs {@code task} concurrently for that many clients, and returns their results. */
   protected static <T> List<T> together(int clients, IntFunction<T> task) {
     List<CompletableFuture<T>> running =
         IntStream.range(0, clients)

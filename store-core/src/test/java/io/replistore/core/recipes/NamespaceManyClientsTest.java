@@ -8,7 +8,7 @@ import io.replistore.core.recipes.queue.QueueContract;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 
-/** The contracts of the recipes, in a namespace of a store in memory. */
+/** The recipe contracts in a namespace of an in-memory store. */
 class NamespaceManyClientsTest {
   private final ReplicatedStore whole = InMemoryStore.create();
   private final ReplicatedStore store = whole.namespace("/part/");

@@ -8,7 +8,7 @@ import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.ManualTicker;
 
-/** A process that uses a store in memory, with a session of its own, and can be paused or die. */
+/** A simulated process with its own session on an in-memory store. It can be paused or killed. */
 public final class OtherProcess {
   private final PausableTicker ticker;
   private final SessionSource sessions;
@@ -18,7 +18,7 @@ public final class OtherProcess {
     this(store, store, clock);
   }
 
-  /** One that has its session from {@code store}, and sees {@code part} of it, or sees it so. */
+  /** Takes its session from {@code store}, and accesses the data through {@code part}. */
   public OtherProcess(ReplicatedStore store, ReplicatedStore part, ManualTicker clock) {
     ticker = new PausableTicker(clock);
     Recipes all = new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, ticker)));
@@ -26,7 +26,7 @@ public final class OtherProcess {
     recipes = all.over(part);
   }
 
-  /** Its default session, for recipes that a test puts together itself. */
+  /** Its default session, for recipes that a test builds itself. */
   public SessionSource sessions() {
     return sessions;
   }
@@ -35,7 +35,7 @@ public final class OtherProcess {
     return recipes;
   }
 
-  /** Nothing is renewed from now on. */
+  /** Stops renewing its lease. */
   public void pause() {
     ticker.pause();
   }

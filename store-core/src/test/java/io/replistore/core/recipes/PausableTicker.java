@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The clock as a process sees it that can be paused: its time goes on, but what falls due meanwhile
- * runs only when it wakes up, as after a long garbage collection.
+ * The clock of a process that can be paused, as by a long garbage collection: time advances, but
+ * due tasks run only after the process resumes.
  */
 public final class PausableTicker implements Ticker {
   private final ManualTicker clock;

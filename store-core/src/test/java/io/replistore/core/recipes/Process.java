@@ -10,7 +10,7 @@ import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 
-/** One of several processes that use the same store: with a clock and a network of its own. */
+/** One of several simulated processes on the same store, each with its own clock and network. */
 public final class Process implements AutoCloseable {
   public final PausableTicker ticker;
   public final FaultyStore network;
@@ -28,12 +28,12 @@ public final class Process implements AutoCloseable {
     return recipesOver(store);
   }
 
-  /** Those in a part of the store. */
+  /** The recipes in a namespace. */
   public Coordination recipesOver(ReplicatedStore part) {
     return new Recipes(context).over(part);
   }
 
-  /** A session as recipes use it, in a part of the store. */
+  /** An internal session in a namespace. */
   public BoundSession session(ReplicatedStore part, Duration ttl) {
     return context.open(InternalAccess.of(part), new SessionOptions(ttl));
   }

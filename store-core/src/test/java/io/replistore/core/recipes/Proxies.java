@@ -5,14 +5,14 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 
-/** Wraps objects behind their interface, so that a test can change what single calls do. */
+/** Creates interface proxies, so that a test can override individual calls. */
 public final class Proxies {
   private Proxies() {}
 
-  /** What a call does instead. */
+  /** Handles an intercepted call. */
   @FunctionalInterface
   public interface Call {
-    /** Answers the call, or throws what it should throw. */
+    /** Returns the call's result, or throws its exception. */
     Object on(Method method, Object[] args) throws Throwable;
   }
 

@@ -16,7 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** What the contract tests of all recipes need of the store that they run on. */
+/** Base class that gives the recipe contract tests access to their store. */
 public abstract class RecipeContract {
   /** Longer than any test takes. */
   protected static final Duration LONG = Duration.ofSeconds(60);
@@ -28,7 +28,7 @@ public abstract class RecipeContract {
   /** The store; the same one during a test. */
   protected abstract ReplicatedStore store();
 
-  /** Returns when that much time has passed on the clock of the store. */
+  /** Returns once that much time has passed on the store's clock. */
   protected abstract void letPass(Duration duration);
 
   /** The recipes of the store. */
@@ -36,7 +36,7 @@ public abstract class RecipeContract {
     return store().coordination();
   }
 
-  /** The keys below {@code /coordination/directory}, in the order in which they were made. */
+  /** The keys under {@code /coordination/directory}, in creation order. */
   protected final List<KeyValue> queue(String directory) {
     return store()
         .kv()
@@ -56,7 +56,7 @@ public abstract class RecipeContract {
     eventually(() -> queue(directory).size() == size);
   }
 
-  /** Whether a change that is guarded by {@code held} goes through. */
+  /** Whether a write guarded by {@code held} succeeds. */
   protected final boolean canWrite(Fenced held) {
     Bytes token = Bytes.utf8(held.token().toString());
     return store()
@@ -67,7 +67,7 @@ public abstract class RecipeContract {
         .succeeded();
   }
 
-  /** Fails unless {@code held} is lost for good. */
+  /** Fails unless {@code held} is permanently lost. */
   protected final void assertLost(Fenced held) {
     assertThat(held.isHeld()).isFalse();
     assertThat(canWrite(held)).isFalse();

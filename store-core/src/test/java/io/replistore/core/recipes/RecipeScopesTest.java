@@ -36,7 +36,7 @@ class RecipeScopesTest {
   }
 
   @Test
-  void namespaces_haveLocksOfTheirOwnOnOneSession() {
+  void namespaces_haveSeparateLocksOnOneSession() {
     ReplicatedStore a = store.namespace("/a/");
     ReplicatedStore b = store.namespace("/b/");
     HeldLock inA = a.coordination().lock("l").lock(LONG);
@@ -54,7 +54,7 @@ class RecipeScopesTest {
   }
 
   @Test
-  void readOnly_rejectsWhatChangesAndShowsTheRest() {
+  void readOnly_rejectsWritesAndAllowsReads() {
     Candidacy leading = store.coordination().election("e").join("a", candidate);
     int leases = store.leases().list().leases().size();
     Coordination view = store.readOnly().coordination();
@@ -89,7 +89,7 @@ class RecipeScopesTest {
   }
 
   @Test
-  void storeClosed_whoWaitsAndWhoHoldsIsNotified() {
+  void storeClosed_notifiesWaitersAndHolders() {
     HeldLock held = store.coordination().lock("l").lock(LONG);
     List<String> losses = new ArrayList<>();
     held.onLost(reason -> losses.add(reason.name()));

@@ -17,12 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What barriers and latches promise on every store. */
+/** The guarantees of barriers and latches, on any store. */
 public abstract class BarrierContract extends ManyClientsContract {
   private static final int CLIENTS = 3;
 
   @Test
-  public void barrier_released_letsAllResume() {
+  public void barrier_released_releasesAllWaiters() {
     SharedBarrier barrier = client(0).barrier("b");
     assertThat(barrier.hold()).isTrue();
     assertThat(client(1).barrier("b").hold()).isFalse();
@@ -43,7 +43,7 @@ public abstract class BarrierContract extends ManyClientsContract {
   }
 
   @Test
-  public void latch_countedDownByAll_letsAllResume() {
+  public void latch_countedDownByAll_releasesAllWaiters() {
     List<Boolean> set = together(CLIENTS, n -> client(n).latch("l").trySetCount(CLIENTS * 10L));
     assertThat(set).containsOnlyOnce(true);
     List<CompletableFuture<Boolean>> waiting =
@@ -70,7 +70,7 @@ public abstract class BarrierContract extends ManyClientsContract {
   }
 
   @Test
-  public void doubleBarrier_manyRounds_nobodyIsAhead() {
+  public void doubleBarrier_manyRounds_noParticipantRunsAhead() {
     AtomicInteger entered = new AtomicInteger();
     AtomicInteger left = new AtomicInteger();
     int rounds = 5;
@@ -109,7 +109,7 @@ public abstract class BarrierContract extends ManyClientsContract {
   }
 
   @Test
-  public void doubleBarrier_timeIsOver_hasNotEntered() {
+  public void doubleBarrier_timeout_hasNotEntered() {
     DoubleBarrier alone = client(0).doubleBarrier("d", 2);
     assertThat(alone.enter(Duration.ofMillis(1))).isFalse();
     assertThatThrownBy(() -> alone.leave(TIMEOUT)).isInstanceOf(IllegalStateException.class);

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A double barrier whose participants do not hear what became of their changes. */
+/** A double barrier whose participants lose the outcomes of their writes. */
 class BarrierOutcomesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
   private static final Duration TIMEOUT = Duration.ofHours(1);
   private static final KeyRange KEYS = KeyRange.prefix("/coordination/double-barrier/d/");
 
@@ -44,12 +44,12 @@ class BarrierOutcomesTest {
   }
 
   @Test
-  void leave_responseLostAndTheNextRoundIsNear_doesNotWaitForThat() {
+  void leave_responseLostAndTheNextRoundIsNear_doesNotWaitForThatRound() {
     DoubleBarrier lossy = fixture.recipes.doubleBarrier("d", 2);
     DoubleBarrier other = fixture.store.coordination().doubleBarrier("d", 2);
     CompletableFuture<Boolean> entering = begin(Attempt.of(() -> other.enter(TIMEOUT)));
     assertThat(lossy.enter(TIMEOUT)).isTrue();
-    assertThat(entering).succeedsWithin(PATIENCE).isEqualTo(true);
+    assertThat(entering).succeedsWithin(WAIT_MAX).isEqualTo(true);
     fixture.next(Fate.RESPONSE_LOST);
     assertThatThrownBy(() -> lossy.leave(TIMEOUT)).isInstanceOf(IndeterminateException.class);
     assertThat(other.leave(TIMEOUT)).isTrue();
@@ -61,7 +61,7 @@ class BarrierOutcomesTest {
   }
 
   @Test
-  void enter_responseLost_isTakenBack() {
+  void enter_responseLost_isUndone() {
     DoubleBarrier lossy = fixture.recipes.doubleBarrier("d", 2);
     fixture.next(Fate.RESPONSE_LOST);
 
@@ -71,7 +71,7 @@ class BarrierOutcomesTest {
   }
 
   @Test
-  void enter_interruptedAndExecutedLater_leavesNobody() {
+  void enter_interruptedAndExecutedLater_leavesNoParticipant() {
     DoubleBarrier lossy = fixture.recipes.doubleBarrier("d", 2);
     fixture.interruptAtNext(Fate.DELAYED);
 
@@ -83,12 +83,12 @@ class BarrierOutcomesTest {
   }
 
   @Test
-  void leave_requestLost_nobodyWaitsForTheOneWhoLeft() {
+  void leave_requestLost_othersDoNotWaitForThatParticipant() {
     DoubleBarrier lossy = fixture.recipes.doubleBarrier("d", 2);
     DoubleBarrier other = fixture.store.coordination().doubleBarrier("d", 2);
     CompletableFuture<Boolean> entering = begin(Attempt.of(() -> other.enter(TIMEOUT)));
     assertThat(lossy.enter(TIMEOUT)).isTrue();
-    assertThat(entering).succeedsWithin(PATIENCE).isEqualTo(true);
+    assertThat(entering).succeedsWithin(WAIT_MAX).isEqualTo(true);
     fixture.next(Fate.REQUEST_LOST);
 
     assertThatThrownBy(() -> lossy.leave(TIMEOUT)).isInstanceOf(IndeterminateException.class);

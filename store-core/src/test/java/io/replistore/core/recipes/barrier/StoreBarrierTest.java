@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Barriers and latches, on a clock of the test's own. */
+/** Barriers and latches on a manual clock. */
 class StoreBarrierTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
   private static final Duration TIMEOUT = Duration.ofHours(1);
   private static final String BARRIER = "/coordination/barrier/b/held";
   private static final String LATCH = "/coordination/latch/l/value";
@@ -51,7 +51,7 @@ class StoreBarrierTest {
     store.close();
   }
 
-  /** Runs {@code waiting} on another thread until it stands there and waits. */
+  /** Runs {@code waiting} on another thread until it blocks. */
   private CompletableFuture<Boolean> begin(Supplier<Boolean> waiting) {
     Attempt<Boolean> waiter = Attempt.of(waiting::get);
     waiter.awaitWaiting();
@@ -59,7 +59,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void barrier_notHeld_letsResume() {
+  void barrier_notHeld_doesNotBlock() {
     assertThat(barrier.isHeld()).isFalse();
     assertThat(barrier.await(TIMEOUT)).isTrue();
     assertThat(barrier.release()).isFalse();
@@ -74,7 +74,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void barrier_releasedAndHeldAgain_releasesThoseWhoWaited() {
+  void barrier_releasedAndHeldAgain_releasesEarlierWaiters() {
     barrier.hold();
     CompletableFuture<Boolean> waiting = begin(() -> barrier.await(TIMEOUT));
     store.kv().put("other", "x");
@@ -83,14 +83,14 @@ class StoreBarrierTest {
     barrier.release();
     barrier.hold();
 
-    assertThat(waiting).succeedsWithin(PATIENCE).isEqualTo(true);
+    assertThat(waiting).succeedsWithin(WAIT_MAX).isEqualTo(true);
   }
 
   @Test
-  void barrier_releasedAndHeldAgainAndCompacted_releasesThoseWhoWaited() {
+  void barrier_releasedAndHeldAgainAndCompacted_releasesEarlierWaiters() {
     AtomicReference<WatchListener> watcher = new AtomicReference<>();
     SharedBarrier behind =
-        new OtherProcess(store, hearingNothing(watcher), clock).recipes().barrier("b");
+        new OtherProcess(store, withSilentWatchers(watcher), clock).recipes().barrier("b");
     barrier.hold();
     CompletableFuture<Boolean> waiting = begin(() -> behind.await(TIMEOUT));
 
@@ -99,11 +99,14 @@ class StoreBarrierTest {
     barrier.hold();
     watcher.get().onSignal(new WatchSignal.Compacted(released, released.next()));
 
-    assertThat(waiting).succeedsWithin(PATIENCE).isEqualTo(true);
+    assertThat(waiting).succeedsWithin(WAIT_MAX).isEqualTo(true);
   }
 
-  /** The store with watchers that nobody tells anything but who has them from {@code last}. */
-  private ReplicatedStore hearingNothing(AtomicReference<WatchListener> last) {
+  /**
+   * A store whose watchers receive no signals, except those that the test sends through {@code
+   * last}.
+   */
+  private ReplicatedStore withSilentWatchers(AtomicReference<WatchListener> last) {
     Watches silent =
         Proxies.of(
             Watches.class,
@@ -121,7 +124,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void barrier_timeIsOver_givesUp() {
+  void barrier_timeout_givesUp() {
     barrier.hold();
     CompletableFuture<Boolean> waiting = begin(() -> barrier.await(TIMEOUT));
 
@@ -129,7 +132,7 @@ class StoreBarrierTest {
     assertThat(waiting).isNotDone();
     clock.advance(Duration.ofMillis(1));
 
-    assertThat(waiting).succeedsWithin(PATIENCE).isEqualTo(false);
+    assertThat(waiting).succeedsWithin(WAIT_MAX).isEqualTo(false);
   }
 
   @Test
@@ -169,7 +172,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void readOnly_waitsAndRejectsChanges() {
+  void readOnly_waitsAndRejectsWrites() {
     Coordination view = store.readOnly().coordination();
     assertThat(view.barrier("b").await(TIMEOUT)).isTrue();
     assertThat(view.latch("l").count()).isEmpty();
@@ -199,14 +202,14 @@ class StoreBarrierTest {
   }
 
   @Test
-  void latch_notSet_isWaitedFor() {
+  void latch_notSet_blocks() {
     CompletableFuture<Boolean> waiting = begin(() -> latch.await(TIMEOUT));
 
     latch.trySetCount(1);
     assertThat(waiting).isNotDone();
     latch.countDown();
 
-    assertThat(waiting).succeedsWithin(PATIENCE).isEqualTo(true);
+    assertThat(waiting).succeedsWithin(WAIT_MAX).isEqualTo(true);
   }
 
   @Test
@@ -216,7 +219,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void latch_waitsAndTheKeyIsSpoiled_reportsIt() {
+  void latch_keyBecomesInvalidWhileWaiting_reportsIt() {
     latch.trySetCount(1);
     Attempt<Boolean> waiter = Attempt.of(() -> latch.await(TIMEOUT));
     waiter.awaitWaiting();
@@ -243,12 +246,12 @@ class StoreBarrierTest {
 
     latch.countDown();
 
-    await().atMost(PATIENCE).until(waiting::isDone);
+    await().atMost(WAIT_MAX).until(waiting::isDone);
     assertThat(waiting).isCompletedWithValue(true);
   }
 
   @Test
-  void latch_inANamespace_isAnother() {
+  void latch_inANamespace_isSeparate() {
     latch.trySetCount(1);
     SharedLatch other = store.namespace("/p/").coordination().latch("l");
     assertThat(other.trySetCount(3)).isTrue();
@@ -258,8 +261,8 @@ class StoreBarrierTest {
 
     other.countDown();
     other.countDown();
-    assertThat(OwnThread.call(other::countDown)).succeedsWithin(PATIENCE).isEqualTo(0L);
+    assertThat(OwnThread.call(other::countDown)).succeedsWithin(WAIT_MAX).isEqualTo(0L);
 
-    assertThat(waiting).succeedsWithin(PATIENCE).isEqualTo(true);
+    assertThat(waiting).succeedsWithin(WAIT_MAX).isEqualTo(true);
   }
 }

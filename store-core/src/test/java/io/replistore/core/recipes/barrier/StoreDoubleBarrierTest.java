@@ -32,9 +32,9 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Participants that die, are paused, or give up, on a clock of the test's own. */
+/** Participants that die, pause or give up, on a manual clock. */
 class StoreDoubleBarrierTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
   private static final Duration TIMEOUT = Duration.ofHours(1);
   private static final Duration TTL = SessionOptions.DEFAULT.ttl();
   private static final KeyRange KEYS = KeyRange.prefix("/coordination/double-barrier/d/");
@@ -48,7 +48,7 @@ class StoreDoubleBarrierTest {
     store.close();
   }
 
-  /** A participant of a barrier for {@code participants}, in a process of its own. */
+  /** A participant in its own process, for a barrier of size {@code participants}. */
   private DoubleBarrier participant(int participants) {
     OtherProcess process = new OtherProcess(store, clock);
     processes.add(process);
@@ -64,13 +64,13 @@ class StoreDoubleBarrierTest {
     return begin(Attempt.of(() -> participant.enter(TIMEOUT)));
   }
 
-  /** Lets {@code waiting} wait for a second in vain. */
-  private void assertFutile(Function<Duration, Boolean> waiting) {
+  /** Asserts that {@code waiting} times out after one second. */
+  private void assertTimesOut(Function<Duration, Boolean> waiting) {
     Duration second = Duration.ofSeconds(1);
     CompletableFuture<Boolean> result = begin(Attempt.of(() -> waiting.apply(second)));
     assertThat(result).isNotDone();
     clock.advance(second);
-    assertThat(result).succeedsWithin(PATIENCE).isEqualTo(false);
+    assertThat(result).succeedsWithin(WAIT_MAX).isEqualTo(false);
   }
 
   private static CompletableFuture<Boolean> leaving(DoubleBarrier participant) {
@@ -83,7 +83,7 @@ class StoreDoubleBarrierTest {
   }
 
   private static void assertTrue(CompletableFuture<Boolean> result) {
-    assertThat(result).succeedsWithin(PATIENCE).isEqualTo(true);
+    assertThat(result).succeedsWithin(WAIT_MAX).isEqualTo(true);
   }
 
   private long keys() {
@@ -91,7 +91,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void two_enterAndLeaveTogether_nothingStays() {
+  void twoParticipants_enterAndLeaveTogether_leaveNoKeys() {
     DoubleBarrier first = participant(2);
     DoubleBarrier second = participant(2);
     CompletableFuture<Boolean> entering = entering(first);
@@ -108,7 +108,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void one_alone_goesThrough() {
+  void singleParticipant_passesAtOnce() {
     DoubleBarrier alone = participant(1);
 
     assertThat(alone.participants()).isEqualTo(1);
@@ -119,7 +119,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void turns_outOfOrder_areRejected() {
+  void calls_outOfOrder_areRejected() {
     DoubleBarrier alone = participant(1);
     assertThatThrownBy(() -> alone.leave(TIMEOUT)).isInstanceOf(IllegalStateException.class);
 
@@ -141,14 +141,14 @@ class StoreDoubleBarrierTest {
 
     assertTrue(second);
     assertThat(dead)
-        .failsWithin(PATIENCE)
+        .failsWithin(WAIT_MAX)
         .withThrowableThat()
         .havingCause()
         .isInstanceOf(HoldLostException.class);
   }
 
   @Test
-  void diesAfterAllHaveEntered_isNotWaitedForLongerThanItsTimeToLive() {
+  void diesAfterAllHaveEntered_isAwaitedNoLongerThanItsTtl() {
     DoubleBarrier first = participant(2);
     DoubleBarrier second = participant(2);
     CompletableFuture<Boolean> entering = entering(first);
@@ -170,7 +170,7 @@ class StoreDoubleBarrierTest {
     assertTrue(entering);
     processes.get(0).pause();
     kill(1);
-    assertThat(keys()).as("the sign that a round goes on").isEqualTo(1);
+    assertThat(keys()).as("the key that marks a round in progress").isEqualTo(1);
 
     CompletableFuture<Boolean> third = entering(participant(2));
     assertThat(third).isNotDone();
@@ -179,7 +179,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void oneHasDiedInARound_nobodyTakesItsPlace() {
+  void participantDiesInARound_isNotReplaced() {
     DoubleBarrier first = participant(2);
     CompletableFuture<Boolean> entering = entering(first);
     participant(2).enter(TIMEOUT);
@@ -190,13 +190,13 @@ class StoreDoubleBarrierTest {
     assertThatThrownBy(() -> late.enter(TIMEOUT)).isInstanceOf(TooManyParticipantsException.class);
 
     assertThat(first.leave(TIMEOUT)).isTrue();
-    assertFutile(late::enter);
+    assertTimesOut(late::enter);
     assertThat(keys()).isZero();
   }
 
-  /** Their names are so long that the keys of all are more than one answer can have. */
+  /** The names are so long that all keys together exceed the response limit. */
   @Test
-  void many_waitForOthers_doNotReadEachOther() {
+  void manyParticipants_waiting_doNotReadEachOthersKeys() {
     String name = "d/" + "x".repeat(30_000);
     int many = 40;
     StoreLimits limits = StoreLimits.DEFAULT.toBuilder().answerBytesMax(1 << 20).build();
@@ -211,13 +211,13 @@ class StoreDoubleBarrierTest {
 
       clock.advance(TIMEOUT);
       assertThat(waiting)
-          .allSatisfy(one -> assertThat(one).succeedsWithin(PATIENCE).isEqualTo(false));
+          .allSatisfy(one -> assertThat(one).succeedsWithin(WAIT_MAX).isEqualTo(false));
     }
   }
 
   @Test
   void oneTooMany_beforeTheRoundHasBegun_isRejectedAndLeavesNothing() {
-    // Two wait for a third, and one comes who believes that they are two.
+    // Two participants wait for a third, and one arrives that is configured for two.
     CompletableFuture<Boolean> first = entering(participant(3));
     CompletableFuture<Boolean> second = entering(participant(3));
     DoubleBarrier other = participant(2);
@@ -231,10 +231,10 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void timeIsOver_isNotCountedAnyMore() {
+  void enter_timeout_isNoLongerCounted() {
     CompletableFuture<Boolean> first = entering(participant(2));
     clock.advance(TIMEOUT);
-    assertThat(first).succeedsWithin(PATIENCE).isEqualTo(false);
+    assertThat(first).succeedsWithin(WAIT_MAX).isEqualTo(false);
     assertThat(keys()).isZero();
 
     CompletableFuture<Boolean> second = entering(participant(2));
@@ -242,7 +242,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void leave_timeIsOver_hasLeftAndMayWaitOn() {
+  void leave_timeout_hasLeftAndCanWaitAgain() {
     DoubleBarrier first = participant(2);
     DoubleBarrier second = participant(2);
     CompletableFuture<Boolean> entering = entering(first);
@@ -250,7 +250,7 @@ class StoreDoubleBarrierTest {
     assertTrue(entering);
     CompletableFuture<Boolean> leaving = leaving(first);
     clock.advance(TIMEOUT);
-    assertThat(leaving).succeedsWithin(PATIENCE).isEqualTo(false);
+    assertThat(leaving).succeedsWithin(WAIT_MAX).isEqualTo(false);
 
     CompletableFuture<Boolean> again = leaving(first);
     assertThat(again).isNotDone();
@@ -261,13 +261,13 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void leave_waitsOn_notForThoseOfTheNextRound() {
+  void leave_waitsAgain_ignoresTheNextRound() {
     DoubleBarrier first = participant(2);
     DoubleBarrier second = participant(2);
     CompletableFuture<Boolean> entering = entering(first);
     second.enter(TIMEOUT);
     assertTrue(entering);
-    assertFutile(first::leave);
+    assertTimesOut(first::leave);
     second.leave(TIMEOUT);
     CompletableFuture<Boolean> next = entering(second);
 
@@ -276,7 +276,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void interrupted_isNotCountedAnyMore() {
+  void interrupted_isNoLongerCounted() {
     DoubleBarrier participant = participant(2);
     Attempt<Boolean> waiter = Attempt.of(() -> participant.enter(TIMEOUT));
     waiter.awaitWaiting();
@@ -289,7 +289,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void noLeaderWhenTheTimeIsOver_mayHaveBeenCounted() {
+  void noLeaderAtTheTimeout_mayHaveBeenCounted() {
     Process process = new Process(store, clock);
     DoubleBarrier participant = process.recipes().doubleBarrier("d", 2);
     Duration second = Duration.ofSeconds(1);
@@ -307,7 +307,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void compactedBeforeItWatches_watchesFromWhereItHasCheckedSince() {
+  void compactedBeforeTheWatch_watchesFromTheLatestCheck() {
     List<Revision> watched = new CopyOnWriteArrayList<>();
     Watches watches =
         Proxies.of(
@@ -355,8 +355,8 @@ class StoreDoubleBarrierTest {
     store.leases().list().leases().forEach(store.leases()::revoke);
 
     assertThat(waiter.failure()).isInstanceOf(HoldLostException.class);
-    // Nobody has heard of it yet; to ask finds it out, and then another session is opened.
+    // The loss is not detected yet. The next request detects it, and a new session is opened.
     assertThatThrownBy(() -> participant.enter(TIMEOUT)).isInstanceOf(HoldLostException.class);
-    assertFutile(participant::enter);
+    assertTimesOut(participant::enter);
   }
 }

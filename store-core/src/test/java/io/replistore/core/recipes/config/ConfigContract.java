@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What configurations promise, on any store. */
+/** The guarantees of configurations, on any store. */
 public abstract class ConfigContract {
   private static final Limits DEFAULTS = new Limits(100, 1_000, "fast");
 
@@ -58,7 +58,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void emptyStore_isTheDefaults() {
+  void emptyStore_yieldsTheDefaults() {
     ConfigView<Limits> config = on(store);
     config.ready().join();
 
@@ -67,7 +67,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void values_areThereAtOnceAndFollowed() {
+  void values_areAvailableAtOnceAndUpdated() {
     put("/config/rate", "7");
     put("/configuration", "not below the prefix");
     ConfigView<Limits> config = on(store);
@@ -84,7 +84,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void invalidValue_isNotifiedAndDoesNotReplaceTheValidOne() {
+  void invalidValue_isReportedAndDoesNotReplaceTheValidOne() {
     Revision valid = put("/config/rate", "7");
     ConfigView<Limits> config = on(store);
     Revision invalid = put("/config/rate", "0");
@@ -145,7 +145,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void invalidFromTheStart_lastValidOneOfTheHistoryIsInForce() {
+  void invalidFromTheStart_usesTheLastValidOneInTheHistory() {
     put("/config/rate", "7");
     put("/config/mode", "slow");
     put("/config/rate", "-1");
@@ -187,13 +187,13 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void readerWithoutDefaults_knowsNothingBeforeThereIsAValue() {
+  void readerWithoutDefaults_hasNoConfigurationUntilAValueExists() {
     ConfigView<String> config =
         store.coordination().config("/config/", values -> values.find("name").orElseThrow().utf8());
 
     assertThatThrownBy(config::value)
         .isInstanceOf(UnavailableException.class)
-        .hasCauseInstanceOf(NoSuchElementException.class); // of the reader
+        .hasCauseInstanceOf(NoSuchElementException.class); // thrown by the reader
     config.await(put("/config/name", "a")).join();
     assertThat(config.value()).isEqualTo("a");
   }
@@ -217,7 +217,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void change_toWhatIsNotValid_isRejectedAsAWhole() {
+  void change_invalidResult_isRejectedAsAWhole() {
     ConfigView<Limits> config = on(store);
     Revision before = put("/other", "1");
 
@@ -230,7 +230,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void change_othersComeInBetween_isMadeOfWhatIsThereByThen() {
+  void change_concurrentWrite_isRetriedOnTheNewContent() {
     put("/config/rate", "7");
     ConfigView<Limits> config = on(store);
     List<Integer> seen = new ArrayList<>();
@@ -250,7 +250,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void change_othersDeleteWhatItRests_isMadeAgain() {
+  void change_inputDeletedConcurrently_isRetried() {
     ConfigView<Limits> config = on(store);
     config.change(edit -> edit.put("ceiling", "5000"));
     ConfigView<Limits> other = on(store);
@@ -272,7 +272,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void change_othersEachTime_isAConflict() {
+  void change_concurrentWriteOnEveryAttempt_isAConflict() {
     ConfigView<Limits> config = on(store);
 
     assertThatThrownBy(
@@ -288,7 +288,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void change_withAGuard_isMadeOnlyIfItHolds() {
+  void change_withAGuard_isAppliedOnlyIfItHolds() {
     ConfigView<Limits> config = on(store);
     Revision lock = put("/lock", "me");
     Compare guard = Compare.createRevision("/lock").isEqualTo(lock);
@@ -302,7 +302,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void change_thatRepairsWhatIsNotValid_isTaken() {
+  void change_thatFixesInvalidContent_isAccepted() {
     put("/config/rate", "-1");
     ConfigView<Limits> config = on(store);
 
@@ -359,7 +359,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void namespace_hasItsOwn() {
+  void namespace_isIsolated() {
     put("/team/config/rate", "5");
     put("/config/rate", "6");
     ConfigView<Limits> config = on(store.namespace("/team"));
@@ -372,7 +372,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void readOnly_follows_butDoesNotChange() {
+  void readOnly_follows_butRejectsWrites() {
     ConfigView<Limits> config = on(store.readOnly());
     config.await(put("/config/rate", "5")).join();
 
@@ -382,7 +382,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void closedStore_keepsTheLastOneAndReportsIt() {
+  void closedStore_keepsTheLastConfigurationAndReportsTheClose() {
     put("/config/rate", "5");
     ConfigView<Limits> config = on(store);
     config.ready().join();

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who is told of what, where everything is told before a call returns. */
+/** Which listener calls occur, on a store that notifies listeners synchronously. */
 class ConfigListenerTest implements ConfigListener<Limits> {
   private final ManualTicker ticker = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker));
@@ -63,13 +63,13 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   }
 
   @Test
-  void changes_areNotifiedOnceEachAndAsAWhole() {
+  void changes_areReportedOnceEachAndAtomically() {
     ConfigView<Limits> config = config();
     config.addListener(this);
     store.txn().then(Op.put("/config/rate", "7"), Op.put("/config/mode", "slow")).commit();
-    store.kv().put("/config/rate", "7"); // nothing that counts
+    store.kv().put("/config/rate", "7"); // no effective change
     store.kv().put("/config/rate", "0");
-    store.kv().put("/config/mode", "slower"); // still not valid, and changed
+    store.kv().put("/config/mode", "slower"); // changed, but still invalid
     store.kv().put("/config/rate", "8");
 
     assertThat(reported)
@@ -77,7 +77,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   }
 
   @Test
-  void whatIsInForceAtFirst_isNotNotified() {
+  void initialConfiguration_isNotReported() {
     store.kv().put("/config/rate", "7");
     ConfigView<Limits> config = config();
     config.addListener(this);
@@ -87,7 +87,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   }
 
   @Test
-  void whatIsNotified_isInForce() {
+  void reportedConfiguration_isAlreadyInEffect() {
     ConfigView<Limits> config = config();
     List<Integer> inForce = new ArrayList<>();
     config.addListener(now -> inForce.add(config.value().rate()));
@@ -97,7 +97,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   }
 
   @Test
-  void listenerThatThrows_doesNotDisturbOthers() {
+  void listenerThatThrows_doesNotAffectOthers() {
     ConfigView<Limits> config = config();
     config.addListener(
         now -> {
@@ -111,7 +111,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   }
 
   @Test
-  void closedSubscription_isNotifiedNothingMore() {
+  void closedSubscription_receivesNoMoreCalls() {
     ConfigView<Limits> config = config();
     Subscription subscription = config.addListener(this);
     subscription.close();
@@ -134,16 +134,16 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   }
 
   @Test
-  void storeClose_isNotifiedWithItsReason() {
+  void storeClose_isReportedWithItsReason() {
     config().addListener(this);
     store.close();
 
     assertThat(reported).containsExactly("closed StoreClosedException");
   }
 
-  /** It may block, and must not hold up the listener that follows the view. */
+  /** The action may block, and must not delay the listener that follows the view. */
   @Test
-  void whatDependsOnReady_runsWhereCallbacksRun() {
+  void actionDependingOnReady_runsOnTheCallbackExecutor() {
     List<Runnable> background = new ArrayList<>();
     List<Runnable> callbacks = new ArrayList<>();
     RangeView view =
@@ -195,7 +195,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   }
 
   @Test
-  void tooManyValues_endIt() {
+  void tooManyValues_endTheView() {
     ConfigView<Limits> config = config();
     config.addListener(this);
     for (int i = 0; i <= 100; i++) {

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When a listener is called that has to wait for a thread. */
+/** Listener calls that have to wait for a thread. */
 class CandidateTest {
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
@@ -47,7 +47,7 @@ class CandidateTest {
   }
 
   @Test
-  void withdraw_leads_completesWhenTheListenerHasReceivedOfIt() {
+  void withdraw_whileLeader_completesAfterTheListenerIsNotified() {
     Candidacy candidacy = join(listener);
     callListeners();
     assertThat(listener.leads()).isTrue();
@@ -63,7 +63,7 @@ class CandidateTest {
   }
 
   @Test
-  void withdraw_electionIsNotNotifiedYet_isNeverNotified() {
+  void withdraw_electionNotYetReported_isNeverReported() {
     Candidacy candidacy = join(listener);
     assertThat(candidacy.leadership()).isPresent();
 

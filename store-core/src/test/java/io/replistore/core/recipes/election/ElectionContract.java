@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What an election does, on whatever store. */
+/** The guarantees of elections, on any store. */
 public abstract class ElectionContract extends RecipeContract {
   private final RecordingCandidate a = new RecordingCandidate();
   private final RecordingCandidate b = new RecordingCandidate();
@@ -129,7 +129,7 @@ public abstract class ElectionContract extends RecipeContract {
   }
 
   @Test
-  void proclaim_changesWhatIsReportedOfTheLeader() {
+  void proclaim_changesTheLeadersValue() {
     Candidacy first = join(election(), "a", a, 1);
     eventually(a::leads);
 

@@ -24,17 +24,16 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Candidates of several processes that resign, are paused, cut off, misinformed and deposed at
- * random, in virtual time on one thread. At no step two of them lead; what leaders write with their
- * guard is in the order of their tokens; who observes never hears of an earlier leader; and when
- * all is well again, each can lead.
+ * Candidates in several processes randomly resign, pause, are partitioned, lose responses and are
+ * deposed, in virtual time on one thread. There are never two leaders, guarded writes are in token
+ * order, observers never see an earlier leader, and every candidate can lead once the faults stop.
  */
 class ElectionModelTest {
   private static final int SEEDS = 5;
   private static final int STEPS = 300;
 
   @Test
-  void randomFaults_oneLeadsAtMost() {
+  void randomFaults_atMostOneLeader() {
     Integer only = Integer.getInteger("replistore.seed");
     int elections = 0;
     for (int seed = 1; seed <= SEEDS; seed++) {
@@ -108,7 +107,7 @@ class ElectionModelTest {
       }
     }
 
-    /** A write that it decided on while it led, if it ever did. */
+    /** A write that the candidate prepared while it was leader, if it ever was. */
     private void write(RecordingCandidate candidate) {
       if (!candidate.calls().isEmpty()) {
         Leadership believed = candidate.leadership();
@@ -143,7 +142,7 @@ class ElectionModelTest {
       }
     }
 
-    /** All is well again: whoever leads resigns, until each has had its turn. */
+    /** Stops the faults. Each leader then resigns, until every candidate has led. */
     private void finish() {
       for (Process process : processes) {
         process.network.heal();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How those who observe an election hear that it is over. */
+/** How observers of an election are notified that their subscription has ended. */
 class LeaderObserverTest implements LeaderListener {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
   private final Election election = store.coordination().election("e");
@@ -49,7 +49,7 @@ class LeaderObserverTest implements LeaderListener {
   }
 
   @Test
-  void storeClosed_isNotifiedWithTheReason() {
+  void storeClosed_isReportedWithTheReason() {
     election.observe(this);
     store.kv().put("/coordination/election/e/1", "a");
 

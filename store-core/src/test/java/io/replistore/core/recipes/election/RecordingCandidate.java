@@ -6,7 +6,7 @@ import io.replistore.api.coordination.LossReason;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers what it was told. */
+/** Records the listener calls. */
 public final class RecordingCandidate implements CandidateListener {
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final List<Leadership> leaderships = new CopyOnWriteArrayList<>();
@@ -27,12 +27,12 @@ public final class RecordingCandidate implements CandidateListener {
     return List.copyOf(calls);
   }
 
-  /** Whether it leads, as far as it was told. */
+  /** Whether it is the leader, according to the calls so far. */
   public boolean leads() {
     return !calls.isEmpty() && calls.get(calls.size() - 1).equals("elected");
   }
 
-  /** The newest leadership that it was told of. */
+  /** The most recently reported leadership. */
   public Leadership leadership() {
     return leaderships.get(leaderships.size() - 1);
   }

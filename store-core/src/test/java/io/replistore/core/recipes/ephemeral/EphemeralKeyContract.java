@@ -50,7 +50,7 @@ public abstract class EphemeralKeyContract extends RecipeContract {
   }
 
   @Test
-  void lostSession_keyReturnsWithTheLatestValue() {
+  void lostSession_keyIsRecreatedWithTheLatestValue() {
     try (EphemeralKey key = recipes().ephemeralKey(KEY, "0")) {
       LeaseId lost = entry().lease();
       for (int i = 1; i <= 20; i++) {
@@ -67,7 +67,7 @@ public abstract class EphemeralKeyContract extends RecipeContract {
   }
 
   @Test
-  void deletedByAnotherClient_returns() {
+  void deletedByAnotherClient_isRecreated() {
     try (EphemeralKey key = recipes().ephemeralKey(KEY, "up")) {
       store().kv().delete(KEY);
 

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A key that is reconciled, without the watcher that would see others come. */
+/** Reconciles a key without the watcher that would detect other writers. */
 class ReconcilerTest implements Reconciler.Listener {
   private static final Bytes KEY = Bytes.utf8("/r/s/i");
   private static final Bytes VALUE = Bytes.utf8("here");
@@ -40,7 +40,7 @@ class ReconcilerTest implements Reconciler.Listener {
           TestContexts.of(executor, ticker),
           session.ttl());
 
-  /** What happens before the next calls of the store, by their names. */
+  /** Actions to run before the next store calls, by method name. */
   private final Map<String, Runnable> before = new HashMap<>();
 
   private final ReplicatedStore seen =
@@ -94,7 +94,7 @@ class ReconcilerTest implements Reconciler.Listener {
   }
 
   @Test
-  void keyOfSomebodyElse_isLeftToThem() {
+  void keyOfAnotherOwner_isLeftUnchanged() {
     Session other = store.coordination().openSession();
     put(other);
     reconciler.lose();
@@ -104,7 +104,7 @@ class ReconcilerTest implements Reconciler.Listener {
   }
 
   @Test
-  void keyThatIsThere_isNotPutAgain() {
+  void existingKey_isNotPutAgain() {
     put(session);
     reconciler.lose();
 
@@ -113,10 +113,10 @@ class ReconcilerTest implements Reconciler.Listener {
   }
 
   @Test
-  void sessionThatWasLost_keyOnItsLease_isMovedToTheNextOne() {
+  void lostSession_keyOnItsLease_isMovedToTheNextSession() {
     put(session);
     reconciler.start(session);
-    session.close(); // the key goes with it
+    session.close(); // this deletes the key too
     assertThat(reported).containsExactly("lost", "registered");
     Session next = reconciler.state().session().orElseThrow();
 
@@ -125,7 +125,7 @@ class ReconcilerTest implements Reconciler.Listener {
   }
 
   @Test
-  void sessionThatWasLost_noThreadToReplaceIt_isReplacedWhenThereIsOne() {
+  void lostSession_noThreadAvailable_isReplacedLater() {
     store.leases().revoke(session.lease()); // which the session has not noticed yet
     executor.failNext(1);
     reconciler.lose();
@@ -137,7 +137,7 @@ class ReconcilerTest implements Reconciler.Listener {
   }
 
   @Test
-  void rejectedAtOnce_isTriedAgain() {
+  void rejectedAtOnce_isRetried() {
     before.put(
         "txn",
         () -> {

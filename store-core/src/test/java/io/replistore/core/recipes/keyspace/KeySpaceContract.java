@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What key spaces promise, on any store. */
+/** The guarantees of key spaces, on any store. */
 public abstract class KeySpaceContract {
   private ReplicatedStore store;
   private KeySpace<String, Long> stock;
@@ -55,7 +55,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void put_andGet_giveTheValueWithItsRevisions() {
+  void put_andGet_returnTheValueWithItsRevisions() {
     Revision first = stock.put("apple", 7L);
     Revision second = stock.put("apple", 8L);
 
@@ -91,7 +91,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void put_withALease_livesOnIt() {
+  void put_withALease_attachesTheKey() {
     Lease lease = store.leases().grant(Duration.ofSeconds(60));
 
     stock.putIfAbsent("apple", 7L, o -> o.lease(lease.id()));
@@ -102,7 +102,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void delete_reportsWhetherTheKeyWasThere() {
+  void delete_reportsWhetherTheKeyExisted() {
     Revision put = stock.put("apple", 7L);
 
     assertThat(stock.compareAndDelete("apple", put.next())).isEmpty();
@@ -133,7 +133,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void numbersAsKeys_areInTheirOrder() {
+  void numbersAsKeys_sortNumerically() {
     KeySpace<Long, String> events =
         store.coordination().keySpace(Bytes.utf8("/e/"), Codec.int64(), Codec.utf8());
     List<Long> numbers = List.of(0L, -1L, Long.MAX_VALUE, Long.MIN_VALUE, 255L, 256L, -256L);
@@ -156,7 +156,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void valueOfSomebodyElse_isAnErrorThatNamesTheKey() {
+  void undecodableValue_throwsAndNamesTheKey() {
     stock.put("a", 1L);
     store.kv().put("/stock/b", "seven");
 
@@ -175,7 +175,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void keyOfSomebodyElse_isAnErrorThatNamesTheKey() {
+  void undecodableKey_throwsAndNamesTheKey() {
     Bytes foreign = Bytes.utf8("/stock/").concat(Bytes.of((byte) 0xff));
     store.kv().put(foreign, Codec.int64().encode(7L));
 
@@ -227,7 +227,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void namespace_holdsItsOwn() {
+  void namespace_isIsolated() {
     KeySpace<String, Long> team = on(store.namespace("/team"));
     team.put("apple", 7L);
 
@@ -237,7 +237,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void readOnly_reads_andRejectsChanges() {
+  void readOnly_reads_andRejectsWrites() {
     Revision put = stock.put("apple", 7L);
     KeySpace<String, Long> reader = on(store.readOnly());
 
@@ -254,7 +254,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void closedStore_isNotifiedAsSuch() {
+  void closedStore_isReportedAsClosed() {
     store.close();
 
     assertThatThrownBy(() -> stock.put("a", 1L)).isInstanceOf(StoreClosedException.class);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Watches and views of a key space, where everything comes before a call returns. */
+/** Watches and views of a key space, on a store that delivers synchronously. */
 class KeySpaceFollowingTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
   private final KeySpace<String, Long> stock =
@@ -88,7 +88,7 @@ class KeySpaceFollowingTest {
   }
 
   @Test
-  void watch_reportsChangesOfTheKeySpaceAlone() {
+  void watch_reportsOnlyChangesInTheKeySpace() {
     Watcher watcher = stock.watch(o -> o, recorder);
     Revision put = stock.put("apple", 7L);
     assertThat(recorder.revision).isEqualTo(put);
@@ -132,7 +132,7 @@ class KeySpaceFollowingTest {
   }
 
   @Test
-  void view_valueOfSomebodyElse_isAnErrorOnlyWhereItIsRequested() {
+  void view_undecodableValue_throwsOnlyWhenAccessed() {
     stock.put("a", 1L);
     store.kv().put("/stock/b", "many");
     KeySpaceView<String, Long> view = stock.view();

@@ -21,7 +21,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What happens at a moment that no caller of a recipe can choose. */
+/** Races whose timing a caller of a recipe cannot control. */
 class AcquisitionTest {
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
@@ -35,7 +35,7 @@ class AcquisitionTest {
     store.close();
   }
 
-  /** Predecessors that do something when the place finds out whether it has to wait. */
+  /** Predecessors that run an action when the waiter checks whether it has to wait. */
   private record Interfering(Predecessors predecessors, Runnable interference)
       implements Predecessors {
     @Override
@@ -61,7 +61,7 @@ class AcquisitionTest {
   }
 
   @Test
-  void enter_interruptedWhileItFindsThatItWouldHaveToWait_deletesItsKeyOnce() {
+  void enter_interruptedWhileCheckingPredecessors_deletesItsKeyOnce() {
     store.kv().put(keys.key("another"), Bytes.empty());
     Bytes key = keys.ticket(session.sessionLease());
     Acquisition[] acquisition = new Acquisition[1];
@@ -78,15 +78,13 @@ class AcquisitionTest {
 
     assertThat(acquisition[0].outcome()).isCompletedExceptionally();
     assertThat(keys.ticket(session.sessionLease()))
-        .as("another key, as long as a deletion of this one is on its way")
+        .as("a different key while the delete of this one is in flight")
         .isNotEqualTo(key);
   }
 
-  /**
-   * The time of the caller may be over before the store has answered, as it may for a free lock.
-   */
+  /** The caller's timeout may elapse before the store responds, even for a free lock. */
   @Test
-  void enter_mayNotWaitAnyMore_isHeldIfThereIsSpaceBesideOthers() {
+  void enter_timeoutElapsed_isHeldIfCapacityRemains() {
     store.kv().put(keys.key("another"), Bytes.utf8("1"));
 
     assertThat(enteredTooLate(2).outcome()).isCompletedWithValue(true);
@@ -104,7 +102,7 @@ class AcquisitionTest {
   }
 
   @Test
-  void enter_sessionHoldsTooMuch_failsAndGivesItsKeyBack() {
+  void enter_sessionHoldsTooMuch_failsAndDeletesItsKey() {
     for (int i = 0; i < SessionLease.DEPENDENTS_MAX; i++) {
       session
           .sessionLease()

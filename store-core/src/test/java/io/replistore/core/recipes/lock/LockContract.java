@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
-/** What a lock does, on whatever store. */
+/** The guarantees of locks, on any store. */
 public abstract class LockContract extends RecipeContract {
   private static final Duration SHORT = Duration.ofMillis(50);
 
@@ -58,7 +58,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void lock_held_waitersGetItInTheirOrder() {
+  void lock_held_waitersAcquireInFifoOrder() {
     List<HeldLock> order = new ArrayList<>();
     List<Attempt<HeldLock>> waiters = new ArrayList<>();
     HeldLock first = lock().lock(LONG);
@@ -80,7 +80,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void lock_oneInTheMiddleGoes_theOneBehindContinuesWaiting() {
+  void lock_middleWaiterLeaves_itsSuccessorKeepsWaiting() {
     HeldLock first = lock().lock(LONG);
     Attempt<HeldLock> second = waiter(lock(), 2);
     Attempt<HeldLock> third = waiter(lock(), 3);
@@ -95,7 +95,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void lock_timeOver_reportsWhoHoldsItAndLeavesNothing() {
+  void lock_timeout_reportsTheHolderAndLeavesNothing() {
     HeldLock first = lock().lock(LONG);
     LeaseId holder = queue("lock/l").get(0).lease();
     Attempt<HeldLock> second = Attempt.of(() -> lock().lock(SHORT));
@@ -140,7 +140,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void tryLock_takesItOnlyIfNobodyIsThere() {
+  void tryLock_succeedsOnlyWithoutHolderOrWaiters() {
     Optional<HeldLock> first = lock().tryLock();
     assertThat(first).isPresent();
     Revision before = store().kv().get("x").revision();
@@ -155,7 +155,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void names_thatBeginWithOneAnother_areDifferentLocks() {
+  void names_prefixOfOneAnother_areDifferentLocks() {
     List<String> names =
         new ArrayList<>(List.of("a", "ab", "a/b", "a/", "/a", "a%2Fb", "a%", "/", "ä\u0000"));
     for (int order = 0; order < 2; order++) {
@@ -171,7 +171,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void sessionLost_whileHolding_isNotifiedOnceAndTheNextOneHoldsIt() {
+  void sessionLost_whileHolding_isReportedOnceAndTheNextWaiterAcquires() {
     Session session = recipes().openSession();
     HeldLock held = session.lock("l").lock(LONG);
     Queue<LossReason> losses = new ConcurrentLinkedQueue<>();
@@ -193,7 +193,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void sessionLost_whileWaiting_failsAndThoseBehindMoveUp() {
+  void sessionLost_whileWaiting_failsAndLaterWaitersAdvance() {
     HeldLock first = lock().lock(LONG);
     Session session = recipes().openSession();
     Attempt<HeldLock> second = waiter(session.lock("l"), 2);
@@ -210,7 +210,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void ownKeyGone_whenItsTurnComes_isNotHeld() {
+  void ownKeyDeleted_whenItsTurnComes_isNotHeld() {
     HeldLock first = lock().lock(LONG);
     Session session = recipes().openSession();
     Attempt<HeldLock> second = waiter(session.lock("l"), 2);
@@ -223,7 +223,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void keyDeleted_byOthers_takesTheLockAway() {
+  void keyDeleted_byAnotherClient_losesTheLock() {
     HeldLock held = lock().lock(LONG);
     Queue<LossReason> losses = new ConcurrentLinkedQueue<>();
     held.onLost(losses::add);
@@ -236,7 +236,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void keyDeleted_beforeAnybodyQueries_isNotifiedThen() {
+  void keyDeleted_beforeAnyQuery_isReportedOnTheFirstQuery() {
     HeldLock requested = lock().lock(LONG);
     store().kv().delete(queue("lock/l").get(0).key());
     HeldLock listened = lock().lock(LONG);

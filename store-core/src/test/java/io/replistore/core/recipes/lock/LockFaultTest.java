@@ -32,7 +32,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Locks of processes that are paused, cut off, or not told what came of their requests. */
+/** Locks of processes that are paused, partitioned, or lose the outcomes of their requests. */
 class LockFaultTest {
   private static final Duration TTL = Duration.ofSeconds(9);
   private static final Duration LONG = Duration.ofSeconds(60);
@@ -84,7 +84,7 @@ class LockFaultTest {
   }
 
   @Test
-  void partitionedHolder_knowsBeforeAnybodyElseCanHold() {
+  void partitionedHolder_detectsTheLossBeforeAnotherCanAcquire() {
     HeldLock held = lock.lock(LONG);
     process.network.setUnreachable(true);
     clock.advance(TTL.minusNanos(1));
@@ -124,7 +124,7 @@ class LockFaultTest {
   }
 
   @Test
-  void candidate_noMemoryForTheResponse_isUndoneAndStandsAgain() {
+  void candidate_noMemoryForTheResponse_isUndoneAndRejoins() {
     process.network.next(Fault.NO_MEMORY);
     RecordingCandidate candidate = new RecordingCandidate();
     session.election("e").join("a", candidate);
@@ -148,7 +148,7 @@ class LockFaultTest {
   }
 
   @Test
-  void undoing_fails_isRepeatedWithTheNextRenewal() {
+  void undo_fails_isRetriedWithTheNextRenewal() {
     process.network.next(Fault.EXECUTED_LATE, Fault.REJECTED, Fault.RESPONSE_LOST);
     assertThatThrownBy(() -> lock.lock(LONG)).isInstanceOf(UnavailableException.class);
     process.network.executeLate();
@@ -162,7 +162,7 @@ class LockFaultTest {
   }
 
   @Test
-  void undoing_storeHasBecomeFull_leavesTheLockToOthersAllTheSame() {
+  void undo_storeIsFull_stillReleasesTheLock() {
     try (ReplicatedStore small =
             InMemoryStore.create(
                 o -> o.ticker(clock).limits(o.limits().toBuilder().quotaBytes(20_000).build()));
@@ -218,7 +218,7 @@ class LockFaultTest {
   }
 
   @Test
-  void lock_afterManyAttemptsFutile_usesTheFirstKey() {
+  void lock_afterManyFailedAttempts_usesTheFirstKey() {
     HeldLock rival = otherLock.lock(LONG);
     for (int i = 0; i < 100; i++) {
       assertThat(lock.tryLock()).isEmpty();
@@ -238,7 +238,7 @@ class LockFaultTest {
   }
 
   @Test
-  void lock_timeAndAgain_usesOneKey() {
+  void lock_repeatedly_usesOneKey() {
     Set<Bytes> keys = new HashSet<>();
     for (int i = 0; i < 10; i++) {
       try (HeldLock held = lock.lock(LONG)) {
@@ -261,7 +261,7 @@ class LockFaultTest {
   }
 
   @Test
-  void close_storeUnreachable_theKeyGoesLater() {
+  void close_storeUnreachable_deletesTheKeyLater() {
     HeldLock held = lock.lock(LONG);
     process.network.setUnreachable(true);
     held.close();
@@ -299,7 +299,7 @@ class LockFaultTest {
   }
 
   @Test
-  void lock_nobodyQueriesWhetherItIsHeld_costsNoWatcher() {
+  void lock_isHeldNeverCalled_costsNoWatcher() {
     lock.lock(LONG).close();
 
     assertThat(process.network.watches()).isZero();
@@ -323,14 +323,16 @@ class LockFaultTest {
   }
 
   @Test
-  void wait_turnComesWhenTheOwnTimeIsOver_isNotHeld() throws Exception {
+  void wait_turnComesAfterTheLocalSessionDeadline_isNotHeld() throws Exception {
     HeldLock first = otherLock.lock(LONG);
     Attempt<HeldLock> waiter = Attempt.of(() -> lock.lock(LONG));
     RecipeContract.eventually(() -> keys() == 2);
     waiter.awaitWaiting();
     process.ticker.pause();
     clock.advance(Duration.ofSeconds(8));
-    store.leases().keepAlive(session.lease()); // it lives on, but its own process cannot know
+    store
+        .leases()
+        .keepAlive(session.lease()); // the lease is still alive, but its process cannot know that
     clock.advance(Duration.ofSeconds(2));
     assertThat(keys()).isEqualTo(2);
 
@@ -339,11 +341,11 @@ class LockFaultTest {
     assertThat(waiter.failure())
         .isInstanceOfSatisfying(
             HoldLostException.class, e -> assertThat(e.reason()).isEqualTo(LossReason.UNCONFIRMED));
-    assertThat(keys()).isZero(); // others need not wait for the end of the lease
+    assertThat(keys()).isZero(); // other clients need not wait for the lease to expire
   }
 
   @Test
-  void enter_leaseIsGoneUnnoticed_reportsThatTheSessionIsLost() {
+  void enter_leaseLossUndetected_reportsThatTheSessionIsLost() {
     session.onLost(losses::add);
     store.leases().revoke(session.lease());
 
@@ -368,7 +370,7 @@ class LockFaultTest {
   }
 
   @Test
-  void leaderLostWhileWaiting_nobodyKnowsWhoHoldsIt() {
+  void leaderLostWhileWaiting_holderIsUnknown() {
     HeldLock held = otherLock.lock(LONG);
     FencedLock own = process.recipes().openSession(o -> o.ttl(LONG.multipliedBy(2))).lock("l");
     SharedLatch latch = process.recipes().latch("l");

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Follows the store revision by revision, and checks each guarded write against the queue as it was
- * right before: only one that held may have got through, and tokens do not go back.
+ * Follows the store revision by revision, and checks each guarded write against the preceding state
+ * of the queue: only a holder's write may succeed, and tokens never decrease.
  */
 public final class QueueHistory {
   public static final Bytes GUARDED = Bytes.utf8("guarded");
@@ -27,11 +27,11 @@ public final class QueueHistory {
   private long lastToken;
   private int writes;
 
-  /** Who holds, given all places in the order in which they were taken. */
+  /** The holders, given all queue entries in creation order. */
   interface Rule {
     List<KeyValue> holders(List<KeyValue> queue);
 
-    /** Whether at most one holds, so that the tokens of guarded writes never go back. */
+    /** Whether there is at most one holder, so that the tokens of guarded writes never decrease. */
     boolean isExclusive();
   }
 
@@ -64,23 +64,23 @@ public final class QueueHistory {
   private void onGuardedWrite(long token) {
     writes++;
     assertThat(holders()).contains(token);
-    assertThat(!rule.isExclusive() || token >= lastToken).as("tokens go back").isTrue();
+    assertThat(!rule.isExclusive() || token >= lastToken).as("tokens decrease").isTrue();
     lastToken = token;
   }
 
-  /** The tokens of those who hold now. */
+  /** The tokens of the current holders. */
   List<Long> holders() {
     List<KeyValue> inOrder =
         queue.values().stream().sorted(Comparator.comparing(KeyValue::createRevision)).toList();
     return rule.holders(inOrder).stream().map(kv -> kv.createRevision().value()).toList();
   }
 
-  /** How many places are taken. */
+  /** The number of queue entries. */
   public int size() {
     return queue.size();
   }
 
-  /** How many guarded writes went through. */
+  /** The number of successful guarded writes. */
   int writes() {
     return writes;
   }

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** The recipes that are queues, with who may hold at the same time, said once more and simply. */
+/**
+ * The recipes built on a wait queue, each with a simple model of which entries may hold at once.
+ */
 public enum QueueKind implements QueueHistory.Rule {
   LOCK {
     @Override

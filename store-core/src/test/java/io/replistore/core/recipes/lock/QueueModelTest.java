@@ -25,11 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Processes that take and give back places at random, while they are paused, cut off, misinformed
- * and robbed of their leases, in virtual time on one thread. At each step those who believe that
- * they hold are some of those who do by the store; a write that is guarded by a place goes through
- * only while that place holds; and when all is well again everybody gets his turn and nothing is
- * left.
+ * Processes randomly acquire and release while they are paused, are partitioned, lose responses and
+ * lose leases, in virtual time on one thread. At each step, every process that considers itself a
+ * holder is one according to the store. A guarded write succeeds only while its entry holds. Once
+ * the faults stop, every waiter acquires and no key is left.
  */
 @Tag("heavy")
 class QueueModelTest {
@@ -38,7 +37,7 @@ class QueueModelTest {
 
   @ParameterizedTest
   @EnumSource(QueueKind.class)
-  void randomUse_holdersAreThoseOfTheStore(QueueKind kind) {
+  void randomUse_holdersMatchTheStore(QueueKind kind) {
     Integer only = Integer.getInteger("replistore.seed");
     int held = 0;
     int lost = 0;
@@ -63,7 +62,7 @@ class QueueModelTest {
   private static final class Run {
     private static final Duration TTL = Duration.ofMillis(900);
 
-    /** Longer than anything is put off. */
+    /** Longer than any delay. */
     private static final Duration SETTLE = Duration.ofSeconds(6);
 
     private static final int PLACES_MAX = 8;
@@ -131,7 +130,7 @@ class QueueModelTest {
       } else if (dice < 97) {
         network.executeLate();
       } else {
-        rob(process);
+        takeAway(process);
       }
     }
 
@@ -176,7 +175,7 @@ class QueueModelTest {
       }
     }
 
-    /** A write that somebody decided on who held once, and may not have noticed that it is over. */
+    /** A write prepared by a former holder, which may not have detected the loss. */
     private void write() {
       if (!everHeld.isEmpty()) {
         int newest = everHeld.size() - 1;
@@ -186,7 +185,7 @@ class QueueModelTest {
       }
     }
 
-    private void rob(int process) {
+    private void takeAway(int process) {
       BoundSession session = sessions.get(process);
       List<KeyValue> keys = places();
       switch (random.nextInt(4)) {
@@ -201,7 +200,7 @@ class QueueModelTest {
       }
     }
 
-    /** The keys of all places; those that sessions have for themselves are nobody's to delete. */
+    /** The keys of all queue entries. The sessions' own keys must not be deleted. */
     private List<KeyValue> places() {
       return store.kv().range(KeyRange.prefix("/coordination/"), o -> o).keyValues().stream()
           .filter(key -> !key.key().utf8().startsWith("/coordination/session/"))
@@ -218,7 +217,7 @@ class QueueModelTest {
       assertThat(history.holders()).containsAll(believers);
     }
 
-    /** All is well again. */
+    /** Stops the faults. */
     private void finish() {
       for (Process process : processes) {
         process.network.heal();

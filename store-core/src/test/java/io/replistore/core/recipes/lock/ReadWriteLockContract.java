@@ -10,7 +10,7 @@ import io.replistore.core.recipes.RecipeContract;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a lock with two sides does, on whatever store. */
+/** The guarantees of read-write locks, on any store. */
 public abstract class ReadWriteLockContract extends RecipeContract {
   private FencedReadWriteLock lock() {
     return recipes().readWriteLock("l");
@@ -49,7 +49,7 @@ public abstract class ReadWriteLockContract extends RecipeContract {
   }
 
   @Test
-  void writer_waitsForAllReadersBefore_inWhateverOrderTheyGo() {
+  void writer_waitsForAllEarlierReaders_inAnyReleaseOrder() {
     HeldLock first = lock().readLock().lock(LONG);
     HeldLock second = lock().readLock().lock(LONG);
     Attempt<HeldLock> writer = waiter(lock().writeLock(), 3);
@@ -62,7 +62,7 @@ public abstract class ReadWriteLockContract extends RecipeContract {
   }
 
   @Test
-  void readers_thatComeAfterAWriter_waitForIt() {
+  void readers_afterAWriter_waitForIt() {
     HeldLock first = lock().readLock().lock(LONG);
     Attempt<HeldLock> writer = waiter(lock().writeLock(), 2);
     Attempt<HeldLock> second = waiter(lock().readLock(), 3);

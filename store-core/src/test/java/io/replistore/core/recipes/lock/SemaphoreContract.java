@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a semaphore does, on whatever store. */
+/** The guarantees of semaphores, on any store. */
 public abstract class SemaphoreContract extends RecipeContract {
   private static final String HOLDERS = "semaphore/s/holders";
 
@@ -30,7 +30,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void acquire_asManyAsThereAre() {
+  void acquire_upToThePermitCount() {
     HeldPermits first = semaphore().acquire(LONG);
     HeldPermits two = semaphore().acquire(2, LONG);
 
@@ -50,7 +50,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void acquire_manyAreWaitedFor_fewBehindDoNotOvertake() {
+  void acquire_largeRequestWaits_smallerOnesDoNotOvertake() {
     HeldPermits first = semaphore().acquire(2, LONG);
     Attempt<HeldPermits> all = waiter(semaphore(), 3, 2);
     Attempt<HeldPermits> one = waiter(semaphore(), 1, 3);
@@ -81,7 +81,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void release_byOneThatIsNotTheOneBefore_isEnough() {
+  void release_byAHolderOtherThanThePredecessor_wakesTheWaiter() {
     HeldPermits first = semaphore().acquire(LONG);
     HeldPermits two = semaphore().acquire(2, LONG);
     Attempt<HeldPermits> waiter = waiter(semaphore(), 1, 3);
@@ -95,7 +95,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void holderGone_itsPermitsComeBack() {
+  void holderLost_itsPermitsAreReleased() {
     Session session = recipes().openSession();
     HeldPermits lost = session.semaphore("s", 3).acquire(3, LONG);
     Attempt<HeldPermits> waiter = waiter(semaphore(), 2, 2);
@@ -108,7 +108,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void acquire_timeOver_leavesNothing() {
+  void acquire_timeout_leavesNothing() {
     HeldPermits all = semaphore().acquire(3, LONG);
     Duration wait = Duration.ofMillis(50);
     Attempt<HeldPermits> waiter = Attempt.of(() -> semaphore().acquire(wait));
@@ -126,7 +126,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void permits_othersReportAnotherNumber_isRejected() {
+  void permits_countDiffersFromOtherClients_isRejected() {
     HeldPermits held = semaphore().acquire(LONG);
 
     assertThatThrownBy(() -> recipes().semaphore("s", 4).acquire(LONG))
@@ -158,7 +158,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void permits_changedMeanwhile_whoStillHasTheOldNumberIsRejected() {
+  void permits_countChanged_clientWithTheOldCountIsRejected() {
     FencedSemaphore old = semaphore();
     old.acquire(LONG).close();
 

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Many places of one process that wait for the same. */
+/** Many waiters in one process on the same lock or semaphore. */
 class WaitQueueTest {
   private static final int MANY = 300;
 
@@ -56,7 +56,7 @@ class WaitQueueTest {
   }
 
   @Test
-  void manyWait_oneWatcherFollowsWhatTheyWaitFor() {
+  void manyWaiters_shareOneWatcher() {
     List<Acquisition> places = enterMany(process.store, new Predecessors.All(keys.all()), "");
 
     assertThat(process.network.watches()).isEqualTo(1);
@@ -81,7 +81,7 @@ class WaitQueueTest {
     assertThat(places.get(4).isHeld()).isFalse();
   }
 
-  /** A key of a release that does not know of lines is in the same queue. */
+  /** The queue also holds a key from a release that predates lines. */
   @Test
   void keyOfAnotherProcessBetweenThem_isWaitedFor() {
     Acquisition first = enter(process.store, new Predecessors.All(keys.all()), "");

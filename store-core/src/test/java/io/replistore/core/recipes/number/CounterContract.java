@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What counters and sequences promise on every store. */
+/** The guarantees of counters and sequences, on any store. */
 public abstract class CounterContract extends ManyClientsContract {
   private static final int CLIENTS = 3;
   private static final int CALLS = 40;
@@ -89,7 +89,7 @@ public abstract class CounterContract extends ManyClientsContract {
   }
 
   @Test
-  public void reserve_manyClients_blocksDoNotMeet() {
+  public void reserve_manyClients_blocksDoNotOverlap() {
     List<SequenceBlock> blocks =
         together(CLIENTS, number -> client(number).sequence("pages").reserve(10 + number));
 

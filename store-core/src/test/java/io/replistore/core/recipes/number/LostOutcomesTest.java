@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whatever becomes of a request or its answer, each call counts once, or says that nobody knows.
+ * Whether a request or its response is lost, each call counts once or reports an unknown outcome.
  */
 class LostOutcomesTest {
   private static final String KEY = "/coordination/counter/c/value";
@@ -58,7 +58,7 @@ class LostOutcomesTest {
 
   @ParameterizedTest
   @EnumSource(Fate.class)
-  void add_outcomeLostOfTheFirstChange_isAddedOnceOrNotKnown(Fate fate) {
+  void add_firstWriteOutcomeLost_isAddedOnceOrIndeterminate(Fate fate) {
     fixture.next(fate);
     boolean known = fate == Fate.RESPONDED || fate == Fate.RESPONSE_LOST;
 
@@ -73,7 +73,7 @@ class LostOutcomesTest {
   }
 
   @Test
-  void add_forWhatWasSeenLongAgo_isNotOwn() {
+  void add_basedOnAStaleRead_isNotAttributedToTheCaller() {
     counter.addAndGet(1);
     LossyStore lossy = new LossyStore(fixture.store, () -> Fate.RESPONSE_LOST);
     NumberCell cell = new NumberCell(lossy.view(), Bytes.utf8(KEY), fixture.clock);
@@ -89,7 +89,7 @@ class LostOutcomesTest {
   }
 
   @Test
-  void add_requestLostAndOthersWereFaster_isNotOwn() {
+  void add_requestLostAndAnotherClientWrote_isNotAttributedToTheCaller() {
     counter.addAndGet(1);
     LossyStore lossy =
         new LossyStore(
@@ -107,7 +107,7 @@ class LostOutcomesTest {
     assertThat(outcome.number()).isEqualTo(3);
   }
 
-  /** Loses one request, after others have done something. */
+  /** Loses one request, after other clients have written. */
   private static final class AfterFirst implements Supplier<Fate> {
     private final Runnable others;
     private boolean first = true;
@@ -127,7 +127,9 @@ class LostOutcomesTest {
     }
   }
 
-  /** Lets others count twice as soon as the counter stands at six, before its caller is told. */
+  /**
+   * Other clients add twice as soon as the counter reaches 6, before its caller gets the response.
+   */
   private void othersResume(Runnable then) {
     fixture
         .store
@@ -144,7 +146,7 @@ class LostOutcomesTest {
   }
 
   @Test
-  void add_responseLostAndOthersWentOn_isFoundInTheHistory() {
+  void add_responseLostAndOthersWroteSince_isFoundInTheHistory() {
     counter.addAndGet(1);
     othersResume(() -> {});
     fixture.next(Fate.RESPONSE_LOST);
@@ -154,7 +156,7 @@ class LostOutcomesTest {
   }
 
   @Test
-  void add_responseLostAndTheHistoryCompacted_reportsThatNobodyKnows() {
+  void add_responseLostAndTheHistoryCompacted_isIndeterminate() {
     counter.addAndGet(1);
     othersResume(() -> fixture.store.kv().compact(fixture.store.status().revision()));
     fixture.next(Fate.RESPONSE_LOST);
@@ -164,7 +166,7 @@ class LostOutcomesTest {
   }
 
   @Test
-  void add_interrupted_isNotCheckedFor() {
+  void add_interrupted_isIndeterminateWithoutChecking() {
     counter.addAndGet(1);
     fixture.next(Fate.REQUEST_LOST);
     SharedCounter interrupted = fixture.recipes.counter("c");
@@ -182,7 +184,7 @@ class LostOutcomesTest {
   }
 
   @Test
-  void compareAndSet_outcomeLost_reportsTheTruth() {
+  void compareAndSet_outcomeLost_reportsTheActualOutcome() {
     counter.addAndGet(1);
     fixture.next(Fate.RESPONSE_LOST);
     CounterSwap swap = counter.compareAndSet(1, 2);

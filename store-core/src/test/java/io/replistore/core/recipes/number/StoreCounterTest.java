@@ -56,7 +56,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void update_givesTheSame_writesNothing() {
+  void update_returnsTheSameValue_writesNothing() {
     CounterValue five = counter.addAndGet(5);
 
     assertThat(counter.updateAndGet(value -> Math.max(value, 3))).isEqualTo(five);
@@ -78,7 +78,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void add_beyondLong_isRejected() {
+  void add_overflow_isRejected() {
     counter.addAndGet(Long.MAX_VALUE);
 
     assertThatThrownBy(counter::incrementAndGet).isInstanceOf(ArithmeticException.class);
@@ -86,7 +86,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void update_othersAreFasterEachTime_givesUp() {
+  void update_conflictOnEveryAttempt_givesUp() {
     assertThatThrownBy(() -> counter.updateAndGet(this::whileAnotherAdds))
         .isInstanceOfSatisfying(
             ContendedException.class,
@@ -100,7 +100,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void update_othersAreFasterAndInterrupted_givesUpAtOnce() {
+  void update_conflictAndInterrupted_givesUpAtOnce() {
     assertThatThrownBy(
             () ->
                 counter.updateAndGet(
@@ -115,7 +115,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void compareAndSet_byValue_ignoresWhatWasBetween() {
+  void compareAndSet_byValue_ignoresIntermediateWrites() {
     counter.addAndGet(1);
     counter.addAndGet(1);
     counter.addAndGet(-1);
@@ -129,7 +129,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void compareAndSet_byRevision_seesWhatWasBetween() {
+  void compareAndSet_byRevision_detectsIntermediateWrites() {
     CounterValue one = counter.addAndGet(1);
     counter.addAndGet(1);
     CounterValue again = counter.addAndGet(-1);
@@ -142,7 +142,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void content_aNumberPutByHand_isTaken() {
+  void content_numberPutDirectly_isAccepted() {
     store.kv().put(KEY, "41");
 
     assertThat(counter.incrementAndGet().value()).isEqualTo(42);
@@ -150,7 +150,7 @@ class StoreCounterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "1.5 mark", " 1", "99999999999999999999"})
-  void content_somethingElse_isRejected(String content) {
+  void content_notANumber_isRejected(String content) {
     store.kv().put(KEY, content);
 
     assertThatThrownBy(counter::get).isInstanceOf(InvalidArgumentException.class);
@@ -158,7 +158,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void names_neverMeet() {
+  void names_neverCollide() {
     recipes.counter("a").addAndGet(1);
     recipes.counter("a/b").addAndGet(2);
     recipes.counter("a%2Fb").addAndGet(3);
@@ -171,7 +171,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void namespace_hasItsOwn() {
+  void namespace_isIsolated() {
     counter.addAndGet(1);
     store.namespace("/p/").coordination().counter("c").addAndGet(5);
 
@@ -180,7 +180,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void readOnly_readsAndRejectsChanges() {
+  void readOnly_readsAndRejectsWrites() {
     counter.addAndGet(1);
     SharedCounter read = store.readOnly().coordination().counter("c");
     Sequence sequence = store.readOnly().coordination().sequence("s");
@@ -206,7 +206,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void sequence_takesBlocks_andQueriesNobodyInBetween() {
+  void sequence_reservesBlocks_andSendsNoRequestInBetween() {
     Sequence first = recipes.sequence("s", o -> o.blockSize(3));
     Sequence second = recipes.sequence("s", o -> o.blockSize(3));
 
@@ -222,7 +222,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void sequence_beginsBehindANumberPutByHand() {
+  void sequence_startsAfterANumberPutDirectly() {
     store.kv().put("/coordination/sequence/s/value", "1000");
 
     assertThat(recipes.sequence("s").next()).isEqualTo(1001);

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Threads that want a number while the store has no leader. */
+/** Threads that request a number while the store has no leader. */
 class StoreSequenceTest {
   private final CompletableFuture<Void> timeout = new CompletableFuture<>();
   private final AtomicInteger requests = new AtomicInteger();
@@ -28,7 +28,7 @@ class StoreSequenceTest {
   }
 
   @Test
-  void next_noLeader_whoHasWaitedForAnotherReceivesItAtOnce() {
+  void next_noLeader_waitingCallersFailWithTheFirst() {
     try (LossyFixture fixture = new LossyFixture()) {
       ReplicatedStore silent =
           Proxies.of(
@@ -52,7 +52,7 @@ class StoreSequenceTest {
       assertThat(requests).hasValue(1);
 
       assertThatThrownBy(sequence::next).isInstanceOf(NoLeaderException.class);
-      assertThat(requests).as("a later call tries anew").hasValue(2);
+      assertThat(requests).as("a later call retries").hasValue(2);
       hasLeader = true;
       assertThat(sequence.next()).isEqualTo(1);
     }

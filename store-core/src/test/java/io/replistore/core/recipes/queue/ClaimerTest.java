@@ -28,7 +28,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of claims that come too late, or of which nobody has heard. */
+/** Claims that arrive too late, or whose outcome is lost. */
 class ClaimerTest {
   private final LossyFixture fixture = new LossyFixture();
   private final SharedQueue queue = fixture.store.coordination().queue("q");
@@ -40,7 +40,7 @@ class ClaimerTest {
     fixture.close();
   }
 
-  /** A claimer that believes that an item can be claimed, whatever has become of it meanwhile. */
+  /** A claimer with a stale view, in which an item always appears claimable. */
   private final class Stale {
     final SessionRegistry context =
         new SessionRegistry(fixture.store, TestContexts.of(Runnable::run, fixture.clock));
@@ -58,7 +58,7 @@ class ClaimerTest {
   }
 
   @Test
-  void claim_anItemThatSomebodyElseHas_isRejected() {
+  void claim_itemClaimedByAnotherConsumer_isRejected() {
     queue.add("a");
     Stale stale = new Stale();
     Claim claim = consumer.poll().orElseThrow();
@@ -70,7 +70,7 @@ class ClaimerTest {
   }
 
   @Test
-  void claim_anItemThatIsCompleted_isRejectedAndLeavesNothing() {
+  void claim_completedItem_isRejectedAndLeavesNothing() {
     queue.add("a");
     Stale stale = new Stale();
     consumer.poll().orElseThrow().complete();
@@ -130,7 +130,7 @@ class ClaimerTest {
   }
 
   @Test
-  void take_interruptedWhileItLinesUp_leavesTheLine() {
+  void take_interruptedWhileJoiningTheLine_leavesTheLine() {
     QueueConsumer unlucky = lossy.consumer();
     fixture.interruptAtNext(Fate.DELAYED);
 
@@ -143,7 +143,7 @@ class ClaimerTest {
   }
 
   @Test
-  void claim_repeated_theFirstRequestComesTooLate() {
+  void claim_repeated_theFirstRequestArrivesLate() {
     queue.add("a");
     QueueConsumer unlucky = lossy.consumer();
     fixture.next(Fate.DELAYED);
@@ -178,7 +178,7 @@ class ClaimerTest {
   }
 
   @Test
-  void add_outcomeLost_isFoundOrNotKnown() {
+  void add_outcomeLost_isFoundOrIndeterminate() {
     fixture.next(Fate.RESPONSE_LOST);
     Revision added = lossy.add("a");
     assertThat(consumer.peek().orElseThrow().added()).isEqualTo(added);
@@ -189,7 +189,7 @@ class ClaimerTest {
   }
 
   @Test
-  void addWithinBounds_anotherIsFaster_isRejected() {
+  void addWithinBounds_anotherProducerIsFaster_isRejected() {
     SharedQueue other = fixture.store.coordination().queue("q", o -> o.sizeMax(1));
     LossyStore between =
         new LossyStore(

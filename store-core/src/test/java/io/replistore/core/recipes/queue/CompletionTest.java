@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is said of an item when the answers to its completion get lost. */
+/** What is reported about an item when the responses to its completion are lost. */
 class CompletionTest {
   private final LossyFixture fixture = new LossyFixture();
   private final ReplicatedStore store = fixture.store;
@@ -46,7 +46,7 @@ class CompletionTest {
 
   private final PausableTicker ticker = new PausableTicker(fixture.clock);
 
-  /** What follows the queue for the consumer. */
+  /** The consumer's watch listener. */
   private @Nullable WatchListener follower;
 
   private boolean isPaused;
@@ -58,7 +58,7 @@ class CompletionTest {
     store.close();
   }
 
-  /** One in a process of its own, which hears of no change after it has read the queue. */
+  /** A consumer in its own process, which receives no events after it has read the queue. */
   private QueueConsumer consumer() {
     Executor own =
         task -> {
@@ -136,7 +136,7 @@ class CompletionTest {
   }
 
   @Test
-  void theClaimIsGoneAndNobodyReceived_isRejected() {
+  void claimDeletedUndetected_isRejected() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     store.kv().delete(KeyRange.prefix("/coordination/queue/q/claim/"));
@@ -148,7 +148,7 @@ class CompletionTest {
   }
 
   @Test
-  void theClaimIsGoneAndTheHistoryCompacted_isNotifiedWhenTheQueueIsReadAgain() {
+  void claimDeletedAndHistoryCompacted_isReportedWhenTheQueueIsReread() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     List<LossReason> losses = new ArrayList<>();
@@ -195,7 +195,7 @@ class CompletionTest {
   }
 
   @Test
-  void responseLost_givenBackAfterwards_isFoundByTheNextCall() {
+  void responseLost_releasedAfterwards_isFoundByTheNextCall() {
     Claim claim = completedWith(Fate.RESPONSE_LOST);
     claim.close();
 
@@ -205,7 +205,7 @@ class CompletionTest {
   }
 
   @Test
-  void responseLost_noLeader_nobodyReportsThatTheItemIsThere() {
+  void responseLost_noLeader_isIndeterminate() {
     Claim claim = completedWith(Fate.RESPONSE_LOST);
     hasLeader = false;
 
@@ -213,7 +213,7 @@ class CompletionTest {
   }
 
   @Test
-  void responseLostAndTheHistoryCompacted_reportsThatNobodyKnows() {
+  void responseLostAndTheHistoryCompacted_isIndeterminate() {
     Claim claim = completedWith(Fate.RESPONSE_LOST);
     store.kv().compact(store.kv().put("other", "x").revision());
 
@@ -221,7 +221,7 @@ class CompletionTest {
   }
 
   @Test
-  void requestLost_thenTheSession_isRejected() {
+  void requestLost_thenSessionLost_isRejected() {
     Claim claim = completedWith(Fate.REQUEST_LOST);
     endSession();
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** The orders in which items are taken, and how many there may be. */
+/** The order in which items are taken, and the limit on their number. */
 class ItemOrderTest extends QueueFixture {
   @Test
   void sizeMax_reached_rejectsUntilSomethingIsCompleted() {
@@ -61,7 +61,7 @@ class ItemOrderTest extends QueueFixture {
   }
 
   @Test
-  void delay_comesWhenItIsDue() {
+  void delay_isDeliveredWhenDue() {
     SharedDelayQueue reminders = store.coordination().delayQueue("d");
     QueueConsumer worker = reminders.consumer();
     reminders.add("later", Duration.ofMinutes(10));
@@ -98,7 +98,7 @@ class ItemOrderTest extends QueueFixture {
   }
 
   @Test
-  void delay_timeOfDayJumps_asAfterTheSleepOfTheMachine_comesSoon() {
+  void delay_wallClockJumpsAfterSuspend_isDeliveredSoon() {
     AtomicLong slept = new AtomicLong();
     Ticker awake =
         new Ticker() {
@@ -142,7 +142,7 @@ class ItemOrderTest extends QueueFixture {
   }
 
   @Test
-  void strangeKeys_areNoItems() {
+  void malformedKeys_areIgnored() {
     store.kv().put("/coordination/priority-queue/p/item/x", "");
     store.kv().put("/coordination/priority-queue/p/item/wrong!!-mark", "");
     SharedPriorityQueue jobs = store.coordination().priorityQueue("p");
@@ -154,7 +154,7 @@ class ItemOrderTest extends QueueFixture {
   }
 
   @Test
-  void strangeKeys_ofADelayQueue_areNoItems() {
+  void malformedKeys_ofADelayQueue_areIgnored() {
     for (String mark :
         List.of("x", "123e4567-e89b-12d3-a456-426614174000", "01234567012345670-x")) {
       store.kv().put("/coordination/delay-queue/d/item/" + mark, "");
@@ -168,7 +168,7 @@ class ItemOrderTest extends QueueFixture {
   }
 
   @Test
-  void aKeyThatIsNoText_isNoItem() {
+  void nonTextKey_isIgnored() {
     Bytes items = Bytes.utf8("/coordination/queue/q/item/");
     store.kv().put(items.concat(Bytes.of((byte) 0xff)), Bytes.empty());
 

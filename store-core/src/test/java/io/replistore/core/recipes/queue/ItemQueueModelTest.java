@@ -29,36 +29,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Several clients that put in, take, complete, give back, and die, and of whose changes one in
- * three loses its outcome: every item is completed once, none is lost, and whoever takes gets the
- * first.
+ * Several clients add, take, complete, release and die, and one write in three loses its outcome.
+ * Every item is completed once, none is lost, and each take returns the first available item.
  */
 class ItemQueueModelTest {
   private static final Duration TTL = SessionOptions.DEFAULT.ttl();
   private static final int CLIENTS = 4;
   private static final int STEPS = 400;
 
-  /** So few that clients often have to look what else there is. */
+  /** Small enough that clients often have to reread the queue. */
   private static final int KNOWN_ITEMS_MAX = 3;
 
   private final LossyFixture fixture = new LossyFixture();
   private final List<Client> clients = new ArrayList<>();
 
-  /** The items that are there and not claimed. */
+  /** The unclaimed items. */
   private final TreeSet<Item> open =
       new TreeSet<>(Comparator.comparingInt(Item::priority).thenComparing(this::place));
 
-  /** The revisions that made the items, as far as they are known. */
+  /** The revisions that created the items, where known. */
   private final Map<Item, Revision> places = new HashMap<>();
 
-  /** Those of which nobody knows: put in, or given back, with an outcome that was lost. */
+  /** Items in an unknown state: the outcome of their add or release was lost. */
   private final Set<Item> perhaps = new HashSet<>();
 
   private final Set<Item> done = new HashSet<>();
   private int added;
   private int died;
 
-  /** An item: its priority, and how many were put in before. */
+  /** An item: its priority, and the number of items added before it. */
   private record Item(int priority, int number) {
     static Item of(Claim claim) {
       String[] parts = claim.utf8().split(" ");
@@ -107,7 +106,7 @@ class ItemQueueModelTest {
       act(clients.get(random.nextInt(CLIENTS)), random);
     }
     clients.forEach(this::releaseAll);
-    fixture.clock.advance(TTL); // what was given back without an answer is given back again
+    fixture.clock.advance(TTL); // retries releases whose response was lost
     drain(clients.get(0));
 
     assertThat(done.size()).isBetween(added - perhaps.size(), added);
@@ -149,8 +148,8 @@ class ItemQueueModelTest {
     Revision known = places.putIfAbsent(item, claim.get().added());
     assertThat(claim.get().added()).isEqualTo(known == null ? claim.get().added() : known);
     boolean isExpected = open.remove(item) | perhaps.remove(item);
-    assertThat(isExpected).as("%s was there to be taken", item).isTrue();
-    assertThat(open.headSet(item)).as("what comes before %s", item).isEmpty();
+    assertThat(isExpected).as("%s was available", item).isTrue();
+    assertThat(open.headSet(item)).as("items before %s", item).isEmpty();
     client.claims.add(claim.get());
   }
 
@@ -183,7 +182,7 @@ class ItemQueueModelTest {
     client.claims.clear();
   }
 
-  /** Its claims end with its session; another client takes its place. */
+  /** Its claims end with its session, and a new client replaces it. */
   private void die(Client client, Random random) {
     client.process.pause();
     fixture.clock.advance(TTL);

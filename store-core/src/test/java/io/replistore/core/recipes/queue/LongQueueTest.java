@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A queue with more items than those who consume it have room for. */
+/** A queue with more items than its consumers' index can hold. */
 class LongQueueTest extends QueueFixture {
   private static final int KNOWN_ITEMS_MAX = 2;
   private static final int MANY = 7;
@@ -38,7 +38,7 @@ class LongQueueTest extends QueueFixture {
   private final QueueStorage storage = storageOver(store, ItemOrder.FIFO);
   private final QueueConsumer small = new StoreQueue.Fifo(storage).consumer();
 
-  /** The queue as another process knows it, which sees {@code part} of the store. */
+  /** The queue in another process, which accesses the store through {@code part}. */
   private QueueStorage storageOver(ReplicatedStore part, ItemOrder order) {
     return new QueueStorage(
         new OtherProcess(store, part, clock).sessions(),
@@ -53,7 +53,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void index_knowsTheFirstItemsOnly() {
+  void index_holdsOnlyTheFirstItems() {
     addMany();
     QueueIndex index = storage.newIndex();
 
@@ -62,9 +62,9 @@ class LongQueueTest extends QueueFixture {
     assertThat(index.free()).hasSize(KNOWN_ITEMS_MAX);
   }
 
-  /** Otherwise it would take claims for lost that were made since. */
+  /** Otherwise it would treat newer claims as lost. */
   @Test
-  void index_changedWhileTheQueueWasRead_isBackWhereThatWas() {
+  void index_changedWhileTheQueueWasRead_revertsToTheRevisionOfTheRead() {
     QueueIndex index = storage.newIndex();
     index.moveTo(Revision.of(5));
 
@@ -74,7 +74,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void poll_getsAllInOrder_andThoseThatComeBack() {
+  void poll_getsAllInOrder_includingReleasedItems() {
     addMany();
     List<Claim> claims = new ArrayList<>();
     for (int i = 0; i < MANY; i++) {
@@ -89,12 +89,12 @@ class LongQueueTest extends QueueFixture {
     assertThat(small.poll().orElseThrow().utf8()).isEqualTo("item 1");
     assertThat(small.poll().orElseThrow().utf8()).isEqualTo("item 3");
     assertThat(small.poll()).isEmpty();
-    RecipeContract.eventually(() -> store.metrics().watchers() == 1); // those before are closed
+    RecipeContract.eventually(() -> store.metrics().watchers() == 1); // the earlier ones are closed
   }
 
-  /** What comes while the queue is read is not in what was read, though the index had it before. */
+  /** A change during the read is missing from its result, although the index already had it. */
   @Test
-  void awaitRevision_whileTheQueueIsReadAgain_waitsForThat() {
+  void awaitRevision_whileTheQueueIsReread_waitsForTheRead() {
     AtomicReference<Runnable> whileReading = new AtomicReference<>(() -> {});
     QueueStorage observed = observed(whileReading);
     QueueConsumer reader = new StoreQueue.Fifo(observed).consumer();
@@ -121,7 +121,7 @@ class LongQueueTest extends QueueFixture {
     assertThat(waiting.get().value()).isTrue();
   }
 
-  /** The queue in a process that runs what is in {@code whileReading} when it reads the queue. */
+  /** The queue in a process that runs {@code whileReading} when it reads the queue. */
   private QueueStorage observed(AtomicReference<Runnable> whileReading) {
     ReplicatedStore part =
         reading(
@@ -132,7 +132,7 @@ class LongQueueTest extends QueueFixture {
     return storageOver(part, ItemOrder.FIFO);
   }
 
-  /** The store, where {@code change} is made to each stream that somebody reads. */
+  /** Wraps the store so that {@code change} is applied to each stream. */
   @SuppressWarnings("unchecked")
   private ReplicatedStore reading(UnaryOperator<Stream<KeyValue>> change) {
     KeyValueStore kv =
@@ -152,7 +152,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void take_knownItemsAreTakenAndTimeIsOver_checksForMoreBeforeItGivesUp() {
+  void take_knownItemsAreTakenAndTimeoutElapsed_checksForMoreBeforeItGivesUp() {
     addMany();
     for (int i = 0; i < KNOWN_ITEMS_MAX; i++) {
       assertThat(small.poll()).isPresent();
@@ -175,7 +175,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void take_timeIsOverWhileTheQueueIsRead_givesUpAndTheNextOneContinues() {
+  void take_timeoutWhileTheQueueIsRead_givesUpAndTheNextOneContinues() {
     AtomicInteger read = new AtomicInteger();
     Consumer<KeyValue> slowly =
         entry -> {
@@ -201,7 +201,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void take_timeIsOverWhileAnotherOneReadsTheQueue_givesUp() {
+  void take_timeoutWhileAnotherCallReadsTheQueue_givesUp() {
     AtomicReference<Runnable> whileReading = new AtomicReference<>(() -> {});
     QueueStorage observed = observed(whileReading);
     QueueFollower follower = QueueFollower.join(observed);
@@ -217,7 +217,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void poll_byPriority_readsNoMoreThanThereIsSpaceFor() {
+  void poll_byPriority_readsNoMoreThanTheIndexHolds() {
     AtomicInteger read = new AtomicInteger();
     ReplicatedStore part = reading(stream -> stream.peek(entry -> read.incrementAndGet()));
     StoreQueue.ByPriority ordered =
@@ -235,7 +235,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void take_manyItemsComeAtOnce_allWhoWaitGetOne() {
+  void take_manyItemsArriveAtOnce_everyWaiterGetsOne() {
     List<Taking> waiting = IntStream.range(0, MANY).mapToObj(i -> taking(small)).toList();
 
     store

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Consumers that wait, die, lose their sessions, and end. */
+/** Consumers that wait, die, lose their sessions, and close. */
 class QueueConsumerTest extends QueueFixture {
   @Test
   void take_waitsForAnItem() {
@@ -31,11 +31,11 @@ class QueueConsumerTest extends QueueFixture {
 
     assertThat(taking.claim().utf8()).isEqualTo("a");
     taking.claim().complete();
-    assertThat(keys()).as("also nobody in the line").isZero();
+    assertThat(keys()).as("the line is empty too").isZero();
   }
 
   @Test
-  void take_timeIsOver_leavesTheLine() {
+  void take_timeout_leavesTheLine() {
     Taking taking = taking(consumer);
     clock.advance(TIMEOUT.minusMillis(1));
     assertThat(taking.result()).isNotDone();
@@ -58,7 +58,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void take_manyWait_theyGetOneEachInTheOrderInWhichTheyCame() {
+  void take_manyWaiters_getOneEachInFifoOrder() {
     List<Taking> waiting = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       waiting.add(taking(new OtherProcess(store, clock).recipes().queue("q").consumer()));
@@ -72,7 +72,7 @@ class QueueConsumerTest extends QueueFixture {
     queue.add("c");
     assertThat(waiting.get(2).claim().utf8()).isEqualTo("c");
 
-    // One revision for each item and one for each claim: the others have not tried.
+    // One revision per item and one per claim: the other waiters made no attempt.
     assertThat(store.status().revision().value()).isEqualTo(before.value() + 6);
   }
 
@@ -80,7 +80,7 @@ class QueueConsumerTest extends QueueFixture {
   void take_theFirstInTheLineIsPaused_theNextTakesIt() {
     OtherProcess paused = new OtherProcess(store, clock);
     Session session = paused.recipes().openSession();
-    // A place in the line whose consumer does nothing.
+    // An entry in the line whose consumer is inactive.
     store
         .kv()
         .put(
@@ -112,7 +112,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void consumerDies_theItemComesBack_andTheDeadOneIsFenced() {
+  void consumerDies_itemIsRedelivered_andTheConsumerIsFenced() {
     queue.add("a");
     queue.add("b");
     OtherProcess dying = new OtherProcess(store, clock);
@@ -137,7 +137,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void ownSession_closed_givesAllItemsBack() {
+  void ownSession_closed_releasesAllItems() {
     queue.add("a");
     queue.add("b");
     Session session = store.coordination().openSession();
@@ -170,7 +170,7 @@ class QueueConsumerTest extends QueueFixture {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     store.leases().list().leases().forEach(store.leases()::revoke);
-    assertThat(claim.isHeld()).as("its key is gone, and that was heard").isFalse();
+    assertThat(claim.isHeld()).as("the deletion of its key was observed").isFalse();
 
     assertThatThrownBy(() -> consumer.poll()).isInstanceOf(HoldLostException.class);
 
@@ -195,7 +195,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void consumerClosed_claimIsCompletedByATransaction_receivesOfItAndFollowsNoLonger() {
+  void consumerClosed_claimIsCompletedByATransaction_detectsItAndStopsWatching() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     consumer.close();
@@ -221,10 +221,10 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void compactedWhileNobodyChecked_consumerReadsAgain() {
+  void compactedWhileIdle_consumerRereads() {
     queue.add("a");
     Claim a = consumer.poll().orElseThrow();
-    // A change that is told before the consumer hears of anything, in which all is compacted.
+    // This listener runs before the consumer receives any event, and compacts everything.
     store
         .watch()
         .key(

@@ -32,12 +32,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What queues promise on every store. */
+/** The guarantees of queues, on any store. */
 public abstract class QueueContract extends ManyClientsContract {
   private static final int CLIENTS = 3;
   private static final int ITEMS = 20;
 
-  /** Does the work of {@code claim} and completes it, in one transaction; whether that was so. */
+  /** Processes and completes {@code claim} in one transaction; returns whether that succeeded. */
   private boolean finish(int number, Claim claim) {
     Bytes result = Bytes.utf8("/done/" + claim.utf8());
     return store(number)
@@ -87,7 +87,7 @@ public abstract class QueueContract extends ManyClientsContract {
   }
 
   @Test
-  public void consumersThatEnd_theirItemsComeBack() {
+  public void consumersThatEnd_theirItemsAreRedelivered() {
     SharedQueue queue = client(0).queue("q");
     IntStream.range(0, ITEMS).forEach(i -> queue.add("item-" + i));
 
@@ -111,7 +111,7 @@ public abstract class QueueContract extends ManyClientsContract {
     try (Session session = client(number).openSession();
         QueueConsumer consumer = session.queue("q").consumer()) {
       Optional<Claim> first = consumer.poll();
-      // The second one is lost with the session, whether there is one or not.
+      // The second claim, if any, is lost with the session.
       Optional<Claim> unused = consumer.poll();
       return first.isPresent() && finish(number, first.get()) ? 1 : 0;
     }
@@ -149,7 +149,7 @@ public abstract class QueueContract extends ManyClientsContract {
   }
 
   @Test
-  public void bounded_manyProducers_neverHasMore() {
+  public void bounded_manyProducers_neverExceedsItsLimit() {
     List<Integer> added =
         together(
             CLIENTS,

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 
-/** Queues in memory, on a clock of the test's own. */
+/** In-memory queues on a manual clock. */
 abstract class QueueFixture {
   static final Duration PATIENCE = Duration.ofSeconds(60);
   static final Duration TIMEOUT = Duration.ofHours(1);
@@ -38,14 +38,14 @@ abstract class QueueFixture {
     return store.kv().range(KeyRange.prefix("/coordination/queue/q/")).count();
   }
 
-  /** Waits on another thread until it stands there and waits, or has an item. */
+  /** Starts a take on another thread, and waits until it blocks or has an item. */
   static Taking taking(QueueConsumer from) {
     Taking taking = new Taking(from);
     taking.waiter.awaitWaiting();
     return taking;
   }
 
-  /** One who waits for an item. */
+  /** A consumer that waits for an item. */
   static final class Taking {
     final Attempt<Boolean> waiter;
     private volatile @Nullable Claim claim;
@@ -63,7 +63,7 @@ abstract class QueueFixture {
       return waiter.result();
     }
 
-    /** What it has got, waiting for it. */
+    /** Waits for its result. */
     Claim claim() {
       assertThat(result()).succeedsWithin(PATIENCE).isEqualTo(true);
       return Objects.requireNonNull(claim);

@@ -24,7 +24,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void items_areAdmittedTheOrderOfTheirRevisions() {
+  void items_areDeliveredInRevisionOrder() {
     Revision first = queue.add("a");
     queue.add("b");
     queue.add(Bytes.utf8("c"));
@@ -44,7 +44,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void poll_nothingThere_isEmpty() {
+  void poll_emptyQueue_isEmpty() {
     assertThat(consumer.poll()).isEmpty();
     assertThat(consumer.peek()).isEmpty();
     assertThat(queue.size()).isZero();
@@ -63,7 +63,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void release_theItemComesBackToItsPlace() {
+  void release_returnsTheItemToItsPosition() {
     queue.add("a");
     queue.add("b");
     Claim a = consumer.poll().orElseThrow();
@@ -82,7 +82,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void claim_tryWithException_givesTheItemBack() {
+  void claim_exceptionInTryBlock_releasesTheItem() {
     queue.add("a");
 
     assertThatThrownBy(
@@ -111,7 +111,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void completion_inOneTransactionWithTheWork_isTheEnd() {
+  void completion_inOneTransactionWithTheWork_removesTheItem() {
     queue.add("a");
     List<LossReason> losses = new ArrayList<>();
     try (Claim claim = consumer.poll().orElseThrow()) {
@@ -135,7 +135,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void claimDeleted_isNotifiedAsLost() {
+  void claimDeleted_isReportedAsLost() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     List<LossReason> losses = new ArrayList<>();
@@ -152,7 +152,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void readOnly_checksAndRejectsChanges() {
+  void readOnly_readsAndRejectsWrites() {
     queue.add("a");
     SharedQueue view = store.readOnly().coordination().queue("q");
     QueueConsumer reader = view.consumer();
@@ -166,7 +166,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void namespace_hasAQueueOfItsOwn() {
+  void namespace_isIsolated() {
     SharedQueue part = store.namespace("/p/").coordination().queue("q");
     queue.add("whole");
     part.add("part");

@@ -68,7 +68,7 @@ class WaitingConsumersTest {
   }
 
   @Test
-  void manyWait_oneWatcherFollowsForAll() {
+  void manyWaiters_shareOneWatcher() {
     List<Taking> waiting = begin(MANY);
 
     assertThat(store.metrics().watchers()).isEqualTo(1);
@@ -85,13 +85,13 @@ class WaitingConsumersTest {
   }
 
   @Test
-  void anItemIsLeftByAnotherProcess_oneOfThemTries() {
+  void itemReleasedByAnotherProcess_oneWaiterTriesToClaimIt() {
     store.kv().put("/coordination/queue/q/line/0000-00", "of one that does nothing");
     List<Taking> waiting = begin(10);
     store.kv().put("/coordination/queue/q/value/1", "a");
     changes.set(0);
     store.kv().put(Bytes.utf8("/coordination/queue/q/item/1"), Bytes.empty());
-    assertThat(consumers.get(0).peek()).as("all know of it").isPresent();
+    assertThat(consumers.get(0).peek()).as("all consumers have seen it").isPresent();
 
     fixture.clock.advance(Duration.ofMillis(100));
 
@@ -100,7 +100,7 @@ class WaitingConsumersTest {
   }
 
   @Test
-  void whateverTheSession_aQueueIsFollowedOnce() {
+  void differentSessions_shareOneWatcher() {
     Session session = store.coordination().openSession();
     Taking own = QueueFixture.taking(session.queue("q").consumer());
     Taking shared = QueueFixture.taking(store.coordination().queue("q").consumer());
@@ -124,12 +124,12 @@ class WaitingConsumersTest {
   }
 
   @Test
-  void compactedWhileTheyWait_theyReadAgain() {
+  void compactedWhileWaiting_consumersReread() {
     List<Taking> waiting = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       waiting.add(QueueFixture.taking(store.coordination().queue("q").consumer()));
     }
-    // A change that is told before the consumers hear of anything, in which all is compacted.
+    // This listener runs before the consumers receive any event, and compacts everything.
     store
         .watch()
         .key(
@@ -148,7 +148,7 @@ class WaitingConsumersTest {
   }
 
   @Test
-  void theWatcherIsRejected_theNextCallTriesAgain() {
+  void watchRejected_theNextCallRetries() {
     AtomicInteger rejections = new AtomicInteger(1);
     ReplicatedStore busy =
         Proxies.of(
@@ -169,7 +169,7 @@ class WaitingConsumersTest {
   }
 
   @Test
-  void theWatcherFails_theyReadAgain() {
+  void watcherFails_consumersReread() {
     AtomicReference<WatchListener> follower = new AtomicReference<>();
     Watches watches =
         Proxies.of(
@@ -197,7 +197,7 @@ class WaitingConsumersTest {
   }
 
   @Test
-  void anItemIsGivenToOneWhoGivesUp_theNextOneGetsIt() {
+  void assignedWaiterGivesUp_theNextOneGetsTheItem() {
     SessionRegistry context =
         new SessionRegistry(store, TestContexts.of(Runnable::run, fixture.clock));
     SessionSource sessions = new SharedSession(store, new Recipes(context));

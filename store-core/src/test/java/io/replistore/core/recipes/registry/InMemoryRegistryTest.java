@@ -22,9 +22,9 @@ class InMemoryRegistryTest extends RegistryContract {
     return InMemoryStore.create(o -> o.ticker(ticker));
   }
 
-  /** Without threads, what it takes to register again is over before a call returns. */
+  /** Without threads, re-registration completes before the call returns. */
   @Test
-  void states_ofARegistration_areNotifiedInOrder() {
+  void states_ofARegistration_areReportedInOrder() {
     List<State> states = new ArrayList<>();
     try (ReplicatedStore store = open()) {
       ServiceInstance instance = ServiceInstance.of("orders", "a");

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The form of an instance in the store. */
+/** The stored encoding of an instance. */
 class InstanceCodecTest {
   private final InstanceKeys keys = new InstanceKeys(Bytes.utf8("/r/"));
   private final InstanceCodec codec = new InstanceCodec(keys);
@@ -44,7 +44,7 @@ class InstanceCodecTest {
   }
 
   @Test
-  void randomInstances_comeBack() {
+  void randomInstances_roundTrip() {
     Random random = new Random(5);
     for (int i = 0; i < 500; i++) {
       Map<String, String> metadata = new HashMap<>();
@@ -88,7 +88,7 @@ class InstanceCodecTest {
     byte[] otherVersion = whole.clone();
     otherVersion[0] = 2;
     rejected(instance, Bytes.of(otherVersion));
-    // The same metadata in another order is another form.
+    // Metadata that is out of order is not a valid encoding.
     byte[] unordered = whole.clone();
     unordered[whole.length - 10] = 'e';
     rejected(instance, Bytes.of(unordered));

@@ -48,7 +48,7 @@ class RegisterLaterTest {
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
 
-  /** What calls of the store fail with, by their names. */
+  /** The failures of store calls, by method name. */
   private final Map<String, StoreException> failures = new HashMap<>();
 
   private final ServiceRegistry others = registry(store);
@@ -68,7 +68,7 @@ class RegisterLaterTest {
               }));
   private final List<State> reported = new ArrayList<>();
 
-  /** What watchers are told late, if they are slow. */
+  /** The signals held back for slow watchers. */
   private final List<Runnable> late = new ArrayList<>();
 
   private boolean isSlow;
@@ -152,7 +152,7 @@ class RegisterLaterTest {
   }
 
   @Test
-  void outcomeUnknown_registersAllTheSame() {
+  void outcomeUnknown_stillRegisters() {
     failures.put("txn", new IndeterminateException("a fault of the test"));
 
     Registration registration = registry.register(INSTANCE, RegistrationOptions::retrying);
@@ -162,7 +162,7 @@ class RegisterLaterTest {
   }
 
   @Test
-  void idTurnsOutToBeInUse_isLeftToTheOtherOrTakenOver() {
+  void idAlreadyInUse_isLeftToItsOwnerOrTakenOver() {
     Registration other = others.register(INSTANCE);
 
     Registration polite = registerWithoutLeader(false);
@@ -176,8 +176,8 @@ class RegisterLaterTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theOneToReplaceComesBackFirst_isReplacedAllTheSame(boolean isReceivedOfLate) {
-    isSlow = isReceivedOfLate;
+  void instanceToReplaceReturnsFirst_isStillReplaced(boolean isDeliveredLate) {
+    isSlow = isDeliveredLate;
     failures.put("coordination", new NoLeaderException());
     Registration next = registry.register(INSTANCE, o -> o.replacing().retrying());
     Registration other = others.register(INSTANCE);
@@ -235,7 +235,7 @@ class RegisterLaterTest {
   }
 
   @Test
-  void watcherFails_checksForWhatItHasMissed() {
+  void watcherFails_checksForMissedChanges() {
     Registration registration = registry.register(INSTANCE);
     isFailing = true;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the service registry promises, on any store. */
+/** The guarantees of the service registry, on any store. */
 public abstract class RegistryContract {
   private static final KeyRange KEYS = KeyRange.prefix("/coordination/registry/");
   private static final ServiceInstance A =
@@ -98,7 +98,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void register_instance_isFoundAsItWasGiven() {
+  void register_instance_isFoundUnchanged() {
     Registration registration = registry.register(A);
     registry.register(B);
 
@@ -109,7 +109,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void close_takesTheInstanceOutAtOnce() {
+  void close_removesTheInstanceAtOnce() {
     Registration registration = registry.register(A);
     registration.close();
     registration.close();
@@ -147,7 +147,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void leaseLost_registersAgainByItself() {
+  void leaseLost_reregisters() {
     Registration registration = registry.register(A);
     List<State> states = new CopyOnWriteArrayList<>();
     registration.addListener(states::add);
@@ -167,7 +167,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void keyDeleted_registersAgainByItself() {
+  void keyDeleted_reregisters() {
     Registration registration = registry.register(A);
     Revision deleted = store.kv().delete(KEYS).revision();
 
@@ -193,7 +193,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void update_thenLeaseLost_registersTheNewestAgain() {
+  void update_thenLeaseLost_reregistersTheLatestMetadata() {
     Registration registration = registry.register(A);
     registration.update(Map.of("zone", "2"));
     store.leases().revoke(lease(A));
@@ -205,7 +205,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void follow_reportsWhoComesGoesAndChanges() {
+  void follow_reportsAddedRemovedAndChangedInstances() {
     Registration a = registry.register(A);
     ServiceView view = registry.follow("orders");
     view.ready().join();
@@ -226,7 +226,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void follow_listenerThrows_receivesOfTheOtherInstances() {
+  void follow_listenerThrows_stillReceivesTheOtherInstances() {
     registry.register(A);
     registry.register(B);
     ServiceView view = registry.follow("orders");
@@ -262,7 +262,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void follow_instanceThatWasAway_isNotifiedAsDownAndUp() {
+  void follow_instanceReregisters_isReportedAsDownAndUp() {
     registry.register(A);
     ServiceView view = registry.follow("orders");
     view.addListener(recorder);
@@ -282,7 +282,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void namesWithSlashes_doNotMeet() {
+  void namesWithSlashes_doNotCollide() {
     ServiceInstance one = ServiceInstance.of("a/b", "1").id("c%2F");
     ServiceInstance other = ServiceInstance.of("a", "2").id("b/c");
     registry.register(one);
@@ -295,7 +295,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void whatIsNoInstance_isLeftOut() {
+  void invalidEntries_areOmitted() {
     registry.register(A);
     store.kv().put("/coordination/registry/main/orders/x", "not of this form");
     store.kv().put("/coordination/registry/main/orders/x/y", "nor this");
@@ -317,7 +317,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void namespace_hasItsOwnInstances() {
+  void namespace_isIsolated() {
     ServiceRegistry team = store.namespace("/team").coordination().registry("main");
     Registration registration = team.register(A);
 

@@ -7,7 +7,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import org.junit.jupiter.api.Tag;
 
-/** A namespace of the store in memory. */
+/** A namespace of the in-memory store. */
 @Tag("heavy")
 class InMemoryNamespaceTest extends NamespaceSuite {
   @Override

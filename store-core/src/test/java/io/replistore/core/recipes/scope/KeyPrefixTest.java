@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which whole keys a range of a namespace means. */
+/** How a range in a namespace maps to full keys. */
 class KeyPrefixTest {
   private static final List<Bytes> KEYS = keysUpTo(3);
 
@@ -22,7 +22,7 @@ class KeyPrefixTest {
     return Bytes.of(HexFormat.of().parseHex(digits));
   }
 
-  /** All keys of so many bytes at most, each byte one of those at the ends and in the middle. */
+  /** All keys up to that length, built from the lowest, middle and highest byte values. */
   private static List<Bytes> keysUpTo(int length) {
     List<Bytes> all = new ArrayList<>(List.of(Bytes.empty()));
     for (int from = 0, round = 0; round < length; round++) {
@@ -49,7 +49,7 @@ class KeyPrefixTest {
     };
   }
 
-  /** An empty end is none at all: nothing lies above. */
+  /** An empty end means no upper bound. */
   @ParameterizedTest
   @CsvSource({
     "2f61, single, 62, '', 2f6162, 2f616200",
@@ -71,7 +71,7 @@ class KeyPrefixTest {
     "00, all, '', '', 0000, 01",
     "00, prefix, 00, '', 0000, 0001",
   })
-  void whole_range_isAsInTheTable(
+  void whole_range_matchesTheTable(
       String prefix, String kind, String from, String to, String start, String end) {
     KeyRange whole = new KeyPrefix(hex(prefix)).whole(range(kind, from, to));
 
@@ -80,13 +80,13 @@ class KeyPrefixTest {
   }
 
   @Test
-  void whole_ofNothing_isNothing() {
+  void whole_noneRange_isNone() {
     assertThat(new KeyPrefix(hex("ff")).whole(KeyRange.none())).isEqualTo(KeyRange.none());
   }
 
-  /** For many prefixes, ranges and keys: nothing is missed, and nothing outside is reached. */
+  /** For many prefixes, ranges and keys: no key is missed, and no outside key is included. */
   @Test
-  void whole_anyRange_holdsJustTheWholeKeysOfItsKeys() {
+  void whole_anyRange_containsExactlyThePrefixedKeys() {
     List<KeyRange> ranges = ranges();
     List<String> wrong = new ArrayList<>();
     for (Bytes prefix : keysUpTo(2)) {
@@ -120,7 +120,7 @@ class KeyPrefixTest {
   }
 
   @Test
-  void own_ofAWholeKey_isTheKey() {
+  void own_ofAWholeKey_stripsThePrefix() {
     KeyPrefix namespace = new KeyPrefix(hex("61ff"));
 
     assertThat(KEYS).allMatch(key -> namespace.own(namespace.whole(key)).equals(key));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a namespace shows, tells and refuses, one thing at a time. */
+/** What a namespace returns, reports and rejects, case by case. */
 class NamespaceTest {
   private static final LeaseId LEASE = LeaseId.of(7);
   private static final Bytes A = Bytes.utf8("a");
@@ -70,7 +70,7 @@ class NamespaceTest {
   }
 
   @Test
-  void putAndDelete_changeTheWholeKeyAlone() {
+  void putAndDelete_changeOnlyThePrefixedKey() {
     part.kv().put("a", "1");
     assertThat(store.kv().get("/p/a").utf8()).isEqualTo("1");
     assertThat(part.kv().get("a").find().orElseThrow().key()).isEqualTo(A);
@@ -114,7 +114,7 @@ class NamespaceTest {
   }
 
   @Test
-  void missingKey_isNotifiedWithoutThePrefix() {
+  void missingKey_isReportedWithoutThePrefix() {
     assertReportsKey(() -> part.kv().touch(A, o -> o));
     assertReportsKey(() -> part.kv().put("a", "1", o -> o.keepLease()));
     assertReportsKey(() -> part.txn().then(Op.touch(A, o -> o)).commit());
@@ -137,7 +137,7 @@ class NamespaceTest {
   }
 
   @Test
-  void duplicateKey_isNotifiedWithoutThePrefix() {
+  void duplicateKey_isReportedWithoutThePrefix() {
     TxnRequest twice = TxnRequest.when().then(Op.put("a", "1"), Op.delete(KeyRange.all()));
 
     for (ThrowingCallable call :
@@ -151,7 +151,7 @@ class NamespaceTest {
   }
 
   @Test
-  void limitOfKeys_countsThePrefix() {
+  void keySizeLimit_countsThePrefix() {
     part.kv().put("1234567", "v");
 
     assertThatThrownBy(() -> part.kv().put("12345678", "v"))
@@ -160,7 +160,7 @@ class NamespaceTest {
   }
 
   @Test
-  void whatConcernsTheWholeStore_isRejected() {
+  void storeWideOperations_areRejected() {
     Revision now = store.status().revision();
 
     assertRejected("compact", () -> part.kv().compact(now));
@@ -285,7 +285,7 @@ class NamespaceTest {
   }
 
   @Test
-  void namespaceOfANamespace_liesInside() {
+  void nestedNamespace_isInsideItsParent() {
     part.namespace("q/").kv().put("a", "1");
 
     assertThat(keys(part)).containsExactly("q/a");
@@ -294,7 +294,7 @@ class NamespaceTest {
   }
 
   @Test
-  void close_ofAPart_leavesTheStoreOpen() {
+  void close_ofANamespace_leavesTheStoreOpen() {
     part.close();
 
     part.kv().put("a", "1");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A view through a namespace shows and tells what a view of a store of its own does. */
+/** A view in a namespace behaves like a view of a separate store. */
 class NamespacedViewTest {
   private static final List<String> TEXTS = List.of("", "a", "b", "b1", "c", "d");
 
@@ -40,7 +40,7 @@ class NamespacedViewTest {
     own.close();
   }
 
-  /** Makes the same revisions in both, of which only the last one is of keys that are viewed. */
+  /** Creates the same revisions in both stores. Only the last one changes keys in the view. */
   private void put(String key, String value) {
     store.kv().put("/p", value);
     own.kv().put("z", value);
@@ -51,7 +51,7 @@ class NamespacedViewTest {
   }
 
   @Test
-  void snapshot_everyQuestion_getsAResponseAsByAStoreOfItsOwn() {
+  void snapshot_everyQuery_matchesASeparateStore() {
     for (String key : List.of("a", "b", "c")) {
       put(key, "1");
     }
@@ -81,14 +81,14 @@ class NamespacedViewTest {
   }
 
   @Test
-  void listener_isNotifiedAsByAStoreOfItsOwn() {
+  void listener_matchesASeparateStore() {
     put("a", "1");
     List<String> reported = new ArrayList<>();
     List<String> wanted = new ArrayList<>();
     try (LiveView view = part.watch().view(VIEWED);
         LiveView expected = own.watch().view(VIEWED)) {
-      view.addListener(new Teller(reported));
-      expected.addListener(new Teller(wanted));
+      view.addListener(new CallRecorder(reported));
+      expected.addListener(new CallRecorder(wanted));
       put("b", "1");
       put("a", "2");
       part.kv().delete("b");
@@ -101,8 +101,8 @@ class NamespacedViewTest {
     assertThat(reported).isEqualTo(wanted).contains("ready [a]", "closed null");
   }
 
-  /** Writes down what it is told. */
-  private record Teller(List<String> reported) implements ViewListener {
+  /** Records the listener calls. */
+  private record CallRecorder(List<String> reported) implements ViewListener {
     @Override
     public void onChanged(ViewUpdate update) {
       reported.add(

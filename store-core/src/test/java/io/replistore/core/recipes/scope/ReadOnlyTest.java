@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A read-only view, of the store, of a namespace, and a namespace of one. */
+/** Read-only access to a store, to a namespace, and a namespace of a read-only store. */
 class ReadOnlyTest {
   private static final LeaseId LEASE = LeaseId.of(7);
   private static final Bytes A = Bytes.utf8("a");
@@ -63,7 +63,7 @@ class ReadOnlyTest {
     };
   }
 
-  /** Whoever adds an operation decides here whether a read-only store has it. */
+  /** Every new operation must be classified here as allowed or rejected in a read-only store. */
   @Test
   void operations_areReadsOrRejected() {
     Set<String> reads =
@@ -84,7 +84,7 @@ class ReadOnlyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"of the store", "of a namespace", "namespace of it", "twice"})
-  void changes_areRejectedAndNothingChanges(String kind) {
+  void writes_areRejectedAndNothingChanges(String kind) {
     ReplicatedStore view = view(kind);
 
     assertRejected("put", () -> view.kv().put("a", "2"));
@@ -110,7 +110,7 @@ class ReadOnlyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"of the store", "of a namespace", "namespace of it", "twice"})
-  void futuresOfChanges_failAndNothingChanges(String kind) {
+  void asyncWrites_failAndNothingChanges(String kind) {
     ReplicatedStore view = view(kind);
 
     assertFails("put", view.async().kv().put("a", "2"));
@@ -127,14 +127,14 @@ class ReadOnlyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"of the store", "of a namespace", "namespace of it", "twice"})
-  void transactions_thatCouldChangeSomething_areRejected(String kind) {
+  void transactions_thatCouldWrite_areRejected(String kind) {
     ReplicatedStore view = view(kind);
     Compare holds = Compare.version("a").isEqualTo(1);
 
     for (Op change : changes()) {
       Op nested = Op.nested(TxnRequest.when(holds).then(Op.get("a")).orElse(change));
       for (Op op : List.of(change, nested, Op.nested(TxnRequest.when().then(nested)))) {
-        // Also where the branch would not be taken.
+        // Even if the branch would not be taken.
         assertRejected("txn", () -> view.txn().then(Op.get("a"), op).commit());
         assertRejected("txn", () -> view.txn().when(holds).orElse(op).then(Op.get("a")).commit());
         assertFails("txn", view.async().txn(TxnRequest.when().then(op)));

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A namespace of the engine over RocksDB, with threads of its own. */
+/** A namespace of the engine on RocksDB, with real threads. */
 @Tag("heavy")
 class RocksDbNamespaceTest extends NamespaceSuite {
   @TempDir Path directory;

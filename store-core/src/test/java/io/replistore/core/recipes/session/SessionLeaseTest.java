@@ -28,7 +28,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Renewals whose answers come late, or not at all. */
+/** Renewals whose responses are late or lost. */
 class SessionLeaseTest {
   private static final Duration TTL = Duration.ofSeconds(12);
   private static final Lease GRANTED =
@@ -66,7 +66,7 @@ class SessionLeaseTest {
   }
 
   @Test
-  void renewals_areSentAThirdOfTheTimeApart_evenWithoutResponses() {
+  void renewals_areSentEveryThirdOfTheTtl_evenWithoutResponses() {
     advanceTo(4);
     assertThat(renewals).hasSize(1);
     advanceTo(8);
@@ -92,7 +92,7 @@ class SessionLeaseTest {
   }
 
   @Test
-  void renewal_acknowledgedTooLate_bringsNothingBack() {
+  void renewal_acknowledgedTooLate_doesNotReviveTheSession() {
     advanceTo(12);
     assertThat(losses).containsExactly(LossReason.UNCONFIRMED);
 
@@ -117,7 +117,7 @@ class SessionLeaseTest {
   }
 
   @Test
-  void renewal_fails_isTriedAgainSooner() {
+  void renewal_fails_isRetriedSooner() {
     advanceTo(4);
     renewals.get(0).completeExceptionally(new DeadlineExceededException(TTL));
 
@@ -130,7 +130,7 @@ class SessionLeaseTest {
   }
 
   @Test
-  void renewal_outcomeIsUnknown_isTriedAgainAndNobodyReceivesOfAClosedStore() {
+  void renewal_outcomeIsUnknown_isRetriedWithoutReportingALoss() {
     advanceTo(4);
     renewals.get(0).completeExceptionally(new IndeterminateException("no outcome in time"));
 
@@ -186,7 +186,7 @@ class SessionLeaseTest {
     assertThat(losses).containsExactly(LossReason.CLOSED, LossReason.CLOSED);
   }
 
-  /** Answers renewals when the test says so. */
+  /** Responds to renewals on demand. */
   private final class SlowLeases implements AsyncLeases {
     @Override
     public CompletableFuture<Lease> keepAlive(LeaseId id) {

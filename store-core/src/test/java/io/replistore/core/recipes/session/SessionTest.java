@@ -48,7 +48,7 @@ class SessionTest {
   }
 
   @Test
-  void open_timePasses_livesOn() {
+  void open_timePasses_staysAlive() {
     Session session = open(store.coordination());
     clock.advance(TTL.multipliedBy(10));
 
@@ -60,7 +60,7 @@ class SessionTest {
   }
 
   @Test
-  void defaultSession_longestLeaseIsShorter_getsThat() {
+  void defaultSession_maximumTtlIsShorter_usesTheMaximum() {
     Duration longest = Duration.ofSeconds(10);
     try (ReplicatedStore strict =
         InMemoryStore.create(
@@ -100,7 +100,7 @@ class SessionTest {
   }
 
   @Test
-  void renewals_comeThreeTimesInTheTimeToLive() {
+  void renewals_occurThreeTimesPerTtl() {
     Session session = open(store.coordination());
 
     for (int third = 0; third < 30; third++) {
@@ -126,7 +126,7 @@ class SessionTest {
   }
 
   @Test
-  void revokedByOthers_isNotifiedWithTheNextRenewal() {
+  void revokedByAnotherClient_isReportedAtTheNextRenewal() {
     Session session = open(store.coordination());
     store.leases().revoke(session.lease());
     assertThat(losses).isEmpty();
@@ -139,7 +139,7 @@ class SessionTest {
   }
 
   @Test
-  void paused_beyondTheTimeToLive_knowsItBeforeAnythingElseRuns() {
+  void paused_beyondTheTtl_detectsTheLossBeforeAnythingElseRuns() {
     Session session = open(pausable);
     process.pause();
     clock.advance(TTL.minusNanos(1));
@@ -157,7 +157,7 @@ class SessionTest {
   }
 
   @Test
-  void paused_nobodyQueries_isNotifiedWhenItWakesUp() {
+  void paused_neverQueried_isNotifiedOnResume() {
     Session session = open(pausable);
     process.pause();
     clock.advance(TTL.multipliedBy(2));
@@ -170,7 +170,7 @@ class SessionTest {
   }
 
   @Test
-  void paused_notForLong_continues() {
+  void paused_briefly_continues() {
     Session session = open(pausable);
     process.pause();
     clock.advance(TTL.dividedBy(3).multipliedBy(2));
@@ -205,7 +205,7 @@ class SessionTest {
   }
 
   @Test
-  void onLost_throws_othersAreNotifiedAllTheSame() {
+  void onLost_throws_othersAreStillNotified() {
     Session session = store.coordination().openSession();
     session.onLost(
         reason -> {
@@ -236,7 +236,7 @@ class SessionTest {
   }
 
   @Test
-  void namespace_hasSessionsOfItsOwnKeys() {
+  void namespace_hasSessionsForItsOwnKeys() {
     ReplicatedStore part = store.namespace("/p/");
     Session session = open(part.coordination());
     part.kv().put("a", "1", o -> o.lease(session.lease()));
@@ -248,7 +248,7 @@ class SessionTest {
   }
 
   @Test
-  void namespace_leaseHasAKeyOutside_runsOutAfterClose() {
+  void namespace_leaseHasAKeyOutside_expiresAfterClose() {
     Session session = open(store.namespace("/p/").coordination());
     store.kv().put("outside", "1", o -> o.lease(session.lease()));
 
@@ -324,7 +324,7 @@ class SessionTest {
   }
 
   @Test
-  void open_badTimeToLive_isRejected() {
+  void open_invalidTtl_isRejected() {
     assertThatThrownBy(() -> store.coordination().openSession(o -> o.ttl(Duration.ZERO)))
         .isInstanceOf(InvalidDurationException.class);
   }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What transaction functions promise, on any store. */
+/** The guarantees of transaction functions, on any store. */
 public abstract class StmContract {
   private static final Duration LEASE_TTL = Duration.ofSeconds(60);
 
@@ -63,7 +63,7 @@ public abstract class StmContract {
     return store.kv().get(key).utf8();
   }
 
-  /** Runs {@code change} the first time only: somebody else who comes in between once. */
+  /** Runs {@code change} only the first time, to simulate one concurrent write. */
   private static Runnable once(Runnable change) {
     AtomicReference<Runnable> left = new AtomicReference<>(change);
     return () -> left.getAndSet(() -> {}).run();
@@ -110,7 +110,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void call_givesWhatTheLastRunGave() {
+  void call_returnsTheResultOfTheLastAttempt() {
     put("/a", "1");
     Runnable others = once(() -> put("/a", "2"));
 
@@ -146,7 +146,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void call_othersInEveryAttempt_isAConflictAtTheBound() {
+  void call_conflictInEveryAttempt_failsAtTheLimit() {
     put("/a", "0");
     List<Integer> runs = new ArrayList<>();
 
@@ -168,7 +168,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void readCommitted_keyChangedAfterItWasRead_takesEffectAllTheSame() {
+  void readCommitted_keyChangedAfterItWasRead_stillCommits() {
     put("/a", "1");
 
     StmCommit done =
@@ -184,7 +184,9 @@ public abstract class StmContract {
     assertThat(value("/a")).isEqualTo("12");
   }
 
-  /** What is read of /a and /b, where others change both in between, in each run. */
+  /**
+   * The values of /a and /b that each attempt reads, when another client changes both in between.
+   */
   private List<String> readsAround(Isolation isolation) {
     put("/a", "old");
     put("/b", "old");
@@ -224,7 +226,9 @@ public abstract class StmContract {
     assertThat(value("/c")).isEqualTo("newnew");
   }
 
-  /** How often a function is run that reads /a, while others put /b, which it then writes. */
+  /**
+   * The number of attempts of a function that reads /a and writes /b, while another client puts /b.
+   */
   private int runsWithABlindWrite(Isolation isolation) {
     put("/a", "1");
     Runnable others = once(() -> put("/b", "theirs"));
@@ -246,12 +250,12 @@ public abstract class StmContract {
   }
 
   @Test
-  void snapshot_writtenKeyChanged_isRunAgain() {
+  void snapshot_writtenKeyChanged_isRetried() {
     assertThat(runsWithABlindWrite(Isolation.SERIALIZABLE_SNAPSHOT)).isEqualTo(2);
   }
 
   @Test
-  void snapshot_writesWithoutReads_takeEffectWhateverOthersDo() {
+  void snapshot_writesWithoutReads_commitDespiteConcurrentWrites() {
     StmCommit done =
         stm.run(
             tx -> {
@@ -307,7 +311,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void snapshotCompactedMeanwhile_isRunAgain() {
+  void snapshotCompactedMeanwhile_isRetried() {
     put("/a", "1");
     put("/b", "1");
     Runnable others = once(() -> store.kv().compact(put("/b", "2"), o -> o.physically()));
@@ -338,7 +342,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void put_onALease_livesOnIt() {
+  void put_onALease_attachesTheKey() {
     Lease lease = store.leases().grant(LEASE_TTL);
 
     stm.run(tx -> tx.put(Bytes.utf8("/a"), Bytes.utf8("1"), o -> o.lease(lease.id())));
@@ -364,7 +368,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void tooManyKeys_readOrWritten_areRejectedWhereTheyAreTouched() {
+  void tooManyKeys_readOrWritten_areRejectedOnAccess() {
     List<Integer> touched = new ArrayList<>();
 
     assertThatThrownBy(
@@ -407,7 +411,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void context_afterItsFunction_isOver() {
+  void context_afterItsFunctionReturned_isUnusable() {
     AtomicReference<StmContext> kept = new AtomicReference<>();
     stm.run(kept::set);
 
@@ -446,7 +450,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void closedStore_isNotifiedAsSuch() {
+  void closedStore_isReportedAsClosed() {
     store.close();
 
     assertThatThrownBy(() -> stm.run(tx -> tx.put("/a", "1")))

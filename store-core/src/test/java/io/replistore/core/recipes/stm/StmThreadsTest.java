@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Many threads at once. {@code -Dreplistore.seed=42} runs just the plan of that seed. */
+/** Concurrent transactions. {@code -Dreplistore.seed=42} runs only that seed's plan. */
 class StmThreadsTest {
   private static final int THREADS = 4;
   private static final int RUNS = 150;
@@ -83,17 +83,17 @@ class StmThreadsTest {
         .value();
   }
 
-  /** What one transaction read, and wrote. */
+  /** The reads and writes of one transaction. */
   private record Done(
       Revision revision, Map<String, String> reads, Map<String, String> writes, boolean writer) {}
 
   /**
-   * The order of their revisions must explain what all of them read: each as if it had run alone,
-   * where those that only read come after the writer of the same revision.
+   * All reads must be consistent with serial execution in revision order, with read-only
+   * transactions after the writer of the same revision.
    */
   @ParameterizedTest
   @MethodSource("seeds")
-  void randomTransactions_ofManyThreads_areAsInOrderOfTheirRevisions(long seed) throws Exception {
+  void randomTransactions_ofManyThreads_areSerializableInRevisionOrder(long seed) throws Exception {
     List<Done> all = Collections.synchronizedList(new ArrayList<>());
     try (ReplicatedStore store = InMemoryStore.create()) {
       Stm stm = new StoreStm(store, 128);

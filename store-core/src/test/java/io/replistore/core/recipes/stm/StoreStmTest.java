@@ -31,7 +31,7 @@ class StoreStmTest {
     assertThat(pauses).hasSize(3);
   }
 
-  /** Whoever has paused must not go on with what was true before. */
+  /** After a backoff, an attempt must not reuse values read before it. */
   @Test
   void othersChangeTheKeyInEachPause_doesNotStarve() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {

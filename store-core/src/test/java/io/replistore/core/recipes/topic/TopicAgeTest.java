@@ -14,7 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Messages that are kept for a time, on a clock of the test's own. */
+/** Time-based retention of messages, on a manual clock. */
 class TopicAgeTest {
   private static final Duration KEPT = Duration.ofMinutes(16);
   private static final Duration BETWEEN_NOTES = Duration.ofMinutes(1);
@@ -37,7 +37,7 @@ class TopicAgeTest {
   }
 
   @Test
-  void messages_afterTheirTime_areRemovedByTheNextOne() {
+  void messages_expired_areRemovedByTheNextPublish() {
     topic.publish("a");
     ticker.advance(Duration.ofMinutes(10));
     topic.publish("b");
@@ -67,7 +67,7 @@ class TopicAgeTest {
   @Test
   void randomTimes_noneIsRemovedEarlyAndNoneMuchTooLate() {
     Random random = new Random(9);
-    int expected = 0; // how many of those that were there are not too old yet
+    int expected = 0; // the number of messages that have not expired yet
     for (int i = 0; i < 500; i++) {
       topic.publish(Long.toString(ticker.nanos()));
       long now = ticker.nanos();

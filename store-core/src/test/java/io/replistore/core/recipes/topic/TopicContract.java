@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What topics promise, on any store. */
+/** The guarantees of topics, on any store. */
 public abstract class TopicContract {
   private static final KeyRange MESSAGES = KeyRange.prefix("/coordination/topic/orders/m/");
 
@@ -100,7 +100,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void now_deliversWhatIsPublishedFromThenOn() {
+  void now_deliversOnlyLaterMessages() {
     publish(1, 2);
     topic.subscribe(TopicStart.now(), recorder);
     publish(3, 4);
@@ -109,7 +109,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void oldest_deliversWhatIsKeptAndContinues() {
+  void oldest_deliversRetainedMessagesAndContinues() {
     publish(1, 3);
     compactAll();
     topic.subscribe(TopicStart.oldest(), recorder);
@@ -120,7 +120,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void from_aRevisionOfThePast_deliversWhatFollowsIt() {
+  void from_pastRevision_deliversLaterMessages() {
     publish(1, 1);
     Revision second = topic.publish("m2");
     publish(3, 3);
@@ -139,7 +139,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void from_aRevisionOfTheFuture_leavesOutWhatIsBefore() {
+  void from_futureRevision_skipsEarlierMessages() {
     topic.subscribe(TopicStart.from(store.status().revision().next().next()), recorder);
     publish(1, 3);
 
@@ -147,7 +147,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void from_whatIsCompactedButKept_missesNothing() {
+  void from_compactedButRetained_missesNothing() {
     Revision first = topic.publish("m1");
     publish(2, 3);
     compactAll();
@@ -158,7 +158,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void from_whatWasRemovedButIsInTheHistory_missesNothing() {
+  void from_removedButStillInTheHistory_missesNothing() {
     Revision first = topic.publish("m1");
     publish(2, 12);
     assertThat(kept()).isLessThan(12);
@@ -168,7 +168,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void from_whatWasRemovedAndCompacted_isAGap() {
+  void from_removedAndCompacted_reportsAGap() {
     List<TopicGap> gaps = new CopyOnWriteArrayList<>();
     Revision first = topic.publish("m1");
     publish(2, 10);
@@ -196,7 +196,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void oldest_whereOthersWereRemoved_isNoGap() {
+  void oldest_afterOlderMessagesWereRemoved_reportsNoGap() {
     publish(1, 10);
     compactAll();
     topic.subscribe(TopicStart.oldest(), recorder);
@@ -274,7 +274,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void messageOfSomebodyElse_isAnErrorThatNamesTheKey() {
+  void undecodableMessage_throwsAndNamesTheKey() {
     Topic<Long> numbers = store.coordination().topic("orders", Codec.int64());
     List<Object> reported = new CopyOnWriteArrayList<>();
     topic.publish("no number");
@@ -302,7 +302,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void messageOfSomebodyElse_endsASubscriptionThatDoesNotCare() {
+  void undecodableMessage_endsASubscriptionThatDoesNotHandleIt() {
     store.coordination().topic("orders", Codec.bytes()).publish(Bytes.of((byte) 0xff));
     topic.subscribe(TopicStart.oldest(), recorder);
 
@@ -339,7 +339,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void topicsOfOtherNames_doNotMeet() {
+  void topicsWithDifferentNames_areIsolated() {
     store.coordination().topic("orders/late", Codec.utf8()).subscribe(TopicStart.now(), recorder);
     Topic<String> other = store.coordination().topic("orders2", Codec.utf8());
     other.subscribe(TopicStart.now(), recorder);
@@ -366,7 +366,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void namespace_hasItsOwnMessages() {
+  void namespace_isIsolated() {
     Topic<String> team = store.namespace("/team").coordination().topic("orders", Codec.utf8());
     team.subscribe(TopicStart.oldest(), recorder);
     topic.publish("outside");

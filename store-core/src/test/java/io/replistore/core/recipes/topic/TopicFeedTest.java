@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A subscription that finds less than it needs: threads, or room in an answer. */
+/** A subscription that runs short of threads, or hits the response limit. */
 class TopicFeedTest implements TopicListener<String> {
   private static final int MESSAGE_MAX = 1 << 20;
 
@@ -54,7 +54,7 @@ class TopicFeedTest implements TopicListener<String> {
   }
 
   @Test
-  void compacted_noThreadToReadWhatIsKept_continuesWhenThereIsOne() {
+  void compacted_noThreadToReadRetainedMessages_continuesLater() {
     TopicStart first = TopicStart.from(topic.publish("a"));
     store.kv().compact(topic.publish("b"), o -> o.physically());
     executor.failNext(1);
@@ -68,7 +68,7 @@ class TopicFeedTest implements TopicListener<String> {
   }
 
   @Test
-  void startAtOldest_messagesAreMoreThanOneResponseCanHave_getsAll() {
+  void startAtOldest_messagesExceedTheResponseLimit_getsAll() {
     for (int i = 0; i < 3; i++) {
       topic.publish(i + "x".repeat(MESSAGE_MAX / 2));
     }

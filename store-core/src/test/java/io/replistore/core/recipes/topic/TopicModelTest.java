@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Publishers, compactions and subscribers that come and go at random, against a list of all that
- * was published. {@code -Dreplistore.seed=42} runs just that one.
+ * Random publishers, compactions and subscribers, compared with a list of all published messages.
+ * {@code -Dreplistore.seed=42} runs only that seed.
  */
 class TopicModelTest {
   private static final int STEPS = 600;
@@ -35,7 +35,7 @@ class TopicModelTest {
   private static int gapsOfAll;
 
   @AfterAll
-  static void gaps_wereMet() {
+  static void gaps_occurred() {
     assertThat(gapsOfAll + Long.getLong("replistore.seed", 0)).isPositive();
   }
 
@@ -47,13 +47,13 @@ class TopicModelTest {
   /** Everything that was published, by revision. */
   private final NavigableMap<Revision, List<String>> published = new TreeMap<>();
 
-  /** Checks that what it gets is what was published, one after the other, but for told gaps. */
+  /** Checks that it receives the published messages in order, except for reported gaps. */
   private final class Subscriber implements TopicListener<String> {
     private Revision next;
     private int messages;
     private int gaps;
 
-    /** Why it has ended: a failed assertion ends it too. */
+    /** Why the subscription ended. A failed assertion also ends it. */
     private @Nullable Throwable failure;
 
     Subscriber(Revision next) {
@@ -136,7 +136,7 @@ class TopicModelTest {
     for (int i = random.nextInt(4); i >= 0; i--) {
       together.add(step + "." + i);
     }
-    // A subscriber is called before this returns, so the model must know first.
+    // Subscribers are called before this returns, so the model must be updated first.
     Revision expected = store.status().revision().next();
     published.put(expected, together);
     assertThat(topic.publishAll(together)).isEqualTo(expected);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A topic that is large. */
+/** Retention in a large topic. */
 @Tag("heavy")
 class TopicRetentionTest {
   private static final int KEPT = 50_000;
@@ -39,7 +39,7 @@ class TopicRetentionTest {
   }
 
   @Test
-  void keysExceedAnResponse_keepsHardlyMoreThanItShould() {
+  void keysExceedTheResponseLimit_retainsOnlySlightlyMoreThanConfigured() {
     publish(KEPT, TopicOptions.MESSAGES_MAX);
     publish(KEPT / 10, KEPT);
 

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What an application logs that listens to none of its views. */
+/** What is logged when a view without listeners ends. */
 class EndedViewLogTest {
   @Test
   void configuration_outgrowsItsLimit_isLoggedOnce() throws IOException {
@@ -38,7 +38,7 @@ class EndedViewLogTest {
         .start();
   }
 
-  /** That process. */
+  /** The child process. */
   static final class Application {
     private static final ConfigReader<String> READER = values -> values.text("mode", "fast");
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The tree against a map of the JDK, and what tells two trees apart. */
+/** Compares the tree with a JDK map, and tests the difference between two trees. */
 class EntryTreeTest {
   private static final long SEED = 20_261;
 
@@ -33,7 +33,7 @@ class EntryTreeTest {
   }
 
   @Test
-  void randomChanges_holdWhatAMapHolds() {
+  void randomChanges_matchAJdkMap() {
     TreeMap<Bytes, KeyValue> expected = new TreeMap<>();
     EntryTree tree = null;
     for (int step = 1; step <= 20_000; step++) {
@@ -93,7 +93,7 @@ class EntryTreeTest {
   }
 
   @Test
-  void difference_ofTreesWithACommonPast_makesTheSecondOfTheFirst() {
+  void difference_ofTreesWithACommonAncestor_transformsTheFirstIntoTheSecond() {
     EntryTree before = null;
     for (int round = 1; round <= 2_000; round++) {
       EntryTree after = before;
@@ -110,7 +110,7 @@ class EntryTreeTest {
   }
 
   @Test
-  void difference_ofTreesBuiltApart_isThatOfTheirEntries() {
+  void difference_ofIndependentTrees_isThatOfTheirEntries() {
     for (int round = 0; round < 500; round++) {
       checkDifference(randomTree(), randomTree());
     }

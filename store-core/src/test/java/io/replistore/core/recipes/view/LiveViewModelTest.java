@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Views beside random changes and compactions, with delivery held up at random: each snapshot is
- * what the store says of its revision, and what listeners were told adds up to it.
+ * Views under random writes and compactions, with random delivery delays. Each snapshot matches the
+ * store at its revision, and the changes reported to listeners add up to it.
  */
 @Tag("heavy")
 class LiveViewModelTest {
@@ -44,7 +44,7 @@ class LiveViewModelTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void views_besideRandomChanges_areExactAtTheirRevisions(long seed) {
+  void views_underRandomWrites_areExactAtTheirRevisions(long seed) {
     Random random = new Random(seed);
     store.watch().key("/hold", signal -> signal.events().forEach(e -> changeMuch(random)));
     for (int step = 0; step < 400; step++) {
@@ -69,7 +69,7 @@ class LiveViewModelTest {
     checkers.add(checker);
   }
 
-  /** Called by a watcher, so that no view hears of it before the end. */
+  /** Called from a watcher, so that no view receives the events until it returns. */
   private void changeMuch(Random random) {
     for (int i = random.nextInt(20); i > 0; i--) {
       change(random);
@@ -110,7 +110,7 @@ class LiveViewModelTest {
     compactedViews = (int) checkers.stream().filter(c -> c.calls.contains("relisted")).count();
   }
 
-  /** Compares every snapshot with what the store says of its revision, while that can be read. */
+  /** Compares every snapshot with the store at its revision, if that is still readable. */
   private final class Checker extends RecordingListener {
     @Override
     public void onChanged(ViewUpdate update) {

@@ -86,7 +86,7 @@ class LiveViewTest {
   }
 
   @Test
-  void snapshot_takenBeforeChanges_staysAsItWas() {
+  void snapshot_takenBeforeChanges_isUnchanged() {
     put("/a/1", "x");
     LiveView view = store.watch().view(RANGE);
     ViewSnapshot before = view.snapshot();
@@ -111,7 +111,7 @@ class LiveViewTest {
   }
 
   @Test
-  void listener_receivesWhatIsThereAndEveryChange() {
+  void listener_receivesTheInitialContentAndEveryChange() {
     put("/a/1", "x");
     LiveView view = store.watch().view(RANGE);
     view.addListener(listener);
@@ -148,7 +148,7 @@ class LiveViewTest {
           states.add(view.state());
         });
 
-    // One commit waited for the view; what came after that it had to read again.
+    // One commit was queued for the view; it had to reread the later ones.
     assertThat(listener.calls)
         .containsExactly(
             "changed /a/changed",
@@ -156,7 +156,7 @@ class LiveViewTest {
             "removed /a/gone",
             "added /a/new",
             "relisted");
-    assertThat(states).containsExactly(State.LIVE); // as far as it knew
+    assertThat(states).containsExactly(State.LIVE); // the last state that it saw
     assertThat(view.state()).isEqualTo(State.LIVE);
     assertThat(view.revision()).isEqualTo(store.status().revision());
     Revision next = put("/a/new", "2");
@@ -165,7 +165,7 @@ class LiveViewTest {
   }
 
   @Test
-  void await_revisionOfAnotherRange_bringsTheViewUp() {
+  void await_revisionOfAnotherRange_advancesTheView() {
     LiveView view = store.watch().view(RANGE);
     Revision other = put("/b", "x");
 
@@ -176,7 +176,7 @@ class LiveViewTest {
   }
 
   @Test
-  void await_revisionToCome_completesWithIt() {
+  void await_futureRevision_completesWhenItIsReached() {
     LiveView view = store.watch().view(RANGE);
     CompletableFuture<ViewSnapshot> waiting = view.await(store.status().revision().next());
     assertThat(waiting).isNotDone();
@@ -187,7 +187,7 @@ class LiveViewTest {
   }
 
   @Test
-  void await_revisionThatDoesNotCome_failsWhenTheTimeIsOver() {
+  void await_revisionNeverReached_timesOut() {
     LiveView view = store.watch().view(RANGE);
     CompletableFuture<ViewSnapshot> waiting = view.await(Revision.of(1_000));
 
@@ -215,7 +215,7 @@ class LiveViewTest {
   }
 
   @Test
-  void growth_beyondTheBytes_endsTheViewWithWhatItKnewLast() {
+  void growth_beyondTheByteLimit_endsTheViewWithItsLastContent() {
     LiveView view = store.watch().view(RANGE, o -> o.bytesMax(10));
     view.addListener(listener);
     put("/a/1", "123456");
@@ -251,7 +251,7 @@ class LiveViewTest {
   }
 
   @Test
-  void close_insideAListener_isItsLastCallButOne() {
+  void close_insideAListener_isFollowedOnlyByTheFinalCall() {
     LiveView view = store.watch().view(RANGE);
     RecordingListener closing =
         new RecordingListener() {
@@ -344,7 +344,7 @@ class LiveViewTest {
   }
 
   @Test
-  void ready_completedByTheCaller_doesNotTouchTheView() {
+  void ready_completedByTheCaller_doesNotAffectTheView() {
     LiveView view = store.watch().view(RANGE);
     assertThat(view.ready().completeExceptionally(new IllegalStateException())).isFalse();
     assertThat(view.ready()).isNotSameAs(view.ready());

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Views on a store with threads of its own. */
+/** Views on a store with real threads. */
 class LiveViewThreadsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final KeyRange RANGE = KeyRange.prefix("/a/");
@@ -86,7 +86,7 @@ class LiveViewThreadsTest {
   }
 
   @Test
-  void manyViews_listenersBlock_resumeAllTheSame() {
+  void manyViews_listenersBlock_stillAdvance() {
     List<LiveView> views = new ArrayList<>();
     List<RecordingListener> listeners = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -129,7 +129,7 @@ class LiveViewThreadsTest {
   }
 
   @Test
-  void views_besideConcurrentWritersAndCompaction_endUpEqualToTheStore() {
+  void views_withConcurrentWritersAndCompaction_convergeToTheStore() {
     List<LiveView> views = new ArrayList<>();
     List<RecordingListener> listeners = new ArrayList<>();
     for (int i = 0; i < 8; i++) {

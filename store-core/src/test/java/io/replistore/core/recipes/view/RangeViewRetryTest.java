@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A view over a store whose leader comes and goes. */
+/** A view on a store that intermittently has no leader. */
 class RangeViewRetryTest {
   private final ManualTicker ticker = new ManualTicker();
   private final ReplicatedStore store =
@@ -68,7 +68,7 @@ class RangeViewRetryTest {
     assertThat(listener.misfits).isEmpty();
   }
 
-  /** The store's own reads, unless there is a failure. */
+  /** Delegates reads to the store, unless a failure is set. */
   private AsyncKeyValueStore failing() {
     AsyncKeyValueStore real = store.async().kv();
     return (AsyncKeyValueStore)
@@ -104,7 +104,7 @@ class RangeViewRetryTest {
   }
 
   @Test
-  void start_withoutALeader_reportsItAndTriesUntilThereIsOne() {
+  void start_withoutALeader_reportsItAndRetriesUntilThereIsOne() {
     failure = new NoLeaderException();
     view.start();
 
@@ -124,7 +124,7 @@ class RangeViewRetryTest {
   }
 
   @Test
-  void relist_withoutALeader_keepsWhatItKnewLast() {
+  void relist_withoutALeader_keepsItsLastContent() {
     view.start();
     failure = new NoLeaderException();
     missChanges();
@@ -143,7 +143,7 @@ class RangeViewRetryTest {
   }
 
   @Test
-  void relist_ofWhatHasNotChanged_doesNotTakeTheHeapTwice() {
+  void relist_unchangedContent_doesNotDoubleHeapUsage() {
     store.kv().put("/a/0", "x");
     view.start();
     KeyValue before = view.get("/a/0").orElseThrow();
@@ -167,7 +167,7 @@ class RangeViewRetryTest {
   }
 
   @Test
-  void close_whileItWaitsToTryAgain_endsTheAttempts() {
+  void close_duringTheBackoff_stopsRetrying() {
     failure = new NoLeaderException();
     view.start();
     view.close();

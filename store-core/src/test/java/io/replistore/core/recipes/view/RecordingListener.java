@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a map by what it is told alone, and checks that each step fits to the one before. */
+/** Builds a map from the listener calls alone, and checks that each step follows from the last. */
 class RecordingListener implements ViewListener {
   final NavigableMap<Bytes, KeyValue> map = new ConcurrentSkipListMap<>();
   final List<String> calls = new CopyOnWriteArrayList<>();
@@ -70,7 +70,7 @@ class RecordingListener implements ViewListener {
     try {
       assertion.run();
     } catch (AssertionError e) {
-      misfits.add(e); // thrown from here it would only be logged
+      misfits.add(e); // an exception thrown here would only be logged
     }
   }
 }

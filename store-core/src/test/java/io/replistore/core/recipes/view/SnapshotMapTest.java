@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** A snapshot as a map, against a map of the JDK. */
+/** Compares a snapshot's map view with a JDK map. */
 class SnapshotMapTest {
   private static final long SEED = 31_007;
   private static final int NUMBERS = 60;
@@ -55,14 +55,14 @@ class SnapshotMapTest {
   }
 
   @Test
-  void randomMapsAndTheirParts_areAsThoseOfTheJdk() {
+  void randomMapsAndSubmaps_matchTheJdk() {
     for (int round = 0; round < 30; round++) {
       TreeMap<Integer, String> entries = randomEntries();
       check(map(entries), entries, 2);
     }
   }
 
-  /** Compares everything that can be asked, and parts of it. */
+  /** Compares all queries, including those on submaps. */
   private void check(
       NavigableMap<Integer, String> map, NavigableMap<Integer, String> expected, int depth) {
     assertThat(map).hasSize(expected.size()).isEqualTo(expected).hasToString(expected.toString());
@@ -134,7 +134,7 @@ class SnapshotMapTest {
   }
 
   @Test
-  void emptyMap_hasNoEnds() {
+  void emptyMap_hasNoFirstOrLastEntry() {
     NavigableMap<Integer, String> map = map(Map.of());
 
     assertThatThrownBy(map::firstKey).isInstanceOf(NoSuchElementException.class);
