@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
-/** What may know what, and what the replicated state must not know at all. */
+/** Layering rules, and the dependencies that the replicated state must not have. */
 class ArchitectureTest {
   private static final String CORE = "io.replistore.core";
   private static final JavaClasses CLASSES =
@@ -30,7 +30,7 @@ class ArchitectureTest {
           .withImportOption(at -> !at.contains("test-classes"))
           .importPackages(CORE, "io.replistore.api");
 
-  /** The classes of mvcc that decide what the next state is; the others read or clean up. */
+  /** The mvcc classes that determine the next state; the others only read or clean up. */
   private static final Set<String> STATE_DECIDING =
       Set.of(
           "MvccWriter",
@@ -49,7 +49,7 @@ class ArchitectureTest {
           "HistoryCursor");
 
   @Test
-  void layers_eachKnowsOnlyThoseBelow() {
+  void layers_dependOnlyOnLowerLayers() {
     layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
         .layer("util")
@@ -148,9 +148,9 @@ class ArchitectureTest {
     slices().matching(CORE + ".(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
-  /** What is built on the data sees it as any application does. */
+  /** Recipes access the data as any application does. */
   @Test
-  void recipes_knowThePublicInterfacesAndTheTime() {
+  void recipes_dependOnlyOnPublicInterfacesAndTime() {
     noClasses()
         .that(resideInAnyPackage("io.replistore.core.recipes.."))
         .should()
@@ -166,9 +166,9 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /** So every layer may use them. */
+  /** This lets every layer use them. */
   @Test
-  void tools_knowNothingOfTheStore() {
+  void tools_doNotDependOnTheStore() {
     noClasses()
         .that(resideInAnyPackage("io.replistore.core.util.."))
         .should()
@@ -179,7 +179,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void api_knowsOnlyTheJdkAndItself() {
+  void api_dependsOnlyOnTheJdk() {
     classes()
         .that(resideInAnyPackage("io.replistore.api.."))
         .should()
@@ -190,7 +190,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void rocksDb_isKnownToOnePackage() {
+  void rocksDb_isUsedByOnePackage() {
     noClasses()
         .that(resideOutsideOfPackages("io.replistore.core.storage.rocksdb.."))
         .should()
@@ -210,7 +210,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void storages_doNotKnowEachOther() {
+  void storages_doNotDependOnEachOther() {
     noClasses()
         .that(resideInAnyPackage("io.replistore.core.storage.memory.."))
         .should()
@@ -226,7 +226,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void core_doesNotKnowConsensus() {
+  void core_doesNotDependOnConsensus() {
     noClasses()
         .should()
         .dependOnClassesThat()
@@ -235,20 +235,20 @@ class ArchitectureTest {
   }
 
   @Test
-  void statePath_requestsNoTimeChanceOrDefaultOfTheMachine() {
+  void statePath_readsNoTimeRandomnessOrPlatformDefault() {
     noClasses()
         .that(decideTheState())
         .should()
-        .accessTargetWhere(describe("a default of the machine", ArchitectureTest::isDefault))
+        .accessTargetWhere(describe("a platform default", ArchitectureTest::isDefault))
         .check(CLASSES);
   }
 
   @Test
-  void statePath_knowsNoClockRandomThreadOrUnorderedMap() {
+  void statePath_usesNoClockRandomThreadOrUnorderedMap() {
     noClasses()
         .that(decideTheState())
         .should()
-        .dependOnClassesThat(describe("differ from member to member", this::isUndetermined))
+        .dependOnClassesThat(describe("differ from member to member", this::isNondeterministic))
         .check(CLASSES);
   }
 
@@ -269,7 +269,7 @@ class ArchitectureTest {
     return type.getEnclosingClass().map(ArchitectureTest::outermost).orElse(type);
   }
 
-  private boolean isUndetermined(JavaClass type) {
+  private boolean isNondeterministic(JavaClass type) {
     return type.getPackageName().startsWith("io.replistore.core.time")
         || type.isAssignableTo(Thread.class)
         || type.isAssignableTo(Executor.class)
@@ -298,7 +298,7 @@ class ArchitectureTest {
         || owner.isEquivalentTo(Locale.class) && name.equals("getDefault");
   }
 
-  /** Text made of bytes, or changed, by the charset or locale that the machine happens to have. */
+  /** Text conversions that depend on the default charset or locale. */
   private static boolean isStringDefault(JavaAccess<?> access, String name) {
     String target = access.getTarget().getFullName();
     return switch (name) {
@@ -310,7 +310,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void publicSignatures_nameNoThirdParty() {
+  void publicSignatures_exposeNoThirdPartyTypes() {
     PublicSignatures.check(CLASSES, PublicSignatures::isOwn);
   }
 }

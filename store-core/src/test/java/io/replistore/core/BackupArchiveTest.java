@@ -33,7 +33,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster at any moment, from backups and the changes between them. */
+/** Point-in-time recovery from full and incremental backups. */
 @Tag("heavy")
 class BackupArchiveTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -97,7 +97,7 @@ class BackupArchiveTest {
   }
 
   @Test
-  void assemble_atAnyRevision_isAsTheStoreWasThen() {
+  void assemble_atAnyRevision_matchesTheStoreAtThatRevision() {
     changeFor(150);
 
     assertAssembled(history.keySet().stream().filter(at -> at.value() % 7 == 0));
@@ -107,7 +107,7 @@ class BackupArchiveTest {
         .isInstanceOf(FutureRevisionException.class);
   }
 
-  /** The history lasts for half an hour, so the backups do not have all that is between them. */
+  /** History is retained for 30 minutes, so the full backups do not cover the time between them. */
   @Test
   void assemble_whenTheHistoryIsShort_usesTheChanges() {
     for (int i = 0; i < 7; i++) {
@@ -122,7 +122,7 @@ class BackupArchiveTest {
   }
 
   @Test
-  void changes_thatWereCompacted_areReplacedByWholeBackup() throws Exception {
+  void changes_alreadyCompacted_areReplacedByAFullBackup() throws Exception {
     store.kv().put("a", "1");
     store.kv().put("a", "2");
     store.kv().compact(store.status().revision());
@@ -135,7 +135,7 @@ class BackupArchiveTest {
   }
 
   @Test
-  void assemble_atTime_hasWhatWasKeptUntilThen() {
+  void assemble_atTime_containsWhatWasBackedUpByThen() {
     store.kv().put("a", "1");
     clock.advance(MINUTE);
     store.kv().put("a", "2");
@@ -151,9 +151,9 @@ class BackupArchiveTest {
         .isInstanceOf(InvalidArgumentException.class);
   }
 
-  /** The newest backup reaches far enough back, but no longer has the lease. */
+  /** The newest backup's history covers the revision, but the backup no longer has the lease. */
   @Test
-  void assemble_beforeALeaseEnded_bringsItsKeysBack() {
+  void assemble_beforeALeaseEnded_restoresItsKeys() {
     LeaseId lease = store.leases().grant(Duration.ofHours(1)).id();
     Revision first = store.kv().put("a", "1", o -> o.lease(lease)).revision();
     clock.advance(MINUTE);
@@ -232,7 +232,7 @@ class BackupArchiveTest {
   }
 
   @Test
-  void changes_areNoBackupByThemselves() throws Exception {
+  void changes_areNotAStandaloneBackup() throws Exception {
     changeFor(5);
     String changes =
         target.list().stream().filter(name -> name.endsWith(".changes")).findFirst().orElseThrow();

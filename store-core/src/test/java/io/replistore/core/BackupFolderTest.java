@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What others leave in a folder of backups. */
+/** Files that other processes leave in a backup folder. */
 class BackupFolderTest {
   private static final String UNFINISHED = "backup.7c0e51d2-9a4b-4f63-8f63-5a1c90de120";
 
@@ -34,7 +34,7 @@ class BackupFolderTest {
   }
 
   @Test
-  void write_deletesWhatAKilledProcessHasLeft() throws Exception {
+  void write_deletesLeftoversOfAKilledProcess() throws Exception {
     make(UNFINISHED + "1.part", Duration.ofMinutes(16));
     make(UNFINISHED + "2.part", Duration.ofMinutes(14));
     make("film.part", Duration.ofDays(2));
@@ -45,7 +45,7 @@ class BackupFolderTest {
         .containsExactlyInAnyOrder("new", UNFINISHED + "2.part", "film.part");
   }
 
-  /** Others take it for killed. */
+  /** Other processes assume that the writer was killed. */
   @Test
   void write_pausedForLong_failsAndLeavesNothing() throws Exception {
     BackupFolder folder = new BackupFolder(directory);
@@ -65,7 +65,7 @@ class BackupFolderTest {
     assertThat(directory.toFile().list()).containsExactly("new");
   }
 
-  /** A link that leads nowhere is listed and cannot be found, like a file that is renamed then. */
+  /** A dangling link is listed but cannot be found, like a file that is renamed concurrently. */
   @Test
   @DisabledOnOs(OS.WINDOWS)
   void write_whileAnotherFileIsFinished_doesNotFail() throws Exception {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can be read from a backup without a store. */
+/** Reading a backup without a store. */
 class BackupTest {
   @TempDir Path directory;
   private ReplicatedStore store;
@@ -64,7 +64,7 @@ class BackupTest {
   }
 
   @Test
-  void header_reportsWhatTheResponseNames() {
+  void header_matchesTheBackupResult() {
     store.kv().put("a", "1");
     store.kv().put("a", "2");
 
@@ -80,10 +80,10 @@ class BackupTest {
     assertThat(directory).isDirectoryContaining(at -> at.equals(file));
   }
 
-  /** Every revision that is in it is compared with the store, whose history it was. */
+  /** Compares every revision in the backup with the store's history. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void entries_atEachRevision_areThoseOfTheStore(boolean onDisk) {
+  void entries_atEachRevision_matchTheStore(boolean onDisk) {
     try (ReplicatedStore changed = onDisk ? onDisk() : InMemoryStore.create()) {
       Random random = new Random(7);
       for (int i = 0; i < 600; i++) {
@@ -118,7 +118,7 @@ class BackupTest {
         Optional.empty());
   }
 
-  /** More than one block, and keys that begin alike for longer than a mark is. */
+  /** Several blocks, and keys whose common prefix is longer than a mark. */
   @Test
   void get_inLargeBackup_findsEachKey() {
     String prefix = "p".repeat(70);
@@ -142,9 +142,9 @@ class BackupTest {
     }
   }
 
-  /** A gateway sends a backup with what {@code etcdctl} wants at its end. */
+  /** The gateway appends the trailer that {@code etcdctl} expects. */
   @Test
-  void open_backupThatEtcdctlHasSaved_readsIt() throws Exception {
+  void open_backupSavedByEtcdctl_readsIt() throws Exception {
     store.kv().put("a", "1");
     BackupSummary summary = store.maintenance().backup(file).summary();
     byte[] whole = Files.readAllBytes(file);
@@ -157,12 +157,12 @@ class BackupTest {
     assertThat(Backup.open(file).get("a").map(KeyValue::valueUtf8)).contains("1");
 
     Files.write(file, new byte[1], StandardOpenOption.APPEND);
-    // Opening alone may overlook it, if what is there by chance names the place of the marks.
+    // Opening alone may miss the damage, if the bytes happen to point at the marks.
     assertThatThrownBy(() -> Backup.open(file).verify()).isInstanceOf(InvalidBackupException.class);
   }
 
   @Test
-  void presentOnly_leavesTheHistoryOut() {
+  void presentOnly_omitsTheHistory() {
     Revision first = store.kv().put("a", "1").revision();
     store.kv().put("a", "2");
 

@@ -5,7 +5,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.conformance.ConformanceSuite;
 import io.replistore.core.time.ManualTicker;
 
-/** The store in memory answers as etcd does. */
+/** The in-memory store conforms to etcd's recordings. */
 class InMemoryConformanceTest extends ConformanceSuite {
   @Override
   protected ReplicatedStore open(StoreLimits limits) {

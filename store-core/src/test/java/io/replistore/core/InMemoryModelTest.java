@@ -6,7 +6,7 @@ import io.replistore.conformance.ModelTest;
 import io.replistore.core.time.ManualTicker;
 import org.junit.jupiter.api.Tag;
 
-/** The store in memory answers as the model. */
+/** The in-memory store matches the model. */
 @Tag("heavy")
 class InMemoryModelTest extends ModelTest {
   @Override

@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Unit tests of an application load neither native code nor Raft. */
+/** An application's unit tests load neither native code nor Raft. */
 class InMemoryStoreLoadingTest {
   @Test
-  void create_rocksDbAndRaftAreRejected_works() throws Exception {
+  void create_withoutRocksDbAndRaftClasses_works() throws Exception {
     try (Rejecting loader = new Rejecting()) {
       Class<?> use = loader.loadClass(Use.class.getName());
       assertThat(use.getClassLoader()).isSameAs(loader);
@@ -30,7 +30,7 @@ class InMemoryStoreLoadingTest {
     }
   }
 
-  /** Runs in that class loader. */
+  /** Runs in the restricted class loader. */
   public static final class Use {
     private Use() {}
 
@@ -41,13 +41,13 @@ class InMemoryStoreLoadingTest {
         store.kv().put("live", "up", o -> o.lease(lease.id()));
         ticker.advance(Duration.ofSeconds(11));
         if (store.kv().get("live").exists()) {
-          throw new AssertionError("the lease has not ended");
+          throw new AssertionError("the lease has not expired");
         }
       }
     }
   }
 
-  /** The class path without some of it. */
+  /** A class loader that hides part of the class path. */
   private static final class Rejecting extends URLClassLoader {
     final List<String> rejected = new ArrayList<>();
 

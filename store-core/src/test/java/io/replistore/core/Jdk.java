@@ -12,30 +12,30 @@ import java.util.Properties;
 /**
  * A JDK to run programs on.
  *
- * @param context where it is
- * @param major its version
- * @param options those for its java command
+ * @param home its home directory
+ * @param major its major version
+ * @param options the options for its java command
  */
-public record Jdk(Path context, int major, List<String> options) {
-  private static final Path WHERE_LINUX_KEEPS_THEM = Path.of("/usr/lib/jvm");
+public record Jdk(Path home, int major, List<String> options) {
+  private static final Path LINUX_JDK_DIRECTORY = Path.of("/usr/lib/jvm");
 
-  /** The one of the build. */
+  /** The JDK that runs the build. */
   public static Jdk ofTheBuild() {
     return of(Path.of(System.getProperty("java.home")), Runtime.version().feature());
   }
 
-  /** One of this version, if there is one: named by JAVA_HOME_{major}, or installed. */
+  /** A JDK of this version, from JAVA_HOME_{major} or the installed JDKs, if there is one. */
   public static Optional<Jdk> find(int major) throws IOException {
     String named = System.getenv("JAVA_HOME_" + major);
     if (named != null && isVersion(Path.of(named), major)) {
       return Optional.of(of(Path.of(named), major));
     }
-    if (Files.isDirectory(WHERE_LINUX_KEEPS_THEM)) {
+    if (Files.isDirectory(LINUX_JDK_DIRECTORY)) {
       try (DirectoryStream<Path> homes =
-          Files.newDirectoryStream(WHERE_LINUX_KEEPS_THEM, "*" + major + "*")) {
-        for (Path context : homes) {
-          if (isVersion(context, major)) {
-            return Optional.of(of(context, major));
+          Files.newDirectoryStream(LINUX_JDK_DIRECTORY, "*" + major + "*")) {
+        for (Path home : homes) {
+          if (isVersion(home, major)) {
+            return Optional.of(of(home, major));
           }
         }
       }
@@ -43,8 +43,8 @@ public record Jdk(Path context, int major, List<String> options) {
     return Optional.empty();
   }
 
-  private static boolean isVersion(Path context, int major) throws IOException {
-    Path release = context.resolve("release");
+  private static boolean isVersion(Path home, int major) throws IOException {
+    Path release = home.resolve("release");
     if (!Files.exists(release)) {
       return false;
     }
@@ -56,25 +56,23 @@ public record Jdk(Path context, int major, List<String> options) {
     return version.matches(major + "([.+-].*)?");
   }
 
-  private static Jdk of(Path context, int major) {
+  private static Jdk of(Path home, int major) {
     boolean warnsOfNativeCode = major >= 22;
     return new Jdk(
-        context,
-        major,
-        warnsOfNativeCode ? List.of("--enable-native-access=ALL-UNNAMED") : List.of());
+        home, major, warnsOfNativeCode ? List.of("--enable-native-access=ALL-UNNAMED") : List.of());
   }
 
-  /** The same, with a package of the JDK open to reflection. */
+  /** A copy that opens a JDK package to reflection. */
   public Jdk opening(String packageName) {
     List<String> more = new ArrayList<>(options);
     more.add("--add-opens=" + packageName + "=ALL-UNNAMED");
-    return new Jdk(context, major, List.copyOf(more));
+    return new Jdk(home, major, List.copyOf(more));
   }
 
   /** The command that starts a JVM. */
   public List<String> java() {
     List<String> command = new ArrayList<>(options);
-    command.add(0, context.resolve("bin/java").toString());
+    command.add(0, home.resolve("bin/java").toString());
     return command;
   }
 }

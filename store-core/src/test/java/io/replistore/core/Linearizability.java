@@ -2,20 +2,20 @@ package io.replistore.core;
 
 import org.jetbrains.lincheck.datastructures.StressOptions;
 
-/** Runs short random programs of three threads, and looks for an order that explains each run. */
+/** Runs short random three-thread scenarios and searches for a linearization of each run. */
 public final class Linearizability {
   private static final int PROGRAMS = 10;
 
-  /** How often each program runs. */
+  /** The number of runs per scenario. */
   private static final int RUNS = Boolean.getBoolean("replistore.full") ? 1_000 : 200;
 
   private Linearizability() {}
 
   /**
-   * Fails if there is a run without such an order.
+   * Fails if a run is not linearizable.
    *
-   * @param operations a class with the operations, of which each run gets an object
-   * @param sequential answers as they should when they come one after the other
+   * @param operations the class that defines the operations, instantiated for each run
+   * @param sequential the sequential specification
    */
   public static void check(Class<?> operations, Class<?> sequential) {
     new StressOptions()

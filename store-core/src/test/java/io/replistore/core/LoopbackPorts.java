@@ -12,30 +12,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Finds ports that nobody listens on. They lie below those that systems give to outgoing
- * connections, and are never found again while this JVM runs, also by tests in others. So they stay
- * free for a member that is down for a while.
+ * Finds free ports below the ephemeral range. While this JVM runs, a port is never handed out
+ * twice, even to tests in other JVMs, so it stays free while a member is down.
  */
 public final class LoopbackPorts {
   private static final int FIRST = 20_000;
   private static final int END = 32_000;
 
-  /** So far below each port is one for UDP that tells the tests in other JVMs that it is taken. */
-  private static final int SIGN_BELOW = 12_000;
+  /** A UDP port at this offset below each port reserves it against tests in other JVMs. */
+  private static final int RESERVATION_OFFSET = 12_000;
 
-  private static final Queue<DatagramSocket> SIGNS = new ConcurrentLinkedQueue<>();
+  private static final Queue<DatagramSocket> RESERVATIONS = new ConcurrentLinkedQueue<>();
 
   /** A simulation has no sockets, and resets this counter for each seed. */
   private static final AtomicInteger SIMULATED = new AtomicInteger();
 
   private LoopbackPorts() {}
 
-  /** One. */
+  /** Returns one free port. */
   public static int free() {
     return free(1).get(0);
   }
 
-  /** So many different ones. */
+  /** Returns that many distinct free ports. */
   public static List<Integer> free(int count) {
     if (Simulations.IS_WORKER) {
       return Stream.generate(() -> FIRST + SIMULATED.getAndIncrement()).limit(count).toList();
@@ -50,9 +49,10 @@ public final class LoopbackPorts {
   private static boolean take(int port) {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket free = new ServerSocket(port, 1, loopback)) {
-      return free.isBound() && SIGNS.add(new DatagramSocket(port - SIGN_BELOW, loopback));
+      return free.isBound()
+          && RESERVATIONS.add(new DatagramSocket(port - RESERVATION_OFFSET, loopback));
     } catch (IOException e) {
-      return false; // somebody has it
+      return false; // the port is in use
     }
   }
 }

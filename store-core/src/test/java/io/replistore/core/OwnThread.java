@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Runs what a test lets wait on a thread of its own. The common pool has one thread on a machine
- * with two processors, and since JDK 25 no thread beyond it.
+ * Runs a test's blocking task on a dedicated thread. On a two-CPU machine the common pool has one
+ * thread, and since JDK 25 no spare ones.
  */
 public final class OwnThread {
   private OwnThread() {}

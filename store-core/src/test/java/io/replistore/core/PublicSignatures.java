@@ -15,11 +15,11 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Checks which types others can meet when they use the public types of some packages. */
+/** Checks which types the public signatures of some packages expose. */
 public final class PublicSignatures {
   private PublicSignatures() {}
 
-  /** Only types that {@code isAllowed} may be named or extended by what is public in them. */
+  /** Public types and members may reference or extend only types that satisfy {@code isAllowed}. */
   public static void check(JavaClasses packages, Predicate<JavaClass> isAllowed) {
     codeUnits().that().arePublic().or().areProtected().should(nameOnly(isAllowed)).check(packages);
     classes()
@@ -56,7 +56,7 @@ public final class PublicSignatures {
     };
   }
 
-  /** Whether other packages can name the type. */
+  /** Whether the type is accessible from other packages. */
   private static boolean isReachable(JavaClass type) {
     return type.getModifiers().contains(JavaModifier.PUBLIC)
         && type.getEnclosingClass().map(PublicSignatures::isReachable).orElse(true);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a store is like that goes on from a backup. */
+/** The state of a store restored from a backup. */
 class RestoreTest {
   private static final long JUMP = 1L << 44;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -97,7 +97,7 @@ class RestoreTest {
   }
 
   @Test
-  void restored_watchThatResumes_isNotifiedToReadAgain() {
+  void restored_resumedWatch_isNotifiedToReadAgain() {
     Revision seen = store.kv().put("a", "1").revision();
     ReplicatedStore restored = restored(o -> o);
 
@@ -112,7 +112,7 @@ class RestoreTest {
   }
 
   @Test
-  void restored_lease_beginsAnew_S10_5() {
+  void restored_lease_restartsItsTtl_S10_5() {
     ManualTicker clock = new ManualTicker();
     ReplicatedStore timed = opened(InMemoryStore.create(o -> o.ticker(clock)));
     Lease lease = timed.leases().grant(Duration.ofSeconds(10));
@@ -135,7 +135,7 @@ class RestoreTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void restored_doesNotHaveWhatWasHeld_S10_6(boolean inNamespace) {
+  void restored_dropsSessionBoundState_S10_6(boolean inNamespace) {
     UnaryOperator<ReplicatedStore> part = s -> inNamespace ? s.namespace("/team/") : s;
     Coordination held = part.apply(store).coordination();
     HeldLock lock = held.lock("l").lock(TIMEOUT);
@@ -173,7 +173,7 @@ class RestoreTest {
   }
 
   @Test
-  void restored_atRevision_isAsTheStoreWasThen() {
+  void restored_atRevision_matchesTheStoreAtThatRevision() {
     store.kv().put("a", "1");
     store.kv().put("b", "1");
     Revision then = store.status().revision();
@@ -189,7 +189,7 @@ class RestoreTest {
   }
 
   @Test
-  void restored_again_continuesLater() {
+  void restored_again_continuesAtAHigherRevision() {
     store.kv().put("a", "1");
     ReplicatedStore second = restored(o -> o);
     ReplicatedStore third = opened(InMemoryStore.restore(backup(second)));

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine on RocksDB answers as etcd does. */
+/** The engine on RocksDB conforms to etcd's recordings. */
 @Tag("heavy")
 class RocksDbConformanceTest extends ConformanceSuite {
   @TempDir Path directory;

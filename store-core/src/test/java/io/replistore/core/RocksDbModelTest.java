@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine over RocksDB answers as the model, also after it was closed and opened again. */
+/** The engine on RocksDB matches the model, including after it is reopened. */
 @Tag("heavy")
 class RocksDbModelTest extends ModelTest {
   @TempDir private Path directory;

@@ -20,17 +20,17 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Ends the JVM of a test that is stuck, and prints what its threads do, and those of the processes
- * that it has started. Otherwise a build would wait for ever, and nobody could tell why. JUnit
- * finds this by its name among the resources, in store-raft too.
+ * Terminates the JVM of a stuck test, after printing thread dumps of it and its child processes.
+ * Otherwise the build would hang without diagnostics. JUnit loads this extension as a service, in
+ * store-raft too.
  *
- * <p>{@code -Dreplistore.stuck=60} allows a test 60 minutes, for runs of many seeds.
+ * <p>{@code -Dreplistore.stuck=60} allows a test 60 minutes, for runs with many seeds.
  */
 public final class StuckTestGuard
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
   private static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("replistore.stuck", 10L));
 
-  /** A simulation has its own watchdog, and a campaign runs for as long as it was asked to. */
+  /** A simulation has its own watchdog, and a campaign runs for its configured duration. */
   private static final boolean IS_SIMULATION =
       Stream.of("replistore.simulator.worker", "replistore.seeds", "replistore.minutes")
           .anyMatch(property -> System.getProperty(property) != null);
@@ -67,7 +67,7 @@ public final class StuckTestGuard
     watch(context);
   }
 
-  /** Whatever comes next, be it the end of the JVM, has all of the time again. */
+  /** The next phase, including JVM shutdown, gets the full timeout again. */
   private static void watch(ExtensionContext context) {
     if (IS_SIMULATION) {
       return;
@@ -86,7 +86,7 @@ public final class StuckTestGuard
         .sorted(Comparator.comparing(thread -> thread.getName().equals("main")))
         .map(thread -> describe(thread, stacks.get(thread)))
         .forEach(System.err::println);
-    System.err.println("nothing moved for " + TIMEOUT.toMinutes() + " minutes after " + name);
+    System.err.println("no progress for " + TIMEOUT.toMinutes() + " minutes after " + name);
     System.err.flush();
     Runtime.getRuntime().halt(1);
   }
@@ -100,11 +100,11 @@ public final class StuckTestGuard
       CLOCK.schedule(process::destroyForcibly, 20, TimeUnit.SECONDS);
       System.err.println(child.info() + "\n" + new String(process.getInputStream().readAllBytes()));
     } catch (IOException e) {
-      System.err.println(child.info() + " does not say what it does: " + e);
+      System.err.println(child.info() + " returned no thread dump: " + e);
     }
   }
 
-  /** The newest frames only: below them is what JUnit does. */
+  /** Only the top frames: the rest belong to JUnit. */
   private static String describe(Thread thread, StackTraceElement[] stack) {
     ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
     String held =

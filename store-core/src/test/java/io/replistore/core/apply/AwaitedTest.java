@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member that nobody waits at builds no answer, and comes to the same state as one that does. */
+/** A member with no waiting caller builds no response, but reaches the same state. */
 class AwaitedTest {
   private static final long MIB = 1 << 20;
 
@@ -37,7 +37,7 @@ class AwaitedTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void apply_awaitedOrNot_comesToTheSameState(long seed) {
+  void apply_awaitedOrNot_reachesTheSameState(long seed) {
     try (OneMember requested = new OneMember(new InMemoryStorage());
         OneMember other =
             new OneMember(RocksDbStorage.open(directory.resolve("db"), RocksDbOptions.DEFAULT))) {
@@ -102,7 +102,7 @@ class AwaitedTest {
   }
 
   @Test
-  void apply_awaited_readsThem() {
+  void apply_awaited_readsValues() {
     try (OneMember member = new OneMember(countingRecordReads(new InMemoryStorage()))) {
       for (int i = 0; i < 10; i++) {
         member.apply(new Command.Put((Op.Put) Op.put(key(i), large(), o -> o), 0));
@@ -120,7 +120,7 @@ class AwaitedTest {
     }
   }
 
-  /** A restore empties the cache, from which values would come otherwise. */
+  /** A restore clears the cache, which would otherwise serve the values. */
   private void forgetCache(OneMember member) {
     Path copy = directory.resolve("copy");
     member.store.checkpoint(copy);

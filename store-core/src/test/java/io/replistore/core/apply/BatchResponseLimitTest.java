@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BatchResponseLimitTest {
-  private static final long MAX = OneMember.ANSWER_BYTES_MAX;
+  private static final long MAX = OneMember.RESPONSE_BYTES_MAX;
 
   private static Command put(String key, Bytes value) {
     return new Command.Put(new Op.Put(Bytes.utf8(key), value, PutOptions.DEFAULT), 0);
@@ -31,9 +31,9 @@ class BatchResponseLimitTest {
   }
 
   @Test
-  void apply_respondsTooLargeTogether_changesAreMade_notAllAreNotified() {
+  void apply_responsesTooLargeTogether_appliesAllWritesButOmitsSomeResponses() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
-      member.apply(put("large", Bytes.of(new byte[OneMember.ANSWER_BYTES_MAX / 2])));
+      member.apply(put("large", Bytes.of(new byte[OneMember.RESPONSE_BYTES_MAX / 2])));
       List<Outcome> outcomes =
           member.apply(
               List.of(change("a"), change("b"), put("c", Bytes.empty()), deleteLarge()), true);

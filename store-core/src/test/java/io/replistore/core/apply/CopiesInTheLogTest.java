@@ -26,9 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random logs in which commands occur several times, at any distance, some of them together in one
- * entry, applied in different batches by members that now and then fall back to what was on disk
- * and apply the rest again.
+ * Random logs with duplicate commands at any distance, some sharing one entry. Members apply them
+ * in different batches, and occasionally revert to their flushed state and reapply the rest.
  */
 @Tag("heavy")
 class CopiesInTheLogTest {
@@ -38,16 +37,16 @@ class CopiesInTheLogTest {
 
   @TempDir Path directory;
 
-  /** A log as leaders that come and go leave it. */
+  /** A log as repeated leader changes would produce it. */
   private static List<LogEntry> log(Random random) {
     RandomCommands commands = new RandomCommands(random.nextLong(), 60_000);
     List<LogEntry> log = new ArrayList<>();
     List<LogEntry> seen = new ArrayList<>();
     long index = 0;
     boolean hasOrigin = false;
-    // What the commands expect of the revision need not be right.
+    // The revision that the commands expect need not be correct.
     for (int sequence = 0; sequence < COMMANDS; ) {
-      // Some are one entry with the one before.
+      // Some commands share an entry with their predecessor.
       boolean isJoined = hasOrigin && random.nextInt(3) == 0;
       index += isJoined ? 0 : 1;
       LogEntry entry;
@@ -79,7 +78,7 @@ class CopiesInTheLogTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void apply_copiesAnywhere_eachIsExecutedOnceAndAllMembersAgree(long seed) {
+  void apply_duplicatesAnywhere_eachIsExecutedOnceAndAllMembersAgree(long seed) {
     List<LogEntry> log = log(new Random(seed));
     List<String> outcomes = new ArrayList<>();
     OrderedStorage storage = new InMemoryStorage();
@@ -109,8 +108,8 @@ class CopiesInTheLogTest {
   }
 
   /**
-   * Checks the promise itself, against a member that gets only the entries that were carried out,
-   * without any origin.
+   * Checks exactly-once execution against a member that receives only the executed entries, without
+   * their origin.
    */
   private static void applyOneByOne(
       OneMember single,
@@ -197,7 +196,7 @@ class CopiesInTheLogTest {
     return (int) log.stream().takeWhile(entry -> entry.index() <= index).count();
   }
 
-  /** All that is remembered, however it is spread over records. */
+  /** All remembered outcomes, regardless of how they are split into records. */
   private static List<String> remembered(OrderedStorage storage) {
     List<String> all = new ArrayList<>();
     long forgotten = 0;

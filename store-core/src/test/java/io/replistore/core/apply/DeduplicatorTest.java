@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A command of which several copies are in the log is carried out once. */
+/** A command that appears in the log several times is executed once. */
 class DeduplicatorTest {
   private static final long MIB = 1 << 20;
   private static final long SESSION = -9;
@@ -55,14 +55,14 @@ class DeduplicatorTest {
   private static Outcome apply(
       OneMember member, Command command, RequestId requestId, boolean awaited) {
     long index = member.machine.appliedIndex() + 1;
-    // Each entry of a term of its own, so that one can tell whose term an answer has.
+    // Each entry has its own term, so a response's term identifies the entry.
     return member
         .machine
         .apply(List.of(new LogEntry(index, index, command, requestId, awaited)))
         .get(0);
   }
 
-  static Stream<Command> commandsThatTellOfKeys() {
+  static Stream<Command> commandsReturningKeys() {
     Op.Put withPrevious =
         new Op.Put(Bytes.utf8("a"), Bytes.utf8("2"), PutOptions.DEFAULT.withPrevious());
     Op.Delete delete = new Op.Delete(KeyRange.all(), DeleteOptions.DEFAULT.withPrevious());
@@ -86,7 +86,7 @@ class DeduplicatorTest {
             TxnRequest.when(Compare.version("z").isEqualTo(9)).then(Op.put("z", "z")), MIB, 0));
   }
 
-  static Stream<Command> commandsThatTellOfNoKey() {
+  static Stream<Command> commandsReturningNoKeys() {
     return Stream.of(
         put("a", "2"),
         new Command.Compact(2),
@@ -94,8 +94,8 @@ class DeduplicatorTest {
         new Command.LeaseRevoke(LeaseId.of(5)));
   }
 
-  /** What is refused, in a store with the keys a and b and the lease 5. */
-  static Stream<Command> commandsThatAreRefused() {
+  /** Commands that a store with the keys a and b and the lease 5 rejects. */
+  static Stream<Command> rejectedCommands() {
     Op.Put keeps = new Op.Put(Bytes.utf8("none"), null, PutOptions.DEFAULT);
     Op.Delete delete = new Op.Delete(KeyRange.all(), DeleteOptions.DEFAULT.withPrevious());
     return Stream.of(
@@ -113,7 +113,7 @@ class DeduplicatorTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"commandsThatTellOfKeys", "commandsThatTellOfNoKey", "commandsThatAreRefused"})
+  @MethodSource({"commandsReturningKeys", "commandsReturningNoKeys", "rejectedCommands"})
   void apply_secondCopyLater_changesNothingAndHasTheFirstOutcome(Command command) {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       fill(member);
@@ -167,7 +167,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_firstCopyAwaitedNowhere_theSecondHasTheResponse() {
+  void apply_firstCopyNotAwaited_theSecondHasTheResponse() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       member.apply(put("a", "0"));
       Command delete =
@@ -192,7 +192,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_responseCompactedSince_reportsThatItWasExecutedAndWhere() {
+  void apply_responseCompactedSince_reportsThatItWasExecutedAndItsRevision() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       member.apply(put("a", "0"));
       Command delete =
@@ -224,7 +224,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_copyOfWhatIsForgotten_isNotExecuted() {
+  void apply_copyOfAForgottenCommand_isNotExecuted() {
     try (OneMember member = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
         apply(member, put("k" + i, "v"), requestId(i, i));
@@ -239,12 +239,12 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_newCommandMadeBeforeWhatIsForgotten_isNotExecutedUntilMadeAnew() {
+  void apply_newCommandOlderThanTheWindow_isNotExecutedUntilRecreated() {
     try (OneMember member = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
         apply(member, put("k" + i, "v"), requestId(i, i));
       }
-      // The outcome of entry 1 is forgotten: nobody knows whether there was a copy at 1.
+      // The outcome of entry 1 is forgotten, so it is unknown whether that entry was a copy.
       assertThat(apply(member, put("n", "v"), requestId(99, 0)))
           .isEqualTo(new Outcome.Forgotten(6));
       assertThat(apply(member, put("n", "v"), requestId(99, 1))).isInstanceOf(Outcome.Done.class);
@@ -253,7 +253,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_copyThatClaimsToLieBeforeItself_isNotExecuted() {
+  void apply_copyThatClaimsToPrecedeItself_isNotExecuted() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       assertThat(apply(member, put("a", "1"), requestId(1, 1))).isEqualTo(new Outcome.Forgotten(1));
       assertThat(apply(member, put("a", "1"), requestId(1, Long.MAX_VALUE)))
@@ -298,7 +298,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void snapshot_loadedByAnother_isRememberedThere() {
+  void snapshot_loadedByAnotherMember_transfersTheOutcomes() {
     try (OneMember member = new OneMember(new InMemoryStorage(), OUTCOMES_MAX);
         OneMember other = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
       apply(other, put("own", "v"), new RequestId(4, 4, 0));
@@ -328,8 +328,8 @@ class DeduplicatorTest {
   }
 
   /**
-   * One entry with several commands, of which some need all before to be committed: the member
-   * stops between two commits, and gets the whole entry again.
+   * One entry holds several commands, some of which force a commit of the earlier ones. The member
+   * stops between two commits and receives the whole entry again.
    */
   @Test
   void apply_stopsWithinAnEntry_eachCommandOfItIsExecutedOnce() {

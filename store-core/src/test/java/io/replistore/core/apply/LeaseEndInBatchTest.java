@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Leases that end together with other changes. */
+/** Leases that end in the same batch as other writes. */
 class LeaseEndInBatchTest {
   private static final LeaseId ONE = LeaseId.of(1);
   private static final LeaseId TWO = LeaseId.of(2);
@@ -60,7 +60,7 @@ class LeaseEndInBatchTest {
   }
 
   @Test
-  void revoke_afterItsKeysHaveChanged_deletesThoseThatItHas() {
+  void revoke_afterItsKeysHaveChanged_deletesItsCurrentKeys() {
     member.apply(List.of(grant(ONE), grant(TWO), put("stays", ONE), put("goes", TWO)), true);
 
     member.apply(

@@ -23,9 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * An id that is granted again is another lease: nothing that was meant for the first reaches it.
- */
+/** A reused lease ID denotes a new lease: commands for the earlier lease do not affect it. */
 class LeaseReuseTest {
   private static final LeaseId ID = LeaseId.of(7);
   private static final Bytes KEY = Bytes.utf8("a");
@@ -33,7 +31,7 @@ class LeaseReuseTest {
   private final MvccStore store =
       new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 20);
   private final LeaseTable leases = readLeases();
-  private final List<String> news = new ArrayList<>();
+  private final List<String> notifications = new ArrayList<>();
   private final StateMachine machine =
       new MvccStateMachine(
           MemberId.of("m"),
@@ -46,17 +44,18 @@ class LeaseReuseTest {
   private final class News implements LeaseListener {
     @Override
     public void onGranted(GrantedLease lease, long ttlMillis) {
-      news.add("granted " + lease.id() + " by " + lease.grantedIndex() + " for " + ttlMillis);
+      notifications.add(
+          "granted " + lease.id() + " by " + lease.grantedIndex() + " for " + ttlMillis);
     }
 
     @Override
     public void onEnded(LeaseId id) {
-      news.add("ended " + id);
+      notifications.add("ended " + id);
     }
 
     @Override
     public void onCheckpointed(LeaseId id, long remainingMillis) {
-      news.add("checkpointed " + id);
+      notifications.add("checkpointed " + id);
     }
   }
 
@@ -84,16 +83,16 @@ class LeaseReuseTest {
   }
 
   @Test
-  void expire_meantForAnEarlierGrant_isPassedOver() {
+  void expire_forAnEarlierGrant_isIgnored() {
     grantEndAndGrantAgain();
-    news.clear();
+    notifications.clear();
 
     Outcome outcome = apply(new Command.LeaseExpire(List.of(new GrantedLease(ID, 1))));
 
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
     assertThat(leases.contains(ID)).isTrue();
     assertThat(store.revision()).isEqualTo(2);
-    assertThat(news).isEmpty();
+    assertThat(notifications).isEmpty();
   }
 
   @Test
@@ -104,13 +103,13 @@ class LeaseReuseTest {
 
     assertThat(leases.contains(ID)).isFalse();
     assertThat(store.revision()).isEqualTo(3);
-    assertThat(news)
+    assertThat(notifications)
         .containsExactly(
             "granted 7 by 1 for 1000", "ended 7", "granted 7 by 3 for 5000", "ended 7");
   }
 
   @Test
-  void checkpoint_meantForAnEarlierGrant_isPassedOver() {
+  void checkpoint_forAnEarlierGrant_isIgnored() {
     grantEndAndGrantAgain();
 
     apply(new Command.LeaseCheckpoint(List.of(remaining(1, 10), remaining(3, 4000))));
@@ -120,11 +119,11 @@ class LeaseReuseTest {
     assertThat(readLeases().get(ID)).isEqualTo(new LeaseCodec.Entry(5000, 4000, 3));
   }
 
-  /** Both grants have the same index, so whoever knew of the first could end the second. */
+  /** Both grants have the same index, so a command for the first could end the second. */
   @Test
-  void grant_twiceInOneEntry_onlyTheLastIsNotified() {
+  void grant_twiceInOneEntry_reportsOnlyTheLast() {
     apply(new Command.LeaseGrant(ID, 9000, 0)); // 1
-    news.clear();
+    notifications.clear();
 
     machine.apply(
         List.of(
@@ -133,7 +132,7 @@ class LeaseReuseTest {
             together(2, new Command.LeaseRevoke(ID)),
             together(3, new Command.LeaseGrant(ID, 5000, 0))));
 
-    assertThat(news).containsExactly("ended 7", "granted 7 by 2 for 5000");
+    assertThat(notifications).containsExactly("ended 7", "granted 7 by 2 for 5000");
   }
 
   private static LogEntry together(long sequence, Command command) {

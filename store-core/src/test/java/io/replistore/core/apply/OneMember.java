@@ -26,12 +26,12 @@ import io.replistore.core.storage.OrderedStorage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The state machine of one member, given its log by hand; old versions are removed at once. */
+/** One member's state machine, driven directly by the test. Old versions are removed at once. */
 final class OneMember implements AutoCloseable {
   private static final EventSelection ALL = new EventSelection(KeyRange.all(), true, true, false);
 
-  /** What the answers of a batch may have. */
-  static final int ANSWER_BYTES_MAX = 1 << 20;
+  /** The limit on the total response size of a batch. */
+  static final int RESPONSE_BYTES_MAX = 1 << 20;
 
   final MvccStore store;
   final MvccStateMachine machine;
@@ -53,7 +53,7 @@ final class OneMember implements AutoCloseable {
             leases,
             new Compactor(store, Runnable::run),
             LeaseListener.NONE,
-            ANSWER_BYTES_MAX,
+            RESPONSE_BYTES_MAX,
             outcomesMax);
   }
 
@@ -85,7 +85,7 @@ final class OneMember implements AutoCloseable {
     }
   }
 
-  /** What can be read, added up: the keys at the compact revision, and every change since. */
+  /** The size of all readable data: the keys at the compact revision, plus every later change. */
   long recount() {
     try (ReadView view = store.read()) {
       long compacted = view.compactRevision();

@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Commands of all kinds on few keys and leases, many of which are refused. */
+/** Generates commands of all kinds on few keys and leases. Many of them are rejected. */
 final class RandomCommands {
   private static final int KEYS = 12;
   private static final int LEASES = 3;
-  private static final long ANSWER_BYTES_MAX = 20_000;
+  private static final long RESPONSE_BYTES_MAX = 20_000;
 
   private final Random random;
   private final long quotaBytes;
@@ -29,14 +29,14 @@ final class RandomCommands {
     this.quotaBytes = quotaBytes;
   }
 
-  /** The next one for a store that is at {@code revision}. */
+  /** The next command for a store at {@code revision}. */
   Command next(long revision) {
     return switch (random.nextInt(16)) {
       case 0 -> new Command.Compact(Math.max(0, revision - random.nextInt(12)));
       case 1 -> new Command.LeaseGrant(lease(), 1_000, quotaBytes);
       case 2 -> new Command.LeaseRevoke(lease());
-      case 3, 4 -> new Command.Delete((Op.Delete) delete(), ANSWER_BYTES_MAX);
-      case 5, 6, 7, 8 -> new Command.Txn(txn(revision, 2), ANSWER_BYTES_MAX, quotaBytes);
+      case 3, 4 -> new Command.Delete((Op.Delete) delete(), RESPONSE_BYTES_MAX);
+      case 5, 6, 7, 8 -> new Command.Txn(txn(revision, 2), RESPONSE_BYTES_MAX, quotaBytes);
       default -> new Command.Put((Op.Put) put(key()), quotaBytes);
     };
   }
@@ -78,7 +78,7 @@ final class RandomCommands {
     return new Op.Put(name(key), value, options);
   }
 
-  /** Half of them are too long to lie in the index. */
+  /** Half of the values are too long to be stored in the index. */
   private Bytes value() {
     byte[] value =
         new byte[random.nextBoolean() ? random.nextInt(30) : 1000 + random.nextInt(3000)];
@@ -92,7 +92,9 @@ final class RandomCommands {
     return new Op.Delete(range(), options);
   }
 
-  /** Puts keys of its first half and deletes of the second, so that no key changes twice. */
+  /**
+   * Puts keys from the first half and deletes keys from the second, so that no key changes twice.
+   */
   private TxnRequest txn(long revision, int depth) {
     TxnRequest request = TxnRequest.when(compare());
     return request.then(ops(revision, depth)).orElse(ops(revision, depth));

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The size that is carried along with every change is what a walk over everything that can be read
- * adds up to, on every member, however it came to its state.
+ * The incrementally maintained size equals a full scan of the readable data, on every member,
+ * regardless of how it reached its state.
  */
 class StoreSizeTest {
   private static final long QUOTA = 30_000;
@@ -31,7 +31,7 @@ class StoreSizeTest {
 
   @ParameterizedTest
   @ValueSource(longs = 1)
-  void size_randomChanges_isWhatCanBeRead(long seed) {
+  void size_randomChanges_equalsTheReadableData(long seed) {
     Random random = new Random(seed);
     RandomCommands commands = new RandomCommands(seed, QUOTA);
     OneMember onDisk = openOnDisk();
@@ -49,7 +49,7 @@ class StoreSizeTest {
           onDisk.machine.flush();
           onDisk.close();
           onDisk = openOnDisk();
-          // Refusals change nothing, so they may not be written down before the next change.
+          // Rejected commands change nothing, so they might not be persisted until the next write.
           onDisk.machine.skip(inMemory.machine.appliedIndex(), 1);
         }
         if (random.nextInt(20) == 0) {

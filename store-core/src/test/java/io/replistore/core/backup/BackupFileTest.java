@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of a file when its directory cannot be synced. */
+/** Writing a backup file when its directory cannot be synced. */
 class BackupFileTest {
   @TempDir Path directory;
 
@@ -27,7 +27,7 @@ class BackupFileTest {
   }
 
   @Test
-  void write_directoriesAreNeverSynced_isAsSafeAsItCanBe() throws IOException {
+  void write_directorySyncUnsupported_succeeds() throws IOException {
     write(
         rejected -> {
           throw new IOException("Invalid argument");
@@ -52,7 +52,7 @@ class BackupFileTest {
   }
 
   @Test
-  void write_directoryIsSyncedNoMore_fails() {
+  void write_directorySyncStopsWorking_fails() {
     assertThatThrownBy(
             () ->
                 write(

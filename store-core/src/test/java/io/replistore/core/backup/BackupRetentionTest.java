@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BackupRetentionTest {
-  /** Those that are left after a backup every 6 hours until {@code end}, for {@code days} days. */
+  /** The backups retained after one every 6 hours for {@code days} days, until {@code end}. */
   private static List<String> kept(Instant end, int days, BackupSchedule schedule) {
     List<ArchiveFile> files = new ArrayList<>();
     for (int i = days * 4; i >= 0; i--) {
@@ -46,7 +46,7 @@ class BackupRetentionTest {
   }
 
   @Test
-  void toDelete_afterWeeks_leavesSomeOfEachAge() {
+  void toDelete_afterWeeks_keepsSomeOfEachAge() {
     BackupSchedule schedule = BackupSchedule.DEFAULT.keepLast(3).keepDaily(3).keepWeekly(3);
 
     assertThat(kept(Instant.parse("2026-12-23T12:00:00Z"), 60, schedule)) // a Wednesday
@@ -61,7 +61,7 @@ class BackupRetentionTest {
   }
 
   @Test
-  void toDelete_withoutOlderOnes_leavesTheLast() {
+  void toDelete_withoutOlderBackups_keepsTheLast() {
     BackupSchedule schedule = BackupSchedule.DEFAULT.keepLast(1).keepDaily(0).keepWeekly(0);
 
     assertThat(kept(Instant.parse("2026-12-23T12:00:00Z"), 9, schedule))
@@ -69,7 +69,7 @@ class BackupRetentionTest {
   }
 
   @Test
-  void names_ofOthers_arePassedOver() {
+  void names_ofUnrelatedFiles_areIgnored() {
     assertThat(
             BackupName.of(
                 "orders",

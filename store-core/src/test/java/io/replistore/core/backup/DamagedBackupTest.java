@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backup that is not what was written is refused, and the exception says why. */
+/** A damaged backup is rejected, and the exception reports why. */
 class DamagedBackupTest {
   @TempDir Path directory;
   private byte[] good;
@@ -65,13 +65,13 @@ class DamagedBackupTest {
   }
 
   @Test
-  void backup_asWritten_isRead() {
+  void backup_intact_isRead() {
     assertThat(Backup.open("it", () -> new ByteArrayInputStream(good)).verify().versions())
         .isEqualTo(3);
   }
 
   @Test
-  void backup_partitionedAnywhere_isRejected() throws Exception {
+  void backup_truncatedAnywhere_isRejected() throws Exception {
     for (int length = 0; length < good.length; length++) {
       assertThat(rejection(Arrays.copyOf(good, length)).problem())
           .as("the first %d bytes", length)
@@ -123,13 +123,13 @@ class DamagedBackupTest {
   }
 
   @Test
-  void backup_longerThanWritten_isRejected() throws Exception {
+  void backup_withTrailingBytes_isRejected() throws Exception {
     assertThat(rejection(Arrays.copyOf(good, good.length + 1)).problem())
         .isEqualTo(Problem.CHANGED);
   }
 
   @Test
-  void backup_withKeysInAnotherOrder_isNotRestored() throws Exception {
+  void backup_withKeysOutOfOrder_isNotRestored() throws Exception {
     FileHeader fileHeader =
         FileHeader.of(Backup.open("it", () -> new ByteArrayInputStream(good)).header());
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -148,7 +148,7 @@ class DamagedBackupTest {
   }
 
   @Test
-  void open_sourceFailsInAWayOfItsOwn_reportsWhich() {
+  void open_sourceThrowsItsOwnException_reportsIt() {
     InputStream failing =
         new InputStream() {
           @Override
@@ -184,7 +184,7 @@ class DamagedBackupTest {
   }
 
   @Test
-  void otherFile_isNoBackup() throws Exception {
+  void otherFile_isRejected() throws Exception {
     assertThat(rejection("hello, this is a text".getBytes(StandardCharsets.UTF_8)).problem())
         .isEqualTo(Problem.NO_BACKUP);
     assertThatThrownBy(() -> Backup.open(directory.resolve("missing")))

@@ -20,8 +20,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Writes the backup that a format leaves to the tests of later versions;
- * docs/reference/compatibility.md tells how.
+ * Writes the backup fixture that later releases are tested against. See
+ * docs/reference/compatibility.md.
  */
 final class ReleasedBackup {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -29,8 +29,8 @@ final class ReleasedBackup {
   private ReleasedBackup() {}
 
   /**
-   * Writes the backup {@code args[0]}. Beside it go a listing of its content, and a folder that
-   * holds the same store as a scheduled backup and a changes file.
+   * Writes the backup {@code args[0]}, a listing of its content, and a folder with the same store
+   * as a scheduled backup and a changes file.
    */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0]);
@@ -58,7 +58,7 @@ final class ReleasedBackup {
     Lease lease = store.leases().grant(Duration.ofHours(1));
     for (int i = 0; i < 300; i++) {
       String key = "/k/" + random.nextInt(40);
-      // Beside the index, apart from it, and in more than one block.
+      // Values inside the index, outside it, and spanning several blocks.
       String value = ("value " + i + " ").repeat(List.of(0, 1, 20, 300).get(i % 4));
       switch (random.nextInt(6)) {
         case 0 -> store.kv().delete(key);
@@ -73,7 +73,7 @@ final class ReleasedBackup {
     store.coordination().queue("work").add("first");
   }
 
-  /** Each entry at each revision that can be read. */
+  /** Each entry at each readable revision. */
   static List<String> content(Backup backup) {
     Revision oldest = backup.header().compactRevision().orElseThrow();
     return LongStream.rangeClosed(oldest.value(), backup.header().revision().value())

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Data of a member that goes on as that of another cluster. */
+/** The revision jump when a member's data is reused for a new cluster. */
 class RevisionJumpTest {
   private static final long JUMP = 1L << 44;
 
@@ -102,7 +102,7 @@ class RevisionJumpTest {
   }
 
   @Test
-  void make_dataOfAMember_continuesWithAllOfIt() {
+  void make_dataOfAMember_keepsAllOfIt() {
     InMemoryStorage storage = new InMemoryStorage();
     InMemoryStorage left;
     List<KeyValue> before;

@@ -36,9 +36,9 @@ class StoredVersionsTest {
     return versions;
   }
 
-  /** Closing a store, and replacing its data, can only wait for seconds until nobody reads it. */
+  /** Closing a store or replacing its data can wait only a few seconds for readers. */
   @Test
-  void backup_thatMustEnd_doesNotCheckForOldValuesFirst() {
+  void backup_aborted_doesNotScanOldVersionsFirst() {
     InMemoryStorage storage = new InMemoryStorage();
     try (ReplicatedStore store =
         LocalStore.open(storage, StoreLimits.DEFAULT, Optional.of(new ManualTicker()))) {
@@ -69,7 +69,7 @@ class StoredVersionsTest {
 
   /** Compacted versions are removed in the background, so a backup may find any part of them. */
   @Test
-  void readAll_beforeCompactedVersionsAreRemoved_passesOverThem() {
+  void readAll_beforeCompactedVersionsAreRemoved_skipsThem() {
     InMemoryStorage storage = new InMemoryStorage();
     try (ReplicatedStore store =
         LocalStore.open(storage, StoreLimits.DEFAULT, Optional.of(new ManualTicker()))) {

@@ -2,7 +2,7 @@ package io.replistore.core.codec;
 
 import java.util.HexFormat;
 
-/** Bytes as the tests write them down: hexadecimal, with blanks between the fields. */
+/** Test notation for bytes: hexadecimal, with spaces between fields. */
 final class Hex {
   private Hex() {}
 

@@ -54,7 +54,7 @@ class HistoryCodecTest {
   }
 
   @Test
-  void decode_put_isTheSame() {
+  void decode_put_roundTrips() {
     byte[] value = Hex.bytes("01 50" + FIELDS);
 
     assertThat(HistoryCodec.isTombstone(value)).isFalse();
@@ -104,7 +104,7 @@ class HistoryCodecTest {
   }
 
   @Test
-  void bounds_ofRandomRanges_holdExactlyTheKeysOfTheRange() {
+  void bounds_ofRandomRanges_containExactlyTheKeysOfTheRange() {
     Random random = new Random(SEED);
     for (int i = 0; i < 2000; i++) {
       KeyRange range = randomRange(random);
@@ -122,7 +122,7 @@ class HistoryCodecTest {
   }
 
   @Test
-  void after_liesBetweenTheVersionsOfAKeyAndThoseOfTheNext() {
+  void after_sortsBetweenTheVersionsOfAKeyAndTheNextKey() {
     Random random = new Random(SEED);
     for (int i = 0; i < 1000; i++) {
       Bytes key = randomKey(random);
@@ -138,7 +138,7 @@ class HistoryCodecTest {
   }
 
   @Test
-  void isSameKey_otherKeyWithTheSamePrefix_isNot() {
+  void isSameKey_otherKeyWithTheSamePrefix_isFalse() {
     byte[] a = HistoryCodec.key(Bytes.utf8("a"), 7);
 
     assertThat(HistoryCodec.isSameKey(a, HistoryCodec.key(Bytes.utf8("a"), 3))).isTrue();
@@ -192,7 +192,7 @@ class HistoryCodecTest {
         .hasMessageContaining("format version 2");
   }
 
-  /** Of few different bytes, those that need escaping above all, so that keys share prefixes. */
+  /** Uses few distinct bytes, mostly those that need escaping, so that keys share prefixes. */
   private static Bytes randomKey(Random random) {
     byte[] alphabet = {0, 0, 1, 2, 'a', (byte) 0xfe, (byte) 0xff};
     byte[] key = new byte[1 + random.nextInt(5)];

@@ -32,7 +32,7 @@ class LatestCodecTest {
   }
 
   @Test
-  void encode_smallValue_isInside() {
+  void encode_smallValue_isInlined() {
     byte[] encoded = LatestCodec.encode(3, 9, 1, 2, 7, Bytes.utf8("va"));
 
     assertThat(encoded).isEqualTo(Hex.bytes("01 01" + FIELDS + "00000002 7661"));
@@ -40,7 +40,7 @@ class LatestCodecTest {
   }
 
   @Test
-  void decode_moreBehind_isNotRead() {
+  void decode_trailingBytes_areIgnored() {
     byte[] key = Hex.bytes("4c 61 ff");
     byte[] entry = Hex.bytes("01 01" + FIELDS + "00000002 7661 ff");
 
@@ -49,7 +49,7 @@ class LatestCodecTest {
   }
 
   @Test
-  void encode_largeValue_isElsewhere() {
+  void encode_largeValue_isNotInlined() {
     Bytes longest = Bytes.of(new byte[LatestCodec.INLINE_BYTES_MAX]);
     Bytes tooLong = Bytes.of(new byte[LatestCodec.INLINE_BYTES_MAX + 1]);
 
@@ -77,7 +77,7 @@ class LatestCodecTest {
   }
 
   @Test
-  void decode_cutHeader_isCorrupt() {
+  void decode_truncatedHeader_isCorrupt() {
     byte[] encoded = Hex.bytes("01 01" + FIELDS + "00000000");
     for (int length = 0; length < encoded.length; length++) {
       byte[] cut = Arrays.copyOf(encoded, length);

@@ -42,7 +42,7 @@ class LeaseCodecTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 7, Long.MAX_VALUE, Long.MIN_VALUE, -2, -1})
-  void attachmentBounds_holdTheKeysOfOneLeaseAlone(long id) {
+  void attachmentBounds_containOnlyTheKeysOfOneLease(long id) {
     byte[] from = LeaseCodec.attachments(id);
     byte[] to = LeaseCodec.attachmentsEnd(id);
 

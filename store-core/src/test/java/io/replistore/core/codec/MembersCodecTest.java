@@ -30,9 +30,9 @@ class MembersCodecTest {
           Optional.of(new Pending(258, new MemberChange.Promote(MemberId.of("b")))),
           List.of(new Settled(1, true), new Settled(-1, false)));
 
-  /** The bytes in the directories of all releases: a change here is a change of the format. */
+  /** The bytes that all releases store: changing them changes the storage format. */
   @Test
-  void encode_knownTable_givesTheBytesOfTheFormat() {
+  void encode_knownTable_matchesTheFormat() {
     assertThat(HexFormat.of().formatHex(MembersCodec.encode(TABLE)))
         .isEqualTo(
             "01"
@@ -69,7 +69,7 @@ class MembersCodecTest {
   }
 
   @Test
-  void encode_withABootstrap_isOfVersion3() {
+  void encode_withClusterIdAndIncarnations_isOfVersion3() {
     MemberTable bootstrapped =
         new MemberTable(
             List.of(
@@ -117,7 +117,7 @@ class MembersCodecTest {
   }
 
   @Test
-  void decode_encoded_isTheSame() {
+  void decode_encoded_roundTrips() {
     MemberId id = MemberId.of("n".repeat(64));
     String address = "h".repeat(253) + ":65534";
     for (MemberTable table :
@@ -145,7 +145,7 @@ class MembersCodecTest {
   }
 
   @Test
-  void decode_everyOtherLength_isCorruption() {
+  void decode_anyWrongLength_isCorrupt() {
     byte[] value = MembersCodec.encode(TABLE);
     for (int length = 0; length <= value.length + 1; length++) {
       byte[] other = Arrays.copyOf(value, length);
@@ -158,7 +158,7 @@ class MembersCodecTest {
   }
 
   @Test
-  void decode_anyByteChanged_isATableOrCorruption() {
+  void decode_anyByteChanged_returnsATableOrReportsCorruption() {
     byte[] value = MembersCodec.encode(TABLE);
     for (int i = 0; i < value.length; i++) {
       byte[] broken = value.clone();

@@ -64,7 +64,7 @@ class OutcomesCodecTest {
 
   @ParameterizedTest
   @EnumSource
-  void decode_encoded_isTheSame(Kind kind) {
+  void decode_encoded_roundTrips(Kind kind) {
     long number = kind.hasNumbers() ? -5 : 0;
     RememberedOutcome outcome =
         new RememberedOutcome(

@@ -29,7 +29,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void decode_put_isTheSame() {
+  void decode_put_roundTrips() {
     assertThat(RecordCodec.decode(Hex.bytes(PUT)))
         .isEqualTo(new RecordCodec.Entry(false, KEY, 3, 2, 7, Bytes.utf8("va")));
     assertThat(RecordCodec.isTombstone(Hex.bytes(PUT))).isFalse();
@@ -45,7 +45,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void decode_tombstone_hasKeyAlone() {
+  void decode_tombstone_hasOnlyTheKey() {
     assertThat(RecordCodec.decode(Hex.bytes(TOMBSTONE)))
         .isEqualTo(new RecordCodec.Entry(true, KEY, 0, 0, 0, Bytes.empty()));
     assertThat(RecordCodec.value(Hex.bytes(TOMBSTONE))).isEqualTo(Bytes.empty());
@@ -70,7 +70,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void decode_cutAnywhereBeforeTheValue_isCorrupt() {
+  void decode_truncatedBeforeTheValue_isCorrupt() {
     byte[] record = Hex.bytes(PUT);
     for (int length = 0; length < record.length - 2; length++) {
       byte[] cut = Arrays.copyOf(record, length);
@@ -79,7 +79,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void supersededBefore_isNotified_byPutsAndTombstones() {
+  void supersededBefore_putOrTombstone_isDecoded() {
     assertThat(RecordCodec.supersededBefore(Hex.bytes(PUT))).isEqualTo(11);
     assertThat(RecordCodec.supersededBefore(Hex.bytes(TOMBSTONE))).isEqualTo(11);
     assertThatThrownBy(() -> RecordCodec.supersededBefore(RecordCodec.encodeTombstone(-1, KEY)))

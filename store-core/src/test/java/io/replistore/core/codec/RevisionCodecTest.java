@@ -19,7 +19,7 @@ class RevisionCodecTest {
   }
 
   @Test
-  void decode_whatWasEncoded_isTheSame() {
+  void decode_encoded_roundTrips() {
     byte[] key = RevisionCodec.encode(Long.MAX_VALUE, Integer.MAX_VALUE);
 
     assertThat(RevisionCodec.main(key)).isEqualTo(Long.MAX_VALUE);
@@ -27,7 +27,7 @@ class RevisionCodecTest {
   }
 
   @Test
-  void order_ofEncodedKeys_isThatOfRevisions() {
+  void order_ofEncodedKeys_matchesRevisionOrder() {
     Random random = new Random(SEED);
     for (int i = 0; i < 1000; i++) {
       long main = random.nextLong() >>> (1 + random.nextInt(60));
@@ -46,7 +46,7 @@ class RevisionCodecTest {
   }
 
   @Test
-  void decode_otherLength_isCorrupt() {
+  void decode_wrongLength_isCorrupt() {
     assertThatThrownBy(() -> RevisionCodec.main(new byte[11]))
         .isInstanceOf(CorruptionException.class)
         .hasMessage("a revision key has 11 bytes, needs 12");

@@ -31,7 +31,7 @@ class StoreMetaTest {
   }
 
   @Test
-  void decode_otherLength_isCorrupt() {
+  void decode_wrongLength_isCorrupt() {
     assertThatThrownBy(() -> StoreMeta.decode(Hex.bytes("01")))
         .isInstanceOf(CorruptionException.class);
     assertThatThrownBy(() -> StoreMeta.decode(Hex.bytes(VALUE + "00")))
@@ -64,7 +64,7 @@ class StoreMetaTest {
     "0, 0, 3, 2, 3",
     "0, 0, 3, 2, -2",
   })
-  void decode_impossibleFacts_areCorrupt(
+  void decode_impossibleValues_areCorrupt(
       long index, long term, long revision, long compact, long compacted) {
     byte[] value =
         new StoreMeta(index, term, revision, compact, compacted, StoreSize.EMPTY, 0).encode();

@@ -11,20 +11,20 @@ import io.replistore.core.command.Command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The same log in every process: who died can go on where it was. */
+/** The same log in every process, so that a killed member can resume it. */
 final class CrashLog {
   static final long LAST_INDEX = 3_000;
 
-  /** Where the state of the other member stands, whose snapshot is installed. */
+  /** The applied index of the member whose snapshot is installed. */
   static final long SNAPSHOT_INDEX = 2_700;
 
-  /** Where it is installed. */
+  /** The index at which the snapshot is installed. */
   static final long INSTALL_AFTER = 2_600;
 
-  /** Large enough that some values are beside the index and some are not. */
+  /** Large enough that only some values are stored in the index. */
   private static final int VALUE_BYTES = 600;
 
-  private static final long ANSWER_BYTES_MAX = 1 << 30;
+  private static final long RESPONSE_BYTES_MAX = 1 << 30;
 
   private CrashLog() {}
 
@@ -47,11 +47,11 @@ final class CrashLog {
       return new Command.LeaseRevoke(lease(index - 11));
     } else if (index % 7 == 0) {
       return new Command.Delete(
-          new Op.Delete(KeyRange.single(key(index)), DeleteOptions.DEFAULT), ANSWER_BYTES_MAX);
+          new Op.Delete(KeyRange.single(key(index)), DeleteOptions.DEFAULT), RESPONSE_BYTES_MAX);
     } else if (index % 13 == 0) {
       return new Command.Txn(
           TxnRequest.when().then(put(index, 0), put(index + 1, 0), Op.delete("nothing")),
-          ANSWER_BYTES_MAX,
+          RESPONSE_BYTES_MAX,
           0);
     }
     return new Command.Put(put(index, index % 5 == 0 ? lease(index / 23 * 23).value() : 0), 0);

@@ -12,7 +12,7 @@ import io.replistore.core.time.ManualTicker;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** Makes the state of a member without anybody around it. */
+/** Creates the state of a standalone member. */
 final class CrashMember {
   private static final int BATCH_ENTRIES = 20;
 
@@ -30,7 +30,7 @@ final class CrashMember {
         LeaseListener.NONE);
   }
 
-  /** Applies the log from where {@code state} stands up to {@code last}, in batches. */
+  /** Applies the log from the applied index of {@code state} up to {@code last}, in batches. */
   static void applyUpTo(LocalState state, long last, Runnable afterBatch) {
     while (state.machine().appliedIndex() < last) {
       long first = state.machine().appliedIndex() + 1;

@@ -1,16 +1,16 @@
 package io.replistore.core.crash;
 
-/** Where a process dies, and at which time that it comes there. */
+/** Where a process crashes, and on which pass through that point. */
 enum CrashPoint {
-  /** Changes of an apply are collected, nothing is written. */
+  /** The changes of an apply are collected, but not written. */
   IN_A_BATCH(500),
   BEFORE_COMMIT(60),
-  /** It is written, but cannot be read yet. */
+  /** The batch is written, but not yet readable. */
   BETWEEN_COMMIT_AND_PUBLISH(60),
   AFTER_APPLY(60),
   BEFORE_FLUSH(4),
   DURING_FLUSH(4),
-  /** It is durable, but nobody was told. */
+  /** The batch is durable, but not yet acknowledged. */
   AFTER_FLUSH(4),
   BEFORE_COMPACTION_BATCH(1),
   IN_A_COMPACTION_BATCH(700),
@@ -34,7 +34,7 @@ enum CrashPoint {
     return time;
   }
 
-  /** Whether something has begun there that has not ended. */
+  /** Whether the point is in the middle of an operation. */
   boolean isHalfWay() {
     return !name().startsWith("BEFORE_") && !name().startsWith("AFTER_");
   }

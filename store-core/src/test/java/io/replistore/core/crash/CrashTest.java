@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What a process that was killed at a point leaves behind: everything that it had said to be
- * durable, and with the rest of the log the same as if it had never died.
+ * A process killed at a crash point keeps everything that it reported as durable. After applying
+ * the rest of the log, its state equals that of a process that never crashed.
  */
 @Tag("heavy")
 class CrashTest {
@@ -44,25 +44,23 @@ class CrashTest {
   @ParameterizedTest
   @MethodSource("beforeAndAfter")
   @Tag("slow")
-  void open_afterKillBeforeOrAfterSomething_continuesAsIfNothingHadHappened(CrashPoint point)
-      throws Exception {
-    open_afterKillInTheMiddle_continuesAsIfNothingHadHappened(point);
+  void open_afterKillBetweenOperations_recovers(CrashPoint point) throws Exception {
+    open_afterKillDuringAnOperation_recovers(point);
   }
 
   @ParameterizedTest
   @MethodSource("inTheMiddle")
-  void open_afterKillInTheMiddle_continuesAsIfNothingHadHappened(CrashPoint point)
-      throws Exception {
+  void open_afterKillDuringAnOperation_recovers(CrashPoint point) throws Exception {
     Process process = CrashingProcess.start(directory, point);
     assertThat(process.waitFor()).isNotZero();
-    assertThat(output()).contains(HaltingStorage.lastWords(point));
+    assertThat(output()).contains(HaltingStorage.haltMarker(point));
 
     OrderedStorage storage = RocksDbStorage.open(directory.resolve("data"), RocksDbOptions.DEFAULT);
     LocalState state = CrashMember.open(storage, Runnable::run);
     try {
       long applied = state.machine().appliedIndex();
       assertThat(applied)
-          .as("what was acknowledged is there")
+          .as("acknowledged writes survive")
           .isGreaterThanOrEqualTo(CrashingProcess.acknowledged(directory));
       assertIsAfter(applied, state, storage);
       CrashMember.applyUpTo(state, CrashLog.LAST_INDEX, () -> {});
@@ -80,7 +78,9 @@ class CrashTest {
     }
   }
 
-  /** It is byte for byte what a member has that applied the log up to {@code index} and lived. */
+  /**
+   * The state is byte for byte that of a member that applied up to {@code index} without a crash.
+   */
   private static void assertIsAfter(long index, LocalState state, OrderedStorage storage) {
     OrderedStorage other = new InMemoryStorage();
     LocalState expected = CrashMember.open(other, Runnable::run);
@@ -90,7 +90,7 @@ class CrashTest {
       assertThat(state.leases().all()).isEqualTo(expected.leases().all());
       StoreMeta meta = state.store().meta();
       assertThat(meta.compactedRevision())
-          .as("the compaction has come to its end")
+          .as("the compaction has finished")
           .isEqualTo(meta.compactRevision());
       assertThat(content(storage)).isEqualTo(content(other));
     } finally {

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A process that applies the log until it dies at its point. What was flushed, it writes down, and
- * syncs that, as whoever gives an entry of the log away relies on it.
+ * A process that applies the log until it reaches its crash point. It durably records each flushed
+ * index, because log truncation relies on that index.
  */
 final class CrashingProcess {
   private static final int FLUSH_EVERY_BATCHES = 10;
@@ -57,7 +57,7 @@ final class CrashingProcess {
     return builder.start();
   }
 
-  /** The highest index that the process in {@code directory} said to be durable. */
+  /** The highest index that the process in {@code directory} reported as durable. */
   static long acknowledged(Path directory) throws IOException {
     return Files.readAllLines(directory.resolve("acknowledged")).stream()
         .mapToLong(Long::parseLong)

@@ -25,7 +25,7 @@ import io.replistore.core.storage.Table;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A storage that ends the process at one point, without any shutdown. */
+/** A storage that halts the process at a crash point, without any shutdown. */
 final class HaltingStorage implements OrderedStorage {
   private final OrderedStorage storage;
   private final CrashPoint point;
@@ -37,14 +37,14 @@ final class HaltingStorage implements OrderedStorage {
     this.timesLeft = point.time();
   }
 
-  /** Dies if this is the point, and it has come there often enough. */
+  /** Halts if this is the crash point and it has been reached often enough. */
   void at(CrashPoint here) {
     if (here == point && --timesLeft == 0) {
       halt();
     }
   }
 
-  /** Dies while the caller goes on. */
+  /** Halts asynchronously, while the caller continues. */
   private void during(CrashPoint here) {
     if (here == point && --timesLeft == 0) {
       new Thread(this::halt).start();
@@ -52,17 +52,17 @@ final class HaltingStorage implements OrderedStorage {
   }
 
   /**
-   * What it says tells this end from every other one. The exit code would not: at the end of a
-   * process the native library takes its static parts away from threads of its own that still run,
-   * and sometimes that aborts the process before it has come to its exit code.
+   * Prints a marker that distinguishes this halt from any other exit. The exit code is unreliable:
+   * on exit the native library destroys static objects that its threads still use, which sometimes
+   * aborts the process.
    */
   private void halt() {
-    System.out.println(lastWords(point));
+    System.out.println(haltMarker(point));
     System.out.flush();
     Runtime.getRuntime().halt(1);
   }
 
-  static String lastWords(CrashPoint point) {
+  static String haltMarker(CrashPoint point) {
     return "halting at " + point;
   }
 
@@ -71,7 +71,7 @@ final class HaltingStorage implements OrderedStorage {
     return new HaltingBatch(storage.newBatch());
   }
 
-  /** Compaction removes without a word on the state, and then states that it is done. */
+  /** Compaction batches do not write the state record; a final commit records completion. */
   @Override
   public void commit(StorageBatch batch) {
     HaltingBatch changes = (HaltingBatch) batch;

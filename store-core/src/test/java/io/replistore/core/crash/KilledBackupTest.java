@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that is killed while it writes a backup over another one. */
+/** A process that is killed while it overwrites a backup. */
 @Tag("heavy")
 class KilledBackupTest {
   @TempDir Path directory;
@@ -56,7 +56,7 @@ class KilledBackupTest {
   }
 
   @Test
-  void backup_whoseProcessIsKilled_leavesWholeOne() throws Exception {
+  void backup_processKilled_leavesACompleteBackup() throws Exception {
     Path kept = Files.createDirectory(directory.resolve("kept"));
     Path file = kept.resolve("backup");
     Process process = start(file);

@@ -29,12 +29,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
-/** Whose thread calls back, and what may be done from there. */
+/** Which thread runs callbacks, and what callbacks may do. */
 class AsyncViewTest {
   private static final Bytes KEY = Bytes.utf8("a");
 
   @Test
-  void readThatWaits_completedByAPut_callsBackOnAnotherThreadThanTheOneThatApplies() {
+  void waitingRead_completedByAPut_callsBackOffTheApplyThread() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       CompletableFuture<Thread> callback =
           store
@@ -52,7 +52,7 @@ class AsyncViewTest {
   }
 
   @Test
-  void executorGiven_respondsOfAllKinds_comeThere() {
+  void customExecutor_allResponseKinds_completeOnIt() {
     ExecutorService own = Executors.newSingleThreadExecutor(task -> new Thread(task, "own"));
     try (ReplicatedStore whole = InMemoryStore.create()) {
       for (ReplicatedStore store : List.of(whole, whole.namespace("team/"))) {
@@ -80,7 +80,7 @@ class AsyncViewTest {
   }
 
   @Test
-  void future_waitedForByAsManyListenersAsThereAreThreads_completes() {
+  void future_awaitedByAsManyListenersAsThreads_completes() {
     CountDownLatch allAreInside = new CountDownLatch(2);
     List<CompletableFuture<Revision>> seen =
         List.of(new CompletableFuture<>(), new CompletableFuture<>());
@@ -96,7 +96,7 @@ class AsyncViewTest {
                     await().until(() -> allAreInside.getCount() == 0);
                     CompletableFuture<PutResult> put =
                         store.async().kv().put(Bytes.utf8("b"), Bytes.empty(), o -> o);
-                    // Would it wait forever, so would the close.
+                    // Without a timeout, a hang here would also hang the close.
                     one.complete(put.orTimeout(2, MINUTES).join().revision());
                   }
                 });
@@ -108,7 +108,7 @@ class AsyncViewTest {
   }
 
   @Test
-  void callbackWithoutThreads_thatPuts_comesAfterTheChangeThatLedToIt() {
+  void callbackWithoutThreads_thatPuts_runsAfterTheWriteThatTriggeredIt() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       List<String> order = new ArrayList<>();
       store
@@ -130,7 +130,7 @@ class AsyncViewTest {
   }
 
   @Test
-  void callbackWithoutThreads_waitingForAnotherThreadThatPuts_holdsNothingThatItNeeds() {
+  void callbackWithoutThreads_waitingForAnotherThreadThatPuts_doesNotDeadlock() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       CompletableFuture<Revision> other =
           store
@@ -211,7 +211,7 @@ class AsyncViewTest {
   }
 
   @Test
-  void notOlderThan_reachedAlready_respondsAtOnce() {
+  void notOlderThan_alreadyReached_respondsAtOnce() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       Revision written = store.kv().put("a", "1").revision();
 
@@ -222,7 +222,7 @@ class AsyncViewTest {
   }
 
   @Test
-  void notOlderThan_neverReached_failsAtTheTimeoutOfTheClock() {
+  void notOlderThan_neverReached_timesOutOnTheStoreClock() {
     ManualTicker ticker = new ManualTicker();
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker))) {
       CompletableFuture<?> read =

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a store compacts by itself, and what it must not. */
+/** What auto-compaction removes, and what it must retain. */
 class AutoCompactionTest {
   private final ManualTicker ticker = new ManualTicker();
 
@@ -68,7 +68,7 @@ class AutoCompactionTest {
   }
 
   @Test
-  void keepRevisions_fewerThanThat_keepsAll() {
+  void keepRevisions_fewerRevisionsExist_keepsAll() {
     try (ReplicatedStore store = open(AutoCompaction.keepRevisions(100))) {
       put(store, 99); // revision 100
       ticker.advance(Duration.ofHours(1));
@@ -90,7 +90,7 @@ class AutoCompactionTest {
   }
 
   @Test
-  void keepFor_anHour_compactsOnceInAnHourToWhatWasNewThen() {
+  void keepFor_anHour_compactsHourlyToTheRevisionOfAnHourAgo() {
     try (ReplicatedStore store = open(AutoCompaction.keepFor(Duration.ofHours(1)))) {
       put(store, 10); // revision 11
       ticker.advance(Duration.ofMinutes(6));
@@ -105,7 +105,7 @@ class AutoCompactionTest {
   }
 
   @Test
-  void keepFor_closedStore_isNotCheckedAtAnyMore() {
+  void keepFor_closedStore_stopsChecking() {
     AtomicInteger scheduled = new AtomicInteger();
     Ticker counting =
         new Ticker() {
@@ -133,7 +133,7 @@ class AutoCompactionTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void keepFor_randomTimes_keepsWhatIsYoungerAndNotMuchMore(long seed) {
+  void keepFor_randomTimes_retainsThePeriodAndLittleMore(long seed) {
     Random random = new Random(seed);
     Duration kept = Duration.ofSeconds(1 + random.nextInt(20_000));
     Duration period = kept.compareTo(Duration.ofHours(1)) < 0 ? kept : Duration.ofHours(1);
@@ -163,7 +163,7 @@ class AutoCompactionTest {
   }
 
   @Test
-  void byTime_compactionThatFailed_isProposedAgainAtTheNextCheck() {
+  void byTime_failedCompaction_isRetriedAtTheNextCheck() {
     CompactionPolicy policy =
         CompactionPolicy.of(
             AutoCompaction.keepFor(Duration.ofNanos(100)), new RevisionAges(ticker, () -> {}));

@@ -36,7 +36,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Each bad request gets its own error with value and limit, and changes nothing. */
+/** Each invalid request gets a specific error with the value and the limit, and changes nothing. */
 class BadInputTest {
   private static final Bytes EMPTY = Bytes.empty();
   private static final Bytes LONG_KEY = Bytes.of(new byte[11]);
@@ -76,7 +76,7 @@ class BadInputTest {
   }
 
   @Test
-  void invertedOrEmptyRange_isRejectedWhereItIsMade() {
+  void invertedOrEmptyRange_isRejectedOnConstruction() {
     Bytes a = Bytes.utf8("a");
     Bytes b = Bytes.utf8("b");
 
@@ -91,7 +91,7 @@ class BadInputTest {
   }
 
   @Test
-  void rangeOfNothing_findsAndDeletesNothing_butIsNotWatched() {
+  void noneRange_findsAndDeletesNothing_butCannotBeWatched() {
     assertThat(store.kv().range(KeyRange.none()).keyValues()).isEmpty();
     assertThat(store.kv().stream(KeyRange.none(), o -> o)).isEmpty();
     assertThat(store.kv().delete(KeyRange.none()).deleted()).isZero();
@@ -152,7 +152,7 @@ class BadInputTest {
       puts[i] = Op.put(Bytes.utf8("k" + i), value, o -> o);
     }
 
-    // Each operation counts sixteen bytes beside its key and value.
+    // Each operation counts 16 bytes in addition to its key and value.
     assertLimit("requestBytesMax", 3 * (16 + 2 + 90), 300, () -> store.txn().then(puts).commit());
   }
 
@@ -250,7 +250,7 @@ class BadInputTest {
   }
 
   @Test
-  void revisionOfTheFuture_isRejectedWithBoth_S3_6() {
+  void futureRevision_isRejectedWithBothRevisions_S3_6() {
     assertThatThrownBy(() -> store.kv().get("a", o -> o.atRevision(Revision.of(2))))
         .isInstanceOfSatisfying(
             FutureRevisionException.class,
@@ -325,7 +325,7 @@ class BadInputTest {
   }
 
   @Test
-  void transferLeadership_toAOutsider_isRejected() {
+  void transferLeadership_toANonMember_isRejected() {
     assertRejected(
         InvalidConfigException.class,
         () -> store.cluster().transferLeadership(MemberId.of("stranger")));
@@ -358,7 +358,7 @@ class BadInputTest {
   }
 
   @Test
-  void limits_thatCannotBe_areRejected() {
+  void limits_invalid_areRejected() {
     assertThatThrownBy(() -> StoreLimits.builder().keyBytesMax(0).build())
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining("keyBytesMax");

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Code of the application that blocks holds up nothing but itself. */
+/** Application code that blocks delays nothing but itself. */
 class BlockedApplicationTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -53,7 +53,7 @@ class BlockedApplicationTest {
     await().atMost(TIMEOUT).until(() -> blocked.get() == count);
   }
 
-  /** The lock is held, and somebody waits for it: the store has to tell him that it is free. */
+  /** The lock is held and has a waiter, which the store must notify on release. */
   private static void transfer(ReplicatedStore part) {
     HeldLock first = part.coordination().lock("L").lock(TIMEOUT);
     CompletableFuture<HeldLock> second =
@@ -66,7 +66,7 @@ class BlockedApplicationTest {
   }
 
   @Test
-  void lock_electedCandidatesBlock_isHandedOver() {
+  void lock_electedCandidatesBlock_passesToTheWaiter() {
     for (String name : new String[] {"billing", "mails", "reports"}) {
       store
           .coordination()
@@ -90,7 +90,7 @@ class BlockedApplicationTest {
   }
 
   @Test
-  void view_listenersWaitForIt_comesToTheirRevision() {
+  void view_listenersWaitForIt_reachesTheirRevision() {
     LiveView view = store.watch().view(KeyRange.prefix("out"));
     CountDownLatch seen = new CountDownLatch(3);
     for (String key : new String[] {"a", "b", "c"}) {
@@ -112,7 +112,7 @@ class BlockedApplicationTest {
   }
 
   @Test
-  void config_oneListenerBlocks_isNewForAllOthers() {
+  void config_oneListenerBlocks_othersAreUpdated() {
     ConfigView<String> config =
         store.coordination().config("/config/", content -> content.text("mode", "none"));
     assertThat(config.ready()).succeedsWithin(TIMEOUT);
@@ -126,9 +126,9 @@ class BlockedApplicationTest {
     await().atMost(TIMEOUT).until(() -> config.value().equals("fast") && seen.contains("fast"));
   }
 
-  /** Even when no thread is left for the application, the store has its own. */
+  /** The store keeps its own threads even when the application's are exhausted. */
   @Test
-  void everything_applicationBlocksAllThreadsThatItCan_continues() {
+  void store_applicationBlocksAllCallbackThreads_continues() {
     int threads = 2 + ElasticPool.BLOCKED_MAX;
     for (int i = 0; i < threads; i++) {
       store.watch().key("hold", signal -> block());
@@ -143,7 +143,7 @@ class BlockedApplicationTest {
   }
 
   @Test
-  void futures_dependentActionsBlock_othersRunAllTheSame() {
+  void futures_dependentActionsBlock_othersStillRun() {
     LiveView view = store.watch().view(KeyRange.prefix("k"));
     Revision later = Revision.of(store.status().revision().value() + 1);
     for (int i = 0; i < 3; i++) {

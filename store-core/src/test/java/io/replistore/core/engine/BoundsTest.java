@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** What waits, and what is done at a time, has a bound, and who comes to it is told which. */
+/** Queues and batches are bounded, and the error names the limit that was reached. */
 class BoundsTest {
   private static final Duration TTL = Duration.ofSeconds(10);
 
@@ -51,7 +51,7 @@ class BoundsTest {
                 assertThat(e.limit()).isEqualTo("waitingReadsMax");
                 assertThat(e.maximum()).isEqualTo(2);
               });
-      // One that need not wait is answered, and one that is served makes room.
+      // A read that need not wait still succeeds, and a completed read frees a slot.
       assertThat(readAt(store, 1)).isCompleted();
       store.kv().put("a", "1");
       assertThat(first).isCompleted();
@@ -78,12 +78,12 @@ class BoundsTest {
   }
 
   @Test
-  void leases_thatEndTogether_endInBatches() {
+  void leases_expiringTogether_expireInBatches() {
     try (ReplicatedStore store = open(o -> o.leasesPerExpiryMax(2))) {
       for (int i = 0; i < 5; i++) {
         store.leases().grant(TTL);
       }
-      // What they have left is written down at half of their time; count from there.
+      // The remaining TTL is checkpointed at half the TTL; count from there.
       ticker.advance(TTL.dividedBy(2).plusMillis(100));
       long before = store.status().appliedIndex();
 

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** A listener ends the JVM, and a shutdown hook closes the store: neither waits for the other. */
+/** A listener exits the JVM while a shutdown hook closes the store. This must not deadlock. */
 class ExitInListenerTest {
   @Test
   void close_inAShutdownHook_doesNotWaitForTheListenerThatExits() throws Exception {
@@ -19,7 +19,7 @@ class ExitInListenerTest {
     String closeMillis = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
 
     assertThat(process.waitFor()).isEqualTo(3);
-    // So long a close takes at least that waits for that listener.
+    // A close that waited for the listener would take at least this long.
     assertThat(Long.parseLong(closeMillis)).isLessThan(5_000);
   }
 
@@ -35,7 +35,7 @@ class ExitInListenerTest {
         .start();
   }
 
-  /** That process. */
+  /** The child process. */
   static final class Exiting {
     private Exiting() {}
 

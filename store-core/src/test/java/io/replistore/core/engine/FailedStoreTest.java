@@ -25,7 +25,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What has stopped a store is told to everybody who asks, on many threads. */
+/** The failure that stopped a store is reported to every caller, on many threads. */
 class FailedStoreTest {
   private final FailingStorage storage = new FailingStorage(new InMemoryStorage());
   private final List<@Nullable Throwable> reported = new ArrayList<>();
@@ -39,7 +39,7 @@ class FailedStoreTest {
   }
 
   @Test
-  void everybody_isNotifiedByAnExceptionOfTheirOwn() {
+  void failedStore_manyCallers_eachGetsItsOwnException() {
     try (ReplicatedStore store =
         LocalStore.open(storage, StoreLimits.DEFAULT, Optional.of(new ManualTicker()))) {
       LiveView view = store.watch().view(KeyRange.all());

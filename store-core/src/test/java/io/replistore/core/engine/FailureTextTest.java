@@ -11,7 +11,7 @@ import java.nio.file.FileSystemException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-/** What people read of a failure. */
+/** The messages of failures. */
 class FailureTextTest {
   @Test
   void message_ofAFailedDisk_endsWithTheReason() {
@@ -25,7 +25,7 @@ class FailureTextTest {
   }
 
   @Test
-  void describe_reportsWhatIsWrongWithoutTheClass() {
+  void describe_omitsTheExceptionClass() {
     assertThat(StoreException.describe(new AccessDeniedException("/data")))
         .isEqualTo("/data: Permission denied");
     assertThat(

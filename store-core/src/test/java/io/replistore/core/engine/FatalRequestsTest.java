@@ -29,14 +29,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Single requests of which etcd 3.5.30 dies, or loses a record: here they do no harm. */
+/** Requests that crash etcd 3.5.30 or make it lose a record are harmless here. */
 class FatalRequestsTest {
   private static final KeyRange FROM_KEY = KeyRange.atLeast("b");
 
   @TempDir private Path directory;
   private ReplicatedStore store;
 
-  /** Where the data is. */
+  /** The storage engine. */
   enum Medium {
     MEMORY(path -> new InMemoryStorage()),
     FILES(path -> RocksDbStorage.open(path, RocksDbOptions.DEFAULT));
@@ -87,7 +87,7 @@ class FatalRequestsTest {
     return Op.touch(Bytes.utf8(key), o -> o);
   }
 
-  /** A delete from a key on, and a put of a key that it deletes, in either order and nested. */
+  /** A from-key delete and a put of a key in its range, in either order and nested. */
   static Stream<List<Op>> deletesWithPuts() {
     Op delete = Op.delete(FROM_KEY, o -> o.withPrevious());
     return Stream.of(touch("b"), touch("c"), Op.put("b", "5"), Op.put("z", "5"))
@@ -120,7 +120,9 @@ class FatalRequestsTest {
     }
   }
 
-  /** What is allowed of it, as two requests, then a compaction at exactly that revision. */
+  /**
+   * The same writes as two requests, which is allowed, then a compaction at exactly that revision.
+   */
   @ParameterizedTest
   @EnumSource
   void compact_atARevisionThatDeletedAndPutAgain_keepsBoth(Medium medium) {
@@ -151,7 +153,7 @@ class FatalRequestsTest {
     }
   }
 
-  /** After the refused transaction too, the newest revision can be compacted, and nothing goes. */
+  /** After the rejected transaction, compacting at the latest revision loses nothing. */
   @ParameterizedTest
   @EnumSource
   void compact_atTheNewestRevisionAfterARejection_losesNothing(Medium medium) {

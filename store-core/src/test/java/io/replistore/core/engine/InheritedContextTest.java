@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Code of the application does not run in the name of whoever happened to need a thread first. */
+/** Callbacks must not inherit the context of the caller that happened to create the thread. */
 class InheritedContextTest {
-  /** As security frameworks keep it, so that the children of a request have it too. */
+  /** Inheritable, as in security frameworks that pass the context on to child threads. */
   private static final InheritableThreadLocal<String> USER = new InheritableThreadLocal<>();
 
   private final ReplicatedStore store = InMemoryStore.create();
@@ -32,7 +32,7 @@ class InheritedContextTest {
     store.close();
   }
 
-  /** Makes a change as another application of the same server would, for a user of its own. */
+  /** Writes as another application in the same server would, with its own user. */
   private void putForAnn() throws Exception {
     try (URLClassLoader loader = new URLClassLoader(new URL[0])) {
       Thread request =
@@ -48,7 +48,7 @@ class InheritedContextTest {
   }
 
   @Test
-  void listener_hasTheContextOfWhoOpenedTheStore() throws Exception {
+  void listener_hasTheContextOfTheStoreOpener() throws Exception {
     CompletableFuture<Context> seen = new CompletableFuture<>();
     store.watch().key("k", signal -> seen.complete(Context.present()));
 
@@ -58,7 +58,7 @@ class InheritedContextTest {
   }
 
   @Test
-  void dependentAction_hasTheContextOfWhoOpenedTheStore() throws Exception {
+  void dependentAction_hasTheContextOfTheStoreOpener() throws Exception {
     try (LiveView view = store.watch().view(KeyRange.all())) {
       CompletableFuture<Context> seen =
           view.await(store.status().revision().next()).thenApply(snapshot -> Context.present());

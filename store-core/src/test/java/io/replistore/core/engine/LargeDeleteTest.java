@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deletes of so many keys that they are not held on the heap. */
+/** Deletes of too many keys to hold on the heap. */
 class LargeDeleteTest {
   private static final int KEYS = 1_000;
   private static final Duration TTL = Duration.ofSeconds(60);

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What watchers hear of a delete whose old values are too large to be held at once. */
+/** Watch events for a delete whose previous values are too large to hold in memory at once. */
 class LargeRevisionTest {
-  /** Together 12 MB. */
+  /** 12 MB in total. */
   private static final int KEYS = 600;
 
   private static final int VALUE_BYTES = 20_000;
@@ -70,7 +70,7 @@ class LargeRevisionTest {
   }
 
   @Test
-  void withPrevious_allInOneSignalThatIsNotInMemory() {
+  void withPrevious_deliversOneLazySignal() {
     store.watch().prefix("n/", o -> o.withPrevious(), received::add);
     deleteAll();
 
@@ -88,7 +88,7 @@ class LargeRevisionTest {
   }
 
   @Test
-  void withPrevious_filteredAndLater_theSame() {
+  void withPrevious_filteredAndLater_deliversOneLazySignal() {
     deleteAll();
     store.kv().put("n/x", "2");
     store
@@ -106,7 +106,7 @@ class LargeRevisionTest {
   }
 
   @Test
-  void namespace_readsAsItGoes() {
+  void namespace_readsLazily() {
     store.namespace("n/").watch().watch(KeyRange.all(), o -> o.withPrevious(), received::add);
     deleteAll();
 
@@ -138,7 +138,7 @@ class LargeRevisionTest {
   }
 
   @Test
-  void compactedBefore_reportsIt() {
+  void compactedBeforeTheWatch_reportsPreviousAsCompacted() {
     deleteAll();
     store.kv().compact(before.next());
     store.watch().watch(KeyRange.all(), o -> o.from(before.next()).withPrevious(), received::add);

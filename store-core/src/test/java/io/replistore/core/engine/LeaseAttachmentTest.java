@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which lease a key goes with, also after the store was closed and opened. */
+/** Which lease a key is attached to, including after the store is reopened. */
 class LeaseAttachmentTest {
   private static final LeaseId ONE = LeaseId.of(1);
   private static final LeaseId OTHER = LeaseId.of(2);
@@ -83,7 +83,7 @@ class LeaseAttachmentTest {
   }
 
   @Test
-  void hasKeyIn_anyRange_findsTheKeysOfThatLeaseAlone() {
+  void hasKeyIn_anyRange_findsOnlyTheKeysOfThatLease() {
     store.kv().put("b", "1", o -> o.lease(ONE));
     store.kv().put("a", "1", o -> o.lease(OTHER));
     store.kv().put("c", "1", o -> o.lease(OTHER));
@@ -96,7 +96,7 @@ class LeaseAttachmentTest {
   }
 
   @Test
-  void put_withAnotherLease_movesTheKeyForGood_S2_7_S8_10() {
+  void put_withAnotherLease_movesTheKeyPermanently_S2_7_S8_10() {
     store.kv().put("a", "1", o -> o.lease(ONE));
     store.kv().put("a", "2", o -> o.lease(OTHER));
     reopen();
@@ -110,7 +110,7 @@ class LeaseAttachmentTest {
   }
 
   @Test
-  void put_withoutALease_detachesTheKeyForGood_S8_10() {
+  void put_withoutALease_detachesTheKeyPermanently_S8_10() {
     store.kv().put("a", "1", o -> o.lease(ONE));
     store.kv().put("b", "1", o -> o.lease(ONE));
     store.kv().put("a", "2");
@@ -148,10 +148,10 @@ class LeaseAttachmentTest {
   }
 
   @Test
-  void checkpoint_afterReopening_leavesWhatWasLeft_S8_9() {
+  void checkpoint_afterReopening_keepsTheRemainingTtl_S8_9() {
     LeaseId longOne = LeaseId.of(3);
     store.leases().grant(longOne, Duration.ofMinutes(20));
-    ticker.advance(Duration.ofMinutes(12)); // written down after five minutes, and after ten
+    ticker.advance(Duration.ofMinutes(12)); // checkpointed after 5 and after 10 minutes
     reopen();
 
     assertThat(store.leases().timeToLive(longOne).remaining()).isEqualTo(Duration.ofMinutes(10));

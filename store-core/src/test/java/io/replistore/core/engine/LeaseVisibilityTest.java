@@ -37,8 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A lease and its keys begin and end at one moment for whoever looks. What is asked here is asked
- * in the middle of applying, as another thread could.
+ * A lease and its keys appear and disappear atomically for readers. These tests query in the middle
+ * of an apply, as another thread could.
  */
 class LeaseVisibilityTest {
   private static final LeaseId LEASE = LeaseId.of(7);
@@ -53,7 +53,7 @@ class LeaseVisibilityTest {
       new LocalState(
           MemberId.of("here"),
           StoreLimits.DEFAULT,
-          tellingOfCommits(new InMemoryStorage()),
+          withCommitHook(new InMemoryStorage()),
           1 << 20,
           ticker,
           new StateThreads(Dispatcher.on(Runnable::run), Runnable::run),
@@ -124,7 +124,7 @@ class LeaseVisibilityTest {
         .join();
   }
 
-  private OrderedStorage tellingOfCommits(OrderedStorage storage) {
+  private OrderedStorage withCommitHook(OrderedStorage storage) {
     return (OrderedStorage)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),

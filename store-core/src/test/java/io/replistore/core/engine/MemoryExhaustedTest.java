@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A lack of memory is not called damage, and what was acknowledged is still there. */
+/** Running out of memory is not reported as corruption, and loses no acknowledged write. */
 class MemoryExhaustedTest {
   private final FailingStorage storage = new FailingStorage(new InMemoryStorage());
 
@@ -26,7 +26,7 @@ class MemoryExhaustedTest {
   }
 
   @Test
-  void apply_withoutMemory_stopsAndReportsItAndCanBeOpenedAgain() {
+  void apply_outOfMemory_stopsReportsItAndCanBeReopened() {
     OutOfMemoryError error = new OutOfMemoryError("Java heap space");
     List<WatchSignal> received = new ArrayList<>();
     try (ReplicatedStore store = open()) {

@@ -51,7 +51,7 @@ class MonitoringTest {
       };
 
   @Test
-  void onRequest_eachCall_reportsOfItOnce() {
+  void onRequest_eachCall_isReportedOnce() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       Subscription listening = store.monitoring().addTimingListener(listener);
       store.kv().put("a", "1");
@@ -88,7 +88,7 @@ class MonitoringTest {
   }
 
   @Test
-  void onRequest_rejectedChange_reportsWhy() {
+  void onRequest_rejectedWrite_reportsWhy() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       store.monitoring().addTimingListener(listener);
 
@@ -100,7 +100,7 @@ class MonitoringTest {
   }
 
   @Test
-  void onRequest_futureThatFails_reportsTheCauseAlone() {
+  void onRequest_failedFuture_reportsTheUnwrappedCause() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       store.monitoring().addTimingListener(listener);
 
@@ -112,7 +112,7 @@ class MonitoringTest {
   }
 
   @Test
-  void onRequest_listenerThatThrows_harmsNobody() {
+  void onRequest_listenerThatThrows_doesNotAffectRequests() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       store
           .monitoring()
@@ -132,9 +132,9 @@ class MonitoringTest {
     }
   }
 
-  /** One that was built for other versions of its libraries throws errors, not exceptions. */
+  /** A listener built against other library versions throws errors, not exceptions. */
   @Test
-  void listenerThatThrowsErrors_harmsNobody() {
+  void listenerThatThrowsErrors_doesNotAffectRequests() {
     LatencyRecorder timings = new LatencyRecorder(new ManualTicker());
     timings.add(
         new TimingListener() {
@@ -160,7 +160,7 @@ class MonitoringTest {
   }
 
   @Test
-  void onRequestBegun_listenerOfARequest_receivesItsEndAlone() {
+  void onRequestBegun_listenerOfARequest_receivesOnlyItsCompletion() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       List<TimingListener> begun = new ArrayList<>();
       List<TimingListener> ended = new ArrayList<>();

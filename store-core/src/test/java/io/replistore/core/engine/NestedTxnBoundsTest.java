@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What transactions inside transactions may be at most. */
+/** Limits on nested transactions. */
 class NestedTxnBoundsTest {
   private static final int DEEPEST = 256;
 
@@ -74,8 +74,8 @@ class NestedTxnBoundsTest {
   }
 
   @Test
-  void nested_sharedByMany_isRejectedSoon() {
-    // Some 10^20 operations, made of forty objects.
+  void nested_sharedByMany_isRejectedQuickly() {
+    // About 10^20 operations, built from 40 objects.
     TxnRequest request = tree(40, 3);
 
     assertThatThrownBy(() -> store.async().txn(request, o -> o).join())

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The work for a transaction grows no faster than its size, however its operations are nested. Work
- * is what it allocates: a store with a manual clock does everything on the thread of the caller,
- * and whatever visits, copies or answers an operation allocates something.
+ * The work for a transaction is at most linear in its size, regardless of nesting. Work is measured
+ * as allocation: with a manual clock the store runs entirely on the caller's thread, and every
+ * visit, copy or response allocates.
  */
 class NestedTxnWorkTest {
   private static final int DEEPEST = 256;
@@ -29,9 +29,9 @@ class NestedTxnWorkTest {
 
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-  /** How operations are put together. */
+  /** How the operations are nested. */
   enum Shape {
-    /** All in the innermost of as many transactions as are allowed. */
+    /** All in the innermost transaction, at the maximum depth. */
     AT_THE_BOTTOM {
       @Override
       TxnRequest of(List<Op> ops) {
@@ -43,7 +43,7 @@ class NestedTxnWorkTest {
       }
     },
 
-    /** Some at each depth, beside the transaction with the others. */
+    /** Some at each depth, next to the transaction that holds the rest. */
     AT_EACH_DEPTH {
       @Override
       TxnRequest of(List<Op> ops) {
@@ -58,7 +58,7 @@ class NestedTxnWorkTest {
       }
     },
 
-    /** Each in a transaction of its own. */
+    /** Each in its own transaction. */
     SIDE_BY_SIDE {
       @Override
       TxnRequest of(List<Op> ops) {
@@ -99,7 +99,7 @@ class NestedTxnWorkTest {
     long apart = work(Shape.SIDE_BY_SIDE.of(ops(FEW * TIMES, op)));
 
     assertThat(many).isLessThan(few * TIMES * 3 / 2);
-    assertThat(many).isLessThan(apart * 2); // no depth has to do with all operations below it
+    assertThat(many).isLessThan(apart * 2); // no level processes all operations below it
   }
 
   @ParameterizedTest

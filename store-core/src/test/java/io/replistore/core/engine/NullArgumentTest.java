@@ -50,7 +50,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The rule on null: whoever gives it hears of it there and then. */
+/** A null argument throws immediately, from the call itself. */
 class NullArgumentTest {
   private static final Map<Class<?>, Object> SAMPLES =
       Map.ofEntries(
@@ -121,7 +121,7 @@ class NullArgumentTest {
   }
 
   @Test
-  void everyParameter_null_isANullPointerExceptionOfTheCall() {
+  void everyParameter_null_throwsNullPointerException() {
     List<String> wrong = new ArrayList<>();
     int tried = 0;
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {

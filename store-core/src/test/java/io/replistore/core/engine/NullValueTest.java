@@ -9,7 +9,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import org.junit.jupiter.api.Test;
 
-/** A value that is missing by mistake must not mean the one that is there. */
+/** An accidental null value must not mean "keep the current value". */
 class NullValueTest {
   private static final Bytes KEY = Bytes.utf8("k");
 

@@ -96,7 +96,7 @@ public abstract class QuotaContract {
   }
 
   @Test
-  void alarm_rejectsWhateverCouldAdd() {
+  void alarm_rejectsWritesThatCouldAddData() {
     fill();
     Op put = Op.put("x", "");
     assertRejected(() -> store.kv().put("k1", ""));
@@ -109,7 +109,7 @@ public abstract class QuotaContract {
   }
 
   @Test
-  void alarm_letsEverythingElseThrough() {
+  void alarm_allowsAllOtherRequests() {
     Lease lease = store.leases().grant(Duration.ofSeconds(10));
     Lease ending = store.leases().grant(Duration.ofSeconds(5));
     store.kv().put("live", "", o -> o.lease(lease.id()));
@@ -136,10 +136,10 @@ public abstract class QuotaContract {
   }
 
   @Test
-  void alarm_endsAtNinetyPercent_byDeletesAndACompaction() {
+  void alarm_clearsAtNinetyPercent_afterDeletesAndACompaction() {
     fill();
     store.kv().delete("k1");
-    // Nothing is given back as long as the past can be read; the delete itself counts besides.
+    // No space is freed while the history is readable, and the delete itself counts too.
     assertThat(store.status().liveBytes()).isEqualTo(QUOTA + 258);
     assertRejected(() -> store.kv().put("x", ""));
     compact();
@@ -181,7 +181,7 @@ public abstract class QuotaContract {
   }
 
   @Test
-  void request_largerThanTheQuota_doesNotKeepOthersOut() {
+  void request_largerThanTheQuota_doesNotBlockOtherWrites() {
     assertRejected(() -> store.kv().put("x", "x".repeat((int) QUOTA)));
     put("k1");
     assertNoAlarm();
@@ -210,7 +210,7 @@ public abstract class QuotaContract {
   }
 
   @Test
-  void txn_countsTheDearerBranch() {
+  void txn_countsTheLargerBranch() {
     for (int i = 0; i < 9; i++) {
       put("k" + i);
     }

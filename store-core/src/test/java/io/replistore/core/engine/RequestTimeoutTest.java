@@ -37,7 +37,7 @@ class RequestTimeoutTest {
   }
 
   @Test
-  void whenReady_notOlderThanWhatIsNotHereYet_waitsForWhatTheBarrierHasLeft() {
+  void whenReady_revisionNotYetApplied_waitsForTheTimeLeftAfterTheBarrier() {
     CompletableFuture<Void> fresh = new CompletableFuture<>();
     LocalReader reader = new LocalReader(state, timeout -> fresh, null, TIMEOUT);
     CompletableFuture<Void> ready =
@@ -54,7 +54,7 @@ class RequestTimeoutTest {
   }
 
   @Test
-  void compact_physically_waitsForWhatTheProposalHasLeft() {
+  void compact_physically_waitsForTheTimeLeftAfterTheProposal() {
     CompletableFuture<Outcome> applied = new CompletableFuture<>();
     RequestProposer requests = requests(applied, new CompletableFuture<>());
     CompletableFuture<Outcome> removed =
@@ -81,7 +81,7 @@ class RequestTimeoutTest {
   }
 
   @Test
-  void compact_notSeenHereInTime_isKnownToBeApplied() {
+  void compact_notAppliedLocallyInTime_isKnownToBeApplied() {
     CompletableFuture<Outcome> compacted =
         requests(
                 CompletableFuture.completedFuture(compactedBy(MemberId.of("leader"))),

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ten entries of 2 KiB under a limit of 16 KiB: what would answer with all of them is refused
- * before it reads them, or changes anything.
+ * Ten entries of 2 KiB with a limit of 16 KiB: a request that would return all of them is rejected
+ * before it reads them or changes anything.
  */
 abstract class ResponseLimitContract {
   private static final int LIMIT = 16 * 1024;
@@ -77,7 +77,7 @@ abstract class ResponseLimitContract {
             AnswerTooLargeException.class,
             e -> {
               assertThat(e.maximumBytes()).isEqualTo(LIMIT);
-              // It stops at the first entry that is too many.
+              // The scan stops at the first entry over the limit.
               assertThat(e.atLeastBytes()).isBetween(LIMIT + 1L, LIMIT + ENTRY_BYTES + 1L);
             });
     assertThat(store.status().revision()).isEqualTo(before);
@@ -90,12 +90,12 @@ abstract class ResponseLimitContract {
 
   private void assertRangeRejected(UnaryOperator<RangeOptions> options) {
     assertRejected(() -> store.kv().range(KeyRange.all(), options));
-    // The same within a transaction that changes something.
+    // The same applies within a transaction that writes.
     assertRejected(
         () -> store.txn().then(Op.put("x", "y"), Op.range(KeyRange.all(), options)).commit());
   }
 
-  private void assertRangeResponded(int entries, UnaryOperator<RangeOptions> options) {
+  private void assertRangeSucceeds(int entries, UnaryOperator<RangeOptions> options) {
     assertThat(store.kv().range(KeyRange.all(), options).keyValues()).hasSize(entries);
     store.txn().then(Op.delete("x"), Op.range(KeyRange.all(), options)).commit();
   }
@@ -112,22 +112,22 @@ abstract class ResponseLimitContract {
   }
 
   @Test
-  void range_sorted_countsAllThatMatches() {
+  void range_sorted_countsAllMatches() {
     assertRangeRejected(o -> o.limit(1).sort(Sort.descending(Sort.Target.KEY)));
     assertRangeRejected(o -> o.limit(1).keysOnly().sort(Sort.ascending(Sort.Target.VALUE)));
-    assertRangeResponded(1, o -> o.limit(1).keysOnly().sort(Sort.descending(Sort.Target.KEY)));
+    assertRangeSucceeds(1, o -> o.limit(1).keysOnly().sort(Sort.descending(Sort.Target.KEY)));
   }
 
   @Test
-  void range_withinTheLimit_getsAResponse() {
-    assertRangeResponded(FITTING, o -> o.limit(FITTING));
-    assertRangeResponded(10, RangeOptions::keysOnly);
-    assertRangeResponded(0, RangeOptions::countOnly);
-    assertRangeResponded(FITTING, o -> o.minCreateRevision(Revision.of(12 - FITTING)));
+  void range_withinTheLimit_succeeds() {
+    assertRangeSucceeds(FITTING, o -> o.limit(FITTING));
+    assertRangeSucceeds(10, RangeOptions::keysOnly);
+    assertRangeSucceeds(0, RangeOptions::countOnly);
+    assertRangeSucceeds(FITTING, o -> o.minCreateRevision(Revision.of(12 - FITTING)));
   }
 
   @Test
-  void oneEntry_howeverLarge_getsAResponse() {
+  void oneEntry_howeverLarge_isReturned() {
     Bytes large = Bytes.of(new byte[2 * LIMIT]);
     store.kv().put(Bytes.utf8("large"), large);
     KeyRange range = KeyRange.prefix("large");
@@ -178,7 +178,7 @@ abstract class ResponseLimitContract {
   }
 
   @Test
-  void txn_readsWhatItPut_countsThat() {
+  void txn_readsItsOwnPuts_countsThem() {
     store.kv().delete(KeyRange.all());
     List<Op> ops = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -195,15 +195,15 @@ abstract class ResponseLimitContract {
   }
 
   @Test
-  void txn_readsBehindWhatItDeleted_countsThat() {
+  void txn_readsPastKeysItDeleted_countsWhatItReturns() {
     putSmallOnesBefore();
     Op deletes = Op.delete(KeyRange.prefix("a"));
     assertTxnRejected(deletes, Op.range(KeyRange.all(), o -> o.limit(FITTING + 1)));
-    assertResponded(FITTING, deletes, Op.range(KeyRange.all(), o -> o.limit(FITTING)));
+    assertTxnSucceeds(FITTING, deletes, Op.range(KeyRange.all(), o -> o.limit(FITTING)));
   }
 
   @Test
-  void txn_readsBehindWhatItPut_countsThat() {
+  void txn_readsPastKeysItPut_countsWhatItReturns() {
     putSmallOnesBefore();
     Revision before = store.status().revision();
     List<Op> ops = new ArrayList<>();
@@ -215,15 +215,15 @@ abstract class ResponseLimitContract {
   }
 
   @Test
-  void txn_readsWhatItReplaced_doesNotCountWhatWasThere() {
+  void txn_readsWhatItReplaced_doesNotCountTheOldValues() {
     List<Op> ops = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       ops.add(Op.put(key(i), Bytes.empty()));
     }
     ops.add(ALL);
-    assertResponded(10, ops.toArray(Op[]::new));
+    assertTxnSucceeds(10, ops.toArray(Op[]::new));
     store.kv().put(key(0), value());
-    assertResponded(0, Op.delete(KeyRange.all()), ALL, ALL, ALL);
+    assertTxnSucceeds(0, Op.delete(KeyRange.all()), ALL, ALL, ALL);
   }
 
   private void putSmallOnesBefore() {
@@ -240,7 +240,7 @@ abstract class ResponseLimitContract {
   }
 
   /** The last operation reads {@code entries}. */
-  private void assertResponded(int entries, Op... ops) {
+  private void assertTxnSucceeds(int entries, Op... ops) {
     List<OpResult> results = store.txn().then(ops).commit().results();
     assertThat(results.get(results.size() - 1))
         .isInstanceOfSatisfying(
@@ -262,13 +262,13 @@ abstract class ResponseLimitContract {
   }
 
   @Test
-  void delete_withPreviousTooLarge_isRejected_withoutIsNot() {
+  void delete_previousEntriesTooLarge_isRejectedOnlyIfRequested() {
     assertRejected(() -> store.kv().delete(KeyRange.all(), DeleteOptions::withPrevious));
     assertThat(store.kv().delete(KeyRange.all()).deleted()).isEqualTo(10);
   }
 
   @Test
-  void stream_anySize_getsAResponse() {
+  void stream_anySize_succeeds() {
     assertThat(store.kv().stream(KeyRange.all()).map(KeyValue::key))
         .hasSize(10)
         .first()

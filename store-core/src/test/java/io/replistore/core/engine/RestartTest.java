@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is there again when a store on disk was closed and opened. */
+/** What survives closing and reopening an on-disk store. */
 class RestartTest {
   private static final LeaseId LEASE = LeaseId.of(7);
 
@@ -73,7 +73,7 @@ class RestartTest {
   }
 
   @Test
-  void reopen_keepsLeasesAndWhatLivesOnThem_S8_11() {
+  void reopen_keepsLeasesAndTheirKeys_S8_11() {
     store.leases().grant(LEASE, Duration.ofSeconds(10));
     store.leases().grant(LeaseId.of(-8), Duration.ofSeconds(99));
     store.kv().put("a", "1", o -> o.lease(LEASE));
@@ -96,7 +96,7 @@ class RestartTest {
   }
 
   @Test
-  void reopen_afterRevoke_doesNotBringItBack_S8_11() {
+  void reopen_afterRevoke_doesNotRestoreTheLease_S8_11() {
     store.leases().grant(LEASE, Duration.ofSeconds(10));
     store.kv().put("a", "1", o -> o.lease(LEASE));
     store.leases().revoke(LEASE);
@@ -108,7 +108,7 @@ class RestartTest {
   }
 
   @Test
-  void reopen_afterEverythingWasCompacted_doesNotGoBack_S1_14() {
+  void reopen_afterEverythingWasCompacted_keepsTheRevision_S1_14() {
     for (int round = 0; round < 3; round++) {
       store.kv().put("a", "1");
       Revision deleted = store.kv().delete("a").revision();
@@ -125,7 +125,7 @@ class RestartTest {
   }
 
   @Test
-  void reopen_watchFromThePast_getsItAll() {
+  void reopen_watchFromAPastRevision_receivesAllEvents() {
     store.kv().put("a", "1");
     store.kv().put("a", "2");
     store.kv().delete("a");

@@ -14,7 +14,7 @@ import org.jetbrains.lincheck.datastructures.Validate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whoever comes to the gate passes as soon as the revision is reached, and nobody is forgotten. */
+/** Every waiter passes the gate as soon as its revision is reached, and none is lost. */
 @Tag("slow")
 public class RevisionGateLinearizabilityTest {
   private final RevisionGate gate = new RevisionGate(0, new ManualTicker(), 100);
@@ -23,22 +23,22 @@ public class RevisionGateLinearizabilityTest {
 
   private record Waiter(long revision, CompletableFuture<Void> passed) {}
 
-  /** There is one thread that applies. */
+  /** There is only one apply thread. */
   @Operation(nonParallelGroup = "applying")
   public long reachNext() {
     gate.reached(++current);
     return current;
   }
 
-  /** Whether it passes at once; if not, it goes on waiting. */
+  /** Whether the waiter passes at once; otherwise it keeps waiting. */
   @Operation
-  public boolean come(@Param(gen = IntGen.class, conf = "1:4") int revision) {
+  public boolean arrive(@Param(gen = IntGen.class, conf = "1:4") int revision) {
     CompletableFuture<Void> passed = gate.awaitRead(revision, Duration.ofDays(1), 0);
     waiters.add(new Waiter(revision, passed));
     return passed.isDone();
   }
 
-  /** In the end exactly those wait whose revision was not reached. */
+  /** At the end, exactly the waiters whose revision was not reached are still waiting. */
   @Validate
   public void validate() {
     for (Waiter waiter : waiters) {
@@ -48,7 +48,7 @@ public class RevisionGateLinearizabilityTest {
     }
   }
 
-  /** What it is to look like. */
+  /** The sequential specification. */
   public static final class Sequential {
     private long current;
 
@@ -56,13 +56,13 @@ public class RevisionGateLinearizabilityTest {
       return ++current;
     }
 
-    public boolean come(int revision) {
+    public boolean arrive(int revision) {
       return revision <= current;
     }
   }
 
   @Test
-  void waiters_besideTheApplyingThread_areLinearizable() {
+  void waiters_concurrentWithApply_areLinearizable() {
     Linearizability.check(RevisionGateLinearizabilityTest.class, Sequential.class);
   }
 }

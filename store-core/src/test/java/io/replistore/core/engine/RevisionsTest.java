@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which request makes a revision, and what can be read at which. */
+/** Which requests create a revision, and what each revision contains. */
 class RevisionsTest {
   private static final Bytes LARGE = Bytes.of(new byte[5000]);
 
@@ -56,7 +56,7 @@ class RevisionsTest {
   }
 
   @Test
-  void put_alsoOfTheSameValue_makesARevision_S1_5() {
+  void put_evenOfTheSameValue_createsARevision_S1_5() {
     assertThat(store.kv().put("a", "1").revision()).isEqualTo(Revision.of(2));
     assertThat(store.kv().put("a", "1").revision()).isEqualTo(Revision.of(3));
     assertThat(store.kv().get("a").keyValue())
@@ -66,7 +66,7 @@ class RevisionsTest {
   }
 
   @Test
-  void requestsThatChangeNothing_makeNone_S1_4() {
+  void requestsThatChangeNothing_createNoRevision_S1_4() {
     store.kv().put("a", "1");
     LeaseId lease = store.leases().grant(Duration.ofSeconds(10)).id();
     store.leases().keepAlive(lease);
@@ -136,7 +136,7 @@ class RevisionsTest {
   }
 
   @Test
-  void leaseThatExpires_deletesItsKeysInOneRevision_asSoonAsItsTimeIsOver_S8_5() {
+  void leaseExpiry_deletesItsKeysInOneRevision_asSoonAsTheTtlElapses_S8_5() {
     LeaseId lease = store.leases().grant(Duration.ofMillis(1234)).id();
     store.kv().put("b", "1", o -> o.lease(lease));
     store.kv().put("a", "1", o -> o.lease(lease));
@@ -151,7 +151,7 @@ class RevisionsTest {
   }
 
   @Test
-  void leaseOfTheLongestTime_isCounted() {
+  void leaseWithMaximumTtl_countsDown() {
     LeaseId lease = store.leases().grant(Duration.ofHours(2_500_000)).id();
     ticker.advance(Duration.ofHours(1));
 
@@ -197,7 +197,7 @@ class RevisionsTest {
   }
 
   @Test
-  void stream_limit_isThatOfTheWhole() {
+  void stream_limit_appliesAcrossPages() {
     putMany(600);
 
     assertThat(store.kv().stream(KeyRange.all(), o -> o.limit(300))).hasSize(300);
@@ -210,7 +210,7 @@ class RevisionsTest {
   }
 
   @Test
-  void stream_compactedOnTheWay_throwsFromItsOperation_S3_20() {
+  void stream_compactedWhileReading_throwsFromItsOperation_S3_20() {
     putMany(600);
     Stream<KeyValue> stream = store.kv().stream(KeyRange.all(), o -> o);
     Iterator<KeyValue> entries = stream.iterator();
@@ -249,7 +249,7 @@ class RevisionsTest {
   }
 
   @Test
-  void snapshotAndWatch_besideAWriter_missesNothing() throws Exception {
+  void snapshotAndWatch_withAConcurrentWriter_missesNothing() throws Exception {
     try (ReplicatedStore threaded = InMemoryStore.create()) {
       int puts = 3000;
       Thread writer =

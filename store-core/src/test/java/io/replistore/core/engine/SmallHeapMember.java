@@ -20,14 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A process that deletes more keys and values than fit on its heap, once as a range and once with
- * their lease, while a watcher wants to hear of every entry that was there. It prints the revision
- * of the store in the end, and how many entries the watcher has heard of.
+ * A process that deletes more data than fits on its heap, once by range and once by lease, while a
+ * watcher requests the previous entries. Prints the final revision and the number of entries that
+ * the watcher received.
  */
 final class SmallHeapMember {
   static final String HEAP = "-Xmx20m";
 
-  /** Of 2,000 bytes each, with a value of 8,000 bytes: together 40 MB. */
+  /** Keys of 2,000 bytes with values of 8,000 bytes: 40 MB in total. */
   static final int KEYS = 4_000;
 
   private static final Bytes VALUE = Bytes.of(new byte[8_000]);

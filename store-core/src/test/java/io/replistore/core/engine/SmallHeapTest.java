@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What changes and views need of the heap, however many keys they are about. */
+/** The heap usage of writes and views is bounded, regardless of the number of keys. */
 @Tag("heavy")
 class SmallHeapTest {
   @TempDir private Path directory;
@@ -17,7 +17,7 @@ class SmallHeapTest {
   void deleteAndRevoke_moreThanTheHeapHolds_succeedAndAreWatched() throws Exception {
     Process member = start(SmallHeapMember.class);
     try (var output = member.inputReader()) {
-      // One for each put, one for the delete, one for the lease's end; the first is 1.
+      // One revision per put, one for the delete and one for the revoke; an empty store is at 1.
       int revision = 2 * SmallHeapMember.KEYS + 3;
       int previous = 2 * SmallHeapMember.KEYS;
       assertThat(output.readLine()).isEqualTo(revision + " " + previous);
@@ -28,7 +28,7 @@ class SmallHeapTest {
   }
 
   @Test
-  void view_largerThanTheHeap_isRejectedBeforeItTakesTheMemoryOfTheMember() throws Exception {
+  void view_largerThanTheHeap_isRejectedBeforeItExhaustsMemory() throws Exception {
     Process member = start(SmallHeapView.class);
     try (var output = member.inputReader()) {
       assertThat(output.readLine()).contains("LimitExceededException", "half of the heap");

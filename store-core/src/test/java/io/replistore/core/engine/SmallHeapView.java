@@ -12,7 +12,7 @@ import io.replistore.core.time.ManualTicker;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A process that opens a view over more than fits on its heap, and prints what came of it. */
+/** A process that opens a view larger than its heap, and prints the outcome. */
 final class SmallHeapView {
   private static final int KEYS = 500;
   private static final Bytes VALUE = Bytes.of(new byte[100_000]);

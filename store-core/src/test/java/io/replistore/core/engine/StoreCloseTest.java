@@ -43,7 +43,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What closing a store gives back, and what whoever still uses it is told. */
+/** The resources that closing a store releases, and how later calls fail. */
 class StoreCloseTest {
   private static final Bytes KEY = Bytes.utf8("a");
   private static final LeaseId LEASE = LeaseId.of(7);
@@ -65,11 +65,11 @@ class StoreCloseTest {
     store.leases().grant(Duration.ofSeconds(100));
     store.kv().put("a", "1");
     await().until(() -> seen.getCount() == 0);
-    assertThat(before.containsAll(storeThreads())).as("it has none").isFalse();
+    assertThat(before.containsAll(storeThreads())).as("the store has no threads").isFalse();
 
     store.close();
 
-    // A pool has ended a moment before its last thread is gone.
+    // A pool terminates shortly before its last thread exits.
     await().until(() -> before.containsAll(storeThreads()));
   }
 
@@ -98,7 +98,7 @@ class StoreCloseTest {
   }
 
   @Test
-  void close_rocksDb_givesHandlesBackSoThatItOpensAgain() {
+  void close_rocksDb_releasesHandlesAndCanBeReopened() {
     for (int i = 0; i < 3; i++) {
       RocksDbStorage storage = RocksDbStorage.open(directory, RocksDbOptions.DEFAULT);
       ReplicatedStore store =
@@ -293,7 +293,7 @@ class StoreCloseTest {
   }
 
   @Test
-  void close_whileCallsAreInFlight_failsThemAsPromised() throws Exception {
+  void close_whileCallsAreInFlight_failsThemAsDocumented() throws Exception {
     ReplicatedStore store = InMemoryStore.create();
     CountDownLatch running = new CountDownLatch(4);
     List<CompletableFuture<Throwable>> ends = new ArrayList<>();
@@ -342,7 +342,7 @@ class StoreCloseTest {
   }
 
   @Test
-  void gate_afterItFailed_letsNobodyWait() {
+  void gate_afterItFailed_rejectsWaiters() {
     RevisionGate gate = new RevisionGate(1, new ManualTicker(), 10);
     gate.fail(new StoreClosedException());
 
@@ -351,7 +351,7 @@ class StoreCloseTest {
   }
 
   @Test
-  void open_corruptState_givesTheStorageBack() {
+  void open_corruptState_closesTheStorage() {
     InMemoryStorage storage = new InMemoryStorage();
     StoredState.write(storage, new byte[] {1});
 
@@ -362,7 +362,7 @@ class StoreCloseTest {
   }
 
   @Test
-  void open_corruptLease_givesTheStorageBack() {
+  void open_corruptLease_closesTheStorage() {
     InMemoryStorage storage = new InMemoryStorage();
     StoredState.writeLease(storage, 7, new byte[] {1});
 

@@ -29,14 +29,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** For whom closing waits, and for whom it does not. */
+/** What closing a store waits for, and what it does not. */
 class StoreCloseWaitTest {
   private static final Bytes KEY = Bytes.utf8("a");
 
   private final CountDownLatch inside = new CountDownLatch(1);
   private final CountDownLatch resume = new CountDownLatch(1);
 
-  /** A store with a listener that is running, and does so until {@link #resume}. */
+  /** A store with a listener that blocks until {@link #resume}. */
   private ReplicatedStore storeWithBusyListener(Runnable afterwards) throws InterruptedException {
     ReplicatedStore store = InMemoryStore.create();
     store
@@ -60,7 +60,7 @@ class StoreCloseWaitTest {
       try {
         latch.await();
       } catch (InterruptedException e) {
-        // As said.
+        // Ignores interrupts on purpose.
       }
     }
   }
@@ -128,7 +128,7 @@ class StoreCloseWaitTest {
 
   @Test
   @Tag("slow")
-  void close_listenerNeverReturns_endsAllTheSameAndFuturesComplete() throws Exception {
+  void close_listenerNeverReturns_stillFinishesAndFuturesComplete() throws Exception {
     ReplicatedStore store = storeWithBusyListener(() -> {});
     CompletableFuture<Void> closed = new CompletableFuture<>();
     CompletableFuture<?>[] open = new CompletableFuture<?>[4 * ElasticPool.BLOCKED_MAX];
@@ -154,7 +154,7 @@ class StoreCloseWaitTest {
   }
 
   @Test
-  void close_aBackupHangs_othersNeedNotWaitForWhatWasHeld() throws Exception {
+  void close_backupHangs_releasesSessionsWithoutWaitingForIt() throws Exception {
     ReplicatedStore store = InMemoryStore.create();
     Session session = store.coordination().openSession();
     CompletableFuture<Boolean> isHeldAtTheEnd = new CompletableFuture<>();

@@ -122,7 +122,7 @@ class StoreHashTest {
     }
   }
 
-  /** Members remove what was compacted at their own pace: that must not show. */
+  /** Members remove compacted versions at different times, which must not affect the hash. */
   @Test
   void hash_whileVersionsAreRemoved_staysTheSame() {
     Deque<Runnable> removals = new ArrayDeque<>();
@@ -159,7 +159,7 @@ class StoreHashTest {
     }
   }
 
-  /** Closing waits for all who read, so they have to look up. */
+  /** Closing waits for all readers, so they must check for it. */
   @Test
   void hash_whileTheStoreCloses_ends() {
     StepCounter steps = new StepCounter();
@@ -190,9 +190,9 @@ class StoreHashTest {
     }
   }
 
-  /** A delete counts until the compact revision comes to it, and then never again. */
+  /** A tombstone counts until the compact revision reaches it, and never afterwards. */
   @Test
-  void hash_compactedTwiceAtTombstones_isThatOfAStoreThatCompactedOnce() {
+  void hash_compactedTwiceAtTombstones_equalsThatOfOneCompaction() {
     try (ReplicatedStore twice = inMemory();
         ReplicatedStore once = onDisk()) {
       for (ReplicatedStore store : List.of(twice, once)) {

@@ -6,7 +6,7 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
 
-/** Writes what a store finds when it is opened. */
+/** Writes stored state for a store to load when it opens. */
 final class StoredState {
   private StoredState() {}
 

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What section 7 of docs/reference/semantics.md says of the store as a whole; the tests of the hub
- * pin the rest.
+ * The store-wide rules in section 7 of docs/reference/semantics.md. The hub's tests cover the rest.
  */
 class WatchSemanticsTest {
   private final ManualTicker ticker = new ManualTicker();
@@ -42,7 +41,7 @@ class WatchSemanticsTest {
   }
 
   @Test
-  void watchers_ofOneRangeAndListener_areServedEachByItself() {
+  void watchers_withTheSameRangeAndListener_areIndependent() {
     WatchListener listener = signals::add;
     Watcher first = store.watch().prefix("a", listener);
     store.watch().prefix("a", listener);
@@ -55,7 +54,7 @@ class WatchSemanticsTest {
   }
 
   @Test
-  void registration_givesNoSignal_andMissesNothingAfterIt() {
+  void registration_sendsNoSignal_andMissesNothingAfterIt() {
     put("a");
     store.watch().prefix("a", signals::add);
     assertThat(signals).isEmpty();
@@ -66,7 +65,7 @@ class WatchSemanticsTest {
   }
 
   @Test
-  void revisionZero_isThePast() {
+  void revisionZero_isAPastRevision() {
     put("a");
     store.watch().prefix("a", o -> o.from(Revision.ZERO), signals::add);
     assertThat(signals).hasSize(1);
@@ -95,7 +94,7 @@ class WatchSemanticsTest {
   }
 
   @Test
-  void lease_thatEnds_deletesItsKeysInOneRevisionInTheirOrder() {
+  void lease_thatEnds_deletesItsKeysInOneRevisionInKeyOrder() {
     Lease first = store.leases().grant(Duration.ofSeconds(10));
     Lease second = store.leases().grant(Duration.ofSeconds(10));
     Lease revoked = store.leases().grant(Duration.ofSeconds(10));
@@ -149,7 +148,7 @@ class WatchSemanticsTest {
   }
 
   @Test
-  void watch_resumedTooLate_reportsIt() {
+  void watch_resumedAfterCompaction_reportsCompacted() {
     Watcher watcher = store.watch().prefix("a", signals::add);
     put("a1");
     watcher.close();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** S8_9, D8: what is left of leases is written down, and never to their disadvantage. */
+/** S8_9, D8: the remaining TTL of leases is checkpointed, which never shortens a lease. */
 @Tag("heavy")
 class LessorCheckpointTest {
   private static final Duration INTERVAL = LessorHarness.D.checkpointIntervalMax();
@@ -21,7 +21,7 @@ class LessorCheckpointTest {
   private final LessorHarness h = LessorHarness.promoted();
 
   @Test
-  void longLease_isWrittenDownEveryInterval() {
+  void longLease_isCheckpointedEveryInterval() {
     LeaseId id = h.grant(1, INTERVAL.multipliedBy(3));
     h.advance(INTERVAL.multipliedBy(3));
     assertThat(h.checkpoints)
@@ -32,7 +32,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void lease_notRenewedForHalfOfItsTime_isWrittenDown() {
+  void lease_notRenewedForHalfItsTtl_isCheckpointed() {
     LeaseId id = h.grant(1, Duration.ofSeconds(60));
     h.advance(Duration.ofSeconds(30).minusMillis(1));
     assertThat(h.checkpoints).isEmpty();
@@ -44,7 +44,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void lease_takenOverAndNotRenewed_isWrittenDownAtEachDoubling() {
+  void lease_takenOverAndNotRenewed_isCheckpointedAtEachDoubling() {
     LeaseId id = h.grant(1, Duration.ofSeconds(60));
     h.promote(Duration.ofSeconds(2));
     h.advanceSeconds(40);
@@ -59,7 +59,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void lease_takenOverAndRenewedAtOnce_isNotWrittenDown() {
+  void lease_takenOverAndRenewedAtOnce_isNotCheckpointed() {
     LeaseId id = h.grant(1, Duration.ofSeconds(60));
     h.promote(Duration.ofSeconds(2));
     h.advance(Duration.ofMillis(999));
@@ -69,7 +69,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void renewedInTime_isNotWrittenDown() {
+  void renewedInTime_isNotCheckpointed() {
     LeaseId id = h.grant(1, Duration.ofHours(1));
     for (int i = 0; i < 10; i++) {
       h.advance(INTERVAL.minusMillis(100));
@@ -79,7 +79,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void manyLongLeases_areWrittenDownInBatches() {
+  void manyLongLeases_areCheckpointedInBatches() {
     for (int i = 1; i <= 2_500; i++) {
       h.grant(i, Duration.ofHours(1));
     }
@@ -90,7 +90,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void checkpointUnderWay_renewalWaitsForItAndResetsAfterwards() {
+  void checkpointInFlight_renewalWaitsForItAndResetsAfterwards() {
     LeaseId id = h.grant(1, Duration.ofHours(1));
     h.hold = true;
     h.advance(INTERVAL);
@@ -106,7 +106,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void checkpointFailed_renewalResetsAllTheSame() {
+  void checkpointFailed_renewalStillResets() {
     LeaseId id = h.grant(1, Duration.ofHours(1));
     h.hold = true;
     h.advance(INTERVAL);
@@ -117,7 +117,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void checkpointLost_theNextOneIsNotHeldUp() {
+  void checkpointLost_theNextOneIsNotDelayed() {
     LeaseId id = h.grant(1, Duration.ofHours(1));
     h.hold = true;
     h.advance(INTERVAL);
@@ -129,7 +129,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void renewedWhileItWaitsForItsTurn_isLeftOut() {
+  void renewedWhileQueued_isOmitted() {
     LeaseId first = h.grant(1, Duration.ofHours(1));
     h.advanceSeconds(1);
     LeaseId second = h.grant(2, Duration.ofHours(1));
@@ -148,20 +148,19 @@ class LessorCheckpointTest {
     h.advance(Duration.ofMinutes(6));
     h.lessor.demote();
     h.promote(Duration.ZERO);
-    // Written down after 5 of 12 minutes: that one minute was not counted is to its advantage.
+    // Checkpointed after 5 of 12 minutes. The uncounted minute extends the lease.
     assertThat(h.lessor.remainingMillis(id)).hasValue(7 * 60_000);
   }
 
   @ParameterizedTest
   @CsvSource({"10, 3", "60, 3", "600, 3", "600, 30", "3600, 7", "60, 2", "2, 1"})
-  void leaderThatChangesAgainAndAgain_doesNotKeepALeaseThatNobodyRenews(
-      long ttlSeconds, long termSeconds) {
+  void repeatedLeaderChanges_doNotKeepAnUnrenewedLeaseAlive(long ttlSeconds, long termSeconds) {
     LeaseId id = h.grant(1, Duration.ofSeconds(ttlSeconds));
     Duration deadline = Duration.ofSeconds(ttlSeconds);
     while (!h.endedAt.containsKey(id) && h.now().toSeconds() < 10 * ttlSeconds) {
       h.advanceSeconds(termSeconds);
       h.lessor.demote();
-      h.advance(Duration.ofMillis(300)); // nobody leads
+      h.advance(Duration.ofMillis(300)); // no leader
       h.promote(Duration.ofMillis(800));
       if (!h.endedAt.containsKey(id)) {
         Duration next = h.now().plusMillis(h.lessor.remainingMillis(id).orElseThrow());
@@ -169,20 +168,20 @@ class LessorCheckpointTest {
         deadline = next;
       }
     }
-    // A term that ends a moment before the next doubling has half of its time written down; one
-    // that is hardly longer than a second, that second.
+    // A term that ends just before the next doubling has checkpointed half of its duration. A term
+    // of just over a second has checkpointed that second.
     assertThat(h.endedAt).containsKey(id);
     assertThat(h.endedAt.get(id)).isGreaterThanOrEqualTo(Duration.ofSeconds(ttlSeconds));
     assertThat(h.endedAt.get(id).toSeconds()).isLessThanOrEqualTo(3 * ttlSeconds + 5);
   }
 
   @Test
-  void manyLeasesPutOff_leaderThatChangesAgainAndAgain_doesNotKeepThem() {
+  void manyDeferredLeases_repeatedLeaderChanges_stillExpire() {
     for (int i = 1; i <= 5_000; i++) {
       h.grant(i, Duration.ofSeconds(10));
     }
     for (int term = 0; term < 20; term++) {
-      h.promote(Duration.ofMillis(800)); // puts ends off, by up to 7 s
+      h.promote(Duration.ofMillis(800)); // defers expiry by up to 7 s
       h.advanceSeconds(3);
     }
     assertThat(h.table).isEmpty();
@@ -190,7 +189,7 @@ class LessorCheckpointTest {
 
   @ParameterizedTest
   @ValueSource(longs = {10, 60, 600})
-  void hundredThousandLeases_keptAlive_costNothingButForAChangeOfLeader(long ttlSeconds) {
+  void hundredThousandLeases_keptAlive_costNothingExceptOnALeaderChange(long ttlSeconds) {
     int leases = 100_000;
     for (int i = 1; i <= leases; i++) {
       h.grant(i, Duration.ofSeconds(ttlSeconds));
@@ -209,7 +208,7 @@ class LessorCheckpointTest {
     assertThat(h.endedAt).isEmpty();
   }
 
-  /** Renews all, evenly over each third of their time, as their holders should. */
+  /** Renews all leases, spread evenly over each third of their TTL, as their holders should. */
   private void keepAlive(int leases, long ttlSeconds, int thirds) {
     int slices = 50;
     for (int slice = 0; slice < slices * thirds; slice++) {

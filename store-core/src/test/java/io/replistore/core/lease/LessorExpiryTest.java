@@ -12,12 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** S8_4: never early, late by at most a tick and the consensus, in bounded batches. */
+/**
+ * S8_4: leases never expire early, are late by at most one tick plus the commit latency, and expire
+ * in bounded batches.
+ */
 class LessorExpiryTest {
   private final LessorHarness h = LessorHarness.promotedWithoutCheckpoints();
 
   @Test
-  void granted_notRenewed_endsExactlyWhenItsTimeIsOver() {
+  void granted_notRenewed_expiresExactlyAtItsTtl() {
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
     h.advance(Duration.ofSeconds(10).minusNanos(1));
     assertThat(h.expires).isEmpty();
@@ -27,7 +30,7 @@ class LessorExpiryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 99, 100, 101, 1_550, 6_399, 6_401, 409_601, 1_000_000_007})
-  void granted_betweenTicks_endsAtTheNextTick(long ttlMillis) {
+  void granted_betweenTicks_expiresAtTheNextTick(long ttlMillis) {
     h.advance(Duration.ofMillis(37));
     LeaseId id = h.grant(1, ttlMillis);
     h.advance(Duration.ofMillis(ttlMillis + 100));
@@ -38,7 +41,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void revoked_beforeItsTime_isNotProposed() {
+  void revoked_beforeExpiry_isNotProposed() {
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
     h.end(id);
     h.advanceSeconds(20);
@@ -46,7 +49,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void manyAtOnce_areProposedInBatchesAndEndInOneAdvance() {
+  void manyAtOnce_areProposedInBatchesAndExpireInOneAdvance() {
     for (int i = 1; i <= 1_201; i++) {
       h.grant(i, Duration.ofSeconds(10));
     }
@@ -74,7 +77,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void revoked_whileItWaitsForItsTurn_isLeftOutOfTheProposal() {
+  void revoked_whileQueued_isOmittedFromTheProposal() {
     h.hold = true;
     for (int i = 1; i <= 2_001; i++) {
       h.grant(i, Duration.ofSeconds(10));
@@ -91,7 +94,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void proposalRejected_isTriedAgainAfterTheDelay() {
+  void proposalRejected_isRetriedAfterTheDelay() {
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
     h.rejection = new UnavailableException("expected by this test");
     h.advanceSeconds(10);
@@ -105,7 +108,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void proposalThrows_isTriedAgain() {
+  void proposalThrows_isRetried() {
     h.grant(1, Duration.ofSeconds(10));
     h.thrown = new IllegalStateException("expected by this test");
     h.advanceSeconds(10);
@@ -115,7 +118,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void proposalIndeterminate_appliedAfterAll_isNotTriedAgain() {
+  void proposalIndeterminate_appliedAfterAll_isNotRetried() {
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
     h.hold = true;
     h.advanceSeconds(10);
@@ -126,7 +129,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void proposalLost_isTriedAgainAndMakesSpace() {
+  void proposalLost_isRetriedAndFreesItsSlot() {
     h.hold = true;
     for (int i = 1; i <= 2_001; i++) {
       h.grant(i, Duration.ofSeconds(10));
@@ -176,7 +179,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void hugeTtl_doesNotRunOver() {
+  void hugeTtl_doesNotOverflow() {
     h.advance(Duration.ofDays(30_000));
     LeaseId longest = h.grant(1, Duration.ofSeconds(9_000_000_000L));
     LeaseId absurd = h.grant(2, Long.MAX_VALUE);
@@ -189,7 +192,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void hugeTtl_isOver_ends() {
+  void hugeTtl_elapses_expires() {
     LessorHarness harness = new LessorHarness(LessorHarness.withoutCheckpoints());
     harness.promote(Duration.ZERO);
     LeaseId id = harness.grant(1, Duration.ofSeconds(9_000_000_000L));

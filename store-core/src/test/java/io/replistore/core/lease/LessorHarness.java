@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lessor with a table of leases, which applies what is proposed at once, or when the test says
- * so, or refuses it; and a ticker whose scheduled tasks are counted.
+ * A lessor with a lease table and a ticker that counts scheduled tasks. Proposals are applied at
+ * once, applied on demand, or rejected.
  */
 final class LessorHarness implements LeaseProposals {
   static final LessorOptions D = LessorOptions.DEFAULT;
@@ -28,7 +28,7 @@ final class LessorHarness implements LeaseProposals {
 
   final Lessor lessor;
 
-  /** What the table knows: the full and the remaining time. */
+  /** A row of the table: the full and the remaining TTL. */
   final Map<LeaseId, LeaseState> table = new LinkedHashMap<>();
 
   final Map<LeaseId, Duration> endedAt = new LinkedHashMap<>();
@@ -38,10 +38,10 @@ final class LessorHarness implements LeaseProposals {
   /** Whether proposals wait for {@link #applyNext} or {@link #failNext}. */
   boolean hold;
 
-  /** What proposals fail with at once, if set. */
+  /** If set, proposals fail with this at once. */
   RuntimeException rejection;
 
-  /** What a call to propose throws, if set. */
+  /** If set, the call to propose throws this. */
   RuntimeException thrown;
 
   private final ArrayDeque<Held> held = new ArrayDeque<>();
@@ -56,7 +56,7 @@ final class LessorHarness implements LeaseProposals {
     lessor = new Lessor(ticker, this, options);
   }
 
-  /** The default, but that no lease is written down. */
+  /** The default options, without checkpoints. */
   static LessorOptions withoutCheckpoints() {
     return new LessorOptions(
         D.tick(),
@@ -77,7 +77,7 @@ final class LessorHarness implements LeaseProposals {
     return harness;
   }
 
-  /** In charge, and writes nothing down: for tests of what else is proposed. */
+  /** A promoted lessor without checkpoints, for tests of the other proposals. */
   static LessorHarness promotedWithoutCheckpoints() {
     LessorHarness harness = new LessorHarness(withoutCheckpoints());
     harness.promote(Duration.ZERO);
@@ -106,7 +106,7 @@ final class LessorHarness implements LeaseProposals {
     }
   }
 
-  /** A grant of {@code id}: here all of them have the same place in the log. */
+  /** A grant of {@code id}. All grants here have the same log index. */
   static GrantedLease granted(LeaseId id) {
     return new GrantedLease(id, GRANTED_INDEX);
   }
@@ -190,11 +190,11 @@ final class LessorHarness implements LeaseProposals {
     held.remove();
   }
 
-  /** Knows how many tasks are scheduled and have neither run nor been cancelled. */
+  /** Counts the tasks that are scheduled and have neither run nor been cancelled. */
   static final class CountingTicker implements Ticker {
     private final Ticker ticker;
 
-    /** How old a reading is when it is used, as for a thread that was held up since. */
+    /** How stale a clock reading is, as if the thread was paused after taking it. */
     Duration lag = Duration.ZERO;
 
     int scheduled;

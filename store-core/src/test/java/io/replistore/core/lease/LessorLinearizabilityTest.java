@@ -16,7 +16,7 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Renewals meet the table of leases as the applying thread has left it. */
+/** Renewals see the lease table as the apply thread left it. */
 @Param(name = "lease", gen = IntGen.class, conf = "1:2")
 @Tag("slow")
 public class LessorLinearizabilityTest {
@@ -30,7 +30,7 @@ public class LessorLinearizabilityTest {
     lessor.promote(List.of(), Duration.ZERO);
   }
 
-  /** There is one thread that applies. */
+  /** There is only one apply thread. */
   @Operation(nonParallelGroup = "applying")
   public void grant(@Param(name = "lease") int id) {
     lessor.onGranted(new GrantedLease(LeaseId.of(id), ++index), TTL_MILLIS);
@@ -63,7 +63,7 @@ public class LessorLinearizabilityTest {
     }
   }
 
-  /** What it is to look like. */
+  /** The sequential specification. */
   public static final class Sequential {
     private final Set<Integer> leases = new HashSet<>();
 
@@ -85,7 +85,7 @@ public class LessorLinearizabilityTest {
   }
 
   @Test
-  void renewals_besideTheApplyingThread_areLinearizable() {
+  void renewals_concurrentWithApply_areLinearizable() {
     Linearizability.check(LessorLinearizabilityTest.class, Sequential.class);
   }
 }

@@ -15,23 +15,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random use, against a map of deadlines. */
+/** Random operations, compared with a map of deadlines. */
 class LessorModelTest {
   private static final long TICK_NANOS = LessorHarness.D.tick().toNanos();
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 20_260_101})
-  void appliedAtOnce_everyLeaseEndsAtTheTickAfterItsDeadline(long seed) {
+  void appliedAtOnce_everyLeaseExpiresAtTheTickAfterItsDeadline(long seed) {
     new Run(seed, false).run(2_000);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 20_260_101})
-  void delayedFailedAndLost_noLeaseEndsBeforeWhatWasPromised(long seed) {
+  void delayedFailedAndLost_noLeaseExpiresBeforeItsAcknowledgedDeadline(long seed) {
     new Run(seed, true).run(1_000);
   }
 
-  /** The seed of a failure goes here. */
+  /** Add the seed of a failure here. */
   @Test
   void repeat() {
     new Run(7, true).run(500);
@@ -42,9 +42,9 @@ class LessorModelTest {
     private final Random random;
     private final boolean faults;
     private final LessorHarness h = new LessorHarness();
-    // When each lease should end, counted by the book.
+    // The expected expiry time of each lease.
     private final Map<LeaseId, Long> deadlines = new HashMap<>();
-    // Until when its holder may rely on it, by what was acknowledged.
+    // The deadline that was acknowledged to each lease's holder.
     private final Map<LeaseId, Long> promises = new HashMap<>();
     private int endsSeen;
     private int granted;
@@ -69,7 +69,7 @@ class LessorModelTest {
     }
 
     private void step() {
-      // A backlog without end would only test the backlog.
+      // An unbounded backlog would test only the backlog.
       h.hold = faults && h.heldCount() < 20 && random.nextInt(3) > 0;
       switch (random.nextInt(12)) {
         case 0, 1 -> grant();
@@ -103,7 +103,7 @@ class LessorModelTest {
       CompletableFuture<Long> renewal = h.lessor.renew(id);
       renewal.thenAccept(
           ttl -> {
-            assertThat(over).as("seed %d: %s was over", seed, id).isFalse();
+            assertThat(over).as("seed %d: %s had expired", seed, id).isFalse();
             deadlines.put(id, nanos() + ttl * 1_000_000);
             promises.merge(id, fromNow, Math::max);
           });
@@ -117,7 +117,7 @@ class LessorModelTest {
       endsSeen = h.endedAt.size();
     }
 
-    /** What the old one had proposed is applied before the new one is promoted, or never. */
+    /** The old leader's proposals are applied before the new leader is promoted, or never. */
     private void changeLeader() {
       if (random.nextInt(5) > 0) {
         return;
@@ -167,7 +167,7 @@ class LessorModelTest {
         long deadline = deadlines.remove(end.getKey());
         long at = end.getValue().toNanos();
         assertThat(at)
-            .as("seed %d: promise of lease %s", seed, end.getKey())
+            .as("seed %d: acknowledged deadline of lease %s", seed, end.getKey())
             .isGreaterThanOrEqualTo(promises.remove(end.getKey()));
         assertThat(at).as("seed %d: lease %s", seed, end.getKey()).isGreaterThanOrEqualTo(deadline);
         if (!faults) {

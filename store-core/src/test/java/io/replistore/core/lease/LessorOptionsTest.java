@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class LessorOptionsTest {
   @Test
-  void withTick_changesTheTickAlone() {
+  void withTick_changesOnlyTheTick() {
     LessorOptions options = LessorOptions.DEFAULT.withTick(Duration.ofMillis(1));
     assertThat(options.tick()).isEqualTo(Duration.ofMillis(1));
     assertThat(options.withTick(LessorOptions.DEFAULT.tick())).isEqualTo(LessorOptions.DEFAULT);

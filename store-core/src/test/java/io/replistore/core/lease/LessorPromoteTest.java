@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** S8_9, D8: changes of who is in charge. */
+/** S8_9, D8: leader changes. */
 class LessorPromoteTest {
   private static final int MANY = 30_000;
 
   private final LessorHarness h = new LessorHarness(LessorHarness.withoutCheckpoints());
 
   @Test
-  void notInCharge_countsNothing() {
+  void notPromoted_expiresNothing() {
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
     h.lessor.onCheckpointed(id, 1);
     h.advanceSeconds(100);
@@ -31,7 +31,7 @@ class LessorPromoteTest {
   }
 
   @Test
-  void promote_givesTheFullTimeAndTheExtension() {
+  void promote_grantsTheFullTtlPlusTheExtension() {
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
     h.advanceSeconds(100);
     h.promote(Duration.ofSeconds(3));
@@ -44,7 +44,7 @@ class LessorPromoteTest {
   }
 
   @Test
-  void promote_checkpointed_givesWhatIsLeftAndTheExtension() {
+  void promote_checkpointed_grantsTheRemainingTtlPlusTheExtension() {
     LeaseId id = LeaseId.of(1);
     h.table.put(id, new LeaseState(LessorHarness.granted(id), 3_600_000, 60_000));
     h.promote(Duration.ofSeconds(3));
@@ -80,7 +80,7 @@ class LessorPromoteTest {
   }
 
   @Test
-  void promote_again_countsAnew() {
+  void promote_again_restartsTheCountdown() {
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
     h.promote(Duration.ZERO);
     h.advanceSeconds(9);
@@ -105,7 +105,7 @@ class LessorPromoteTest {
   }
 
   @Test
-  void demote_proposalsInFlight_areNotTriedAgainNorCounted() {
+  void demote_proposalsInFlight_areNeitherRetriedNorCounted() {
     h.promote(Duration.ZERO);
     h.hold = true;
     for (int i = 1; i <= 2_000; i++) {
@@ -123,7 +123,7 @@ class LessorPromoteTest {
       h.failNext(new UnavailableException("expected by this test"));
     }
     h.advanceSeconds(12);
-    // What failed belonged to the time before: the bound counts from the promotion.
+    // The failed proposals belong to the previous term: the bound counts from the promotion.
     assertThat(h.heldCount()).isEqualTo(4);
   }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** S8_6, D6: renewals, and what is told about the time that is left. */
+/** S8_6, D6: renewals and the reported remaining TTL. */
 class LessorRenewTest {
   private static final Duration TTL = Duration.ofSeconds(10);
 
@@ -24,7 +24,7 @@ class LessorRenewTest {
   private final LeaseId id = h.grant(1, TTL);
 
   @Test
-  void renew_beforeTheEnd_givesTheFullTimeFromNow() {
+  void renew_beforeExpiry_restartsTheFullTtl() {
     h.advanceSeconds(9);
     assertThat(h.lessor.renew(id)).isCompletedWithValue(10_000L);
     h.advance(TTL.minusNanos(1));
@@ -34,7 +34,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_overAndOver_keepsItAliveWithOneTaskPerPeriod() {
+  void renew_repeatedly_keepsItAliveWithOneTaskPerPeriod() {
     for (int i = 0; i < 1_000; i++) {
       h.advance(Duration.ofMillis(100));
       assertThat(h.lessor.renew(id)).isCompleted();
@@ -44,7 +44,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_byAThreadThatWasHeldUp_doesNotTakeBackALaterOne() {
+  void renew_byAPausedThread_doesNotUndoALaterRenewal() {
     h.advanceSeconds(5);
     assertThat(h.lessor.renew(id)).isCompleted();
     h.ticker.lag = Duration.ofSeconds(4);
@@ -57,7 +57,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_atTheVeryEnd_isTooLate() {
+  void renew_exactlyAtTheDeadline_isTooLate() {
     h.hold = true;
     h.advance(TTL);
     CompletableFuture<Long> renewal = h.lessor.renew(id);
@@ -67,13 +67,13 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_oneNanosecondBeforeTheEnd_isInTime() {
+  void renew_oneNanosecondBeforeTheDeadline_isInTime() {
     h.advance(TTL.minusNanos(1));
     assertThat(h.lessor.renew(id)).isCompleted();
   }
 
   @Test
-  void renew_overButNotNoticedYet_waitsForTheEnd() {
+  void renew_expiredButNotYetDetected_waitsForTheRevoke() {
     LeaseId odd = h.grant(2, 10_001);
     h.advance(Duration.ofMillis(10_050));
     assertThat(h.table).containsKey(odd);
@@ -85,7 +85,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_overAndRevokedByHand_isNotFound() {
+  void renew_expiredAndRevokedExplicitly_isNotFound() {
     h.hold = true;
     h.advance(TTL);
     CompletableFuture<Long> renewal = h.lessor.renew(id);
@@ -100,7 +100,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_expireKeepsFailing_doesNotBringItBack() {
+  void renew_expireKeepsFailing_doesNotReviveTheLease() {
     h.rejection = new UnavailableException("expected by this test");
     h.advanceSeconds(30);
     CompletableFuture<Long> renewal = h.lessor.renew(id);
@@ -125,7 +125,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_notInCharge_isUnavailable() {
+  void renew_notPromoted_isUnavailable() {
     h.lessor.demote();
     assertFailedWith(h.lessor.renew(id), UnavailableException.class);
   }
@@ -173,7 +173,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_resetFails_failsTheSameWayAndTheNextTriesAgain() {
+  void renew_resetFails_failsTheSameWayAndTheNextRetries() {
     h.checkpointed(LessorHarness.remaining(id, 4_000));
     h.rejection = new IndeterminateException("expected by this test");
     assertFailedWith(h.lessor.renew(id), IndeterminateException.class);
@@ -183,7 +183,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_resetIsLost_isIndeterminateAndTheNextTriesAgain() {
+  void renew_resetIsLost_isIndeterminateAndTheNextRetries() {
     h.checkpointed(LessorHarness.remaining(id, 4_000));
     h.hold = true;
     CompletableFuture<Long> renewal = h.lessor.renew(id);
@@ -195,7 +195,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_endedWhileTheResetIsUnderWay_isNotFound() {
+  void renew_endedDuringTheReset_isNotFound() {
     h.checkpointed(LessorHarness.remaining(id, 4_000));
     h.hold = true;
     CompletableFuture<Long> renewal = h.lessor.renew(id);
@@ -208,7 +208,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_overWhileTheResetIsUnderWay_waitsForTheEnd() {
+  void renew_expiredDuringTheReset_waitsForTheRevoke() {
     LessorHarness slow = LessorHarness.promoted();
     LeaseId brief = slow.grant(1, Duration.ofSeconds(1));
     slow.checkpointed(LessorHarness.remaining(brief, 500));
@@ -236,7 +236,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void close_renewals_failForGood() {
+  void close_renewals_failPermanently() {
     h.hold = true;
     h.advance(TTL);
     CompletableFuture<Long> renewal = h.lessor.renew(id);
@@ -248,7 +248,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_fromInsideAnResponse_isServed() {
+  void renew_fromAResponseCallback_isServed() {
     LeaseId next = h.grant(2, Duration.ofSeconds(30));
     h.hold = true;
     h.advance(TTL);

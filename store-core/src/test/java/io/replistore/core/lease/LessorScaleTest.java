@@ -58,7 +58,7 @@ class LessorScaleTest {
   }
 
   @Test
-  void hundredThousandLeases_afterLeaderChange_endAtTheRate() {
+  void hundredThousandLeases_afterLeaderChange_expireAtTheRateLimit() {
     LessorHarness h = new LessorHarness();
     for (int i = 1; i <= LEASES; i++) {
       h.grant(i, Duration.ofSeconds(10));
@@ -70,9 +70,9 @@ class LessorScaleTest {
     assertThat(h.table).isEmpty();
   }
 
-  /** What a thread was told it may rely on holds. */
+  /** Every deadline acknowledged to a thread is honored. */
   @Test
-  void manyThreads_noLeaseEndsBeforeWhatWasPromised() throws InterruptedException {
+  void manyThreads_noLeaseExpiresBeforeItsAcknowledgedDeadline() throws InterruptedException {
     Shared shared = new Shared();
     CountDownLatch done = new CountDownLatch(3);
     for (int t = 0; t < 3; t++) {

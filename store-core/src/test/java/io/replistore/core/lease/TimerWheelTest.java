@@ -24,7 +24,7 @@ class TimerWheelTest {
   @ParameterizedTest
   @ValueSource(
       longs = {1, 63, 64, 65, 4_095, 4_096, 262_143, 1L << 42, (1L << 62) + 1, Long.MAX_VALUE - 1})
-  void poll_oneNode_comesAtItsTickAndNotBefore(long tick) {
+  void poll_oneNode_isReturnedAtItsTickAndNotBefore(long tick) {
     Node node = new Node("a");
     wheel.schedule(node, tick);
     assertThat(wheel.poll(tick - 1)).isNull();
@@ -55,7 +55,7 @@ class TimerWheelTest {
   }
 
   @Test
-  void schedule_never_takesItOut() {
+  void schedule_never_removesTheNode() {
     Node node = new Node("a");
     wheel.schedule(node, 5);
     wheel.schedule(node, TimerWheel.NEVER);
@@ -75,7 +75,7 @@ class TimerWheelTest {
   }
 
   @Test
-  void cancel_whatIsDue_isNotPolled() {
+  void cancel_dueNode_isNotPolled() {
     Node a = new Node("a");
     Node b = new Node("b");
     wheel.schedule(a, 3);

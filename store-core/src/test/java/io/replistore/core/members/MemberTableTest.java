@@ -32,19 +32,21 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_foundOnEmpty_givesTheMembersInOrder() {
+  void begin_bootstrapOnEmptyTable_listsTheMembersInOrder() {
     assertThat(THREE.members()).extracting(MemberEntry::id).containsExactly(A, B, C);
     assertThat(THREE.pending()).isEmpty();
   }
 
   @Test
-  void begin_foundAgain_changesNothing() {
+  void begin_bootstrapAgain_changesNothing() {
     assertThat(THREE.begin(9, new MemberChange.Bootstrap(List.of(voter(D, 4))))).isEqualTo(THREE);
   }
 
-  /** The leader of an upgraded cluster gives it an id, and cannot know what comes before that. */
+  /**
+   * The leader of an upgraded cluster assigns its ID, and cannot know which entries precede that.
+   */
   @Test
-  void begin_idOfTheBootstrapWhileAChangeIsUnderWay_theChangeContinues() {
+  void begin_clusterIdDuringAChange_theChangeContinues() {
     MemberTable table =
         THREE
             .begin(2, new MemberChange.Remove(C))
@@ -56,13 +58,13 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_learner_isThereAtOnceAndPending() {
+  void begin_learner_isListedAtOnceAndPending() {
     MemberTable table = THREE.begin(2, new MemberChange.AddLearner(D, "h:4"));
 
     assertThat(table.get(D)).contains(new MemberEntry(D, "h:4", false));
     assertThat(table.isPending(2)).isTrue();
-    assertThat(table.settle(2, false).get(D)).as("taken back").isEmpty();
-    assertThat(table.settle(2, false).removed()).as("not for good").isEmpty();
+    assertThat(table.settle(2, false).get(D)).as("rolled back").isEmpty();
+    assertThat(table.settle(2, false).removed()).as("not permanently").isEmpty();
     assertThat(table.settle(2, true).get(D)).isPresent();
   }
 
@@ -110,7 +112,7 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_moreLearnersThanThereCanBe_isRejected() {
+  void begin_tooManyLearners_isRejected() {
     MemberTable table = THREE.begin(2, new MemberChange.Bootstrap(THREE.members(), 77));
     for (int i = 1; i <= MemberTable.LEARNERS_MAX; i++) {
       table = table.begin(100 + i, learner(i)).settle(100 + i, true);
@@ -121,7 +123,7 @@ class MemberTableTest {
         .isThrownBy(() -> full.begin(3, learner(1_000)));
   }
 
-  /** Members of the release before refuse it too, and all must come to the same result. */
+  /** Members of the previous release reject it too, and all members must reach the same result. */
   @Test
   void begin_secondLearnerWhereOlderReleasesMayRun_isRejected() {
     assertThatExceptionOfType(LimitExceededException.class)
@@ -140,7 +142,7 @@ class MemberTableTest {
   }
 
   @Test
-  void settle_removed_nameNeverComesBackAndAddressDoes() {
+  void settle_removed_onlyTheAddressCanBeReused() {
     MemberTable table = THREE.begin(2, new MemberChange.Remove(B));
     assertThat(table.get(B)).as("until it is settled").isPresent();
     MemberTable over = table.settle(2, true);
@@ -188,7 +190,7 @@ class MemberTableTest {
     assertThat(table.pending()).isEmpty();
     assertThat(table.settled(2)).isPresent();
     assertThat(THREE.begin(2, new MemberChange.Move(B, "h:2")).members())
-        .as("to where it is")
+        .as("to its current address")
         .isEqualTo(THREE.members());
   }
 
@@ -213,16 +215,16 @@ class MemberTableTest {
   }
 
   @Test
-  void settle_forgotten_mayComeBack() {
+  void settle_forgotten_mayRejoin() {
     MemberTable table = THREE.begin(2, new MemberChange.Forget(B)).settle(2, true);
     assertThat(table.get(B)).isEmpty();
 
     assertThat(table.begin(3, new MemberChange.AddLearner(B, "h:9")).get(B)).isPresent();
   }
 
-  /** Holding is for emergencies, so it does not wait. */
+  /** A hold is for emergencies, so it does not wait. */
   @Test
-  void begin_holdWhileAChangeIsUnderWay_isDoneAndTheChangeContinues() {
+  void begin_holdDuringAChange_isDoneAndTheChangeContinues() {
     MemberTable bootstrapped = THREE.begin(2, new MemberChange.Bootstrap(THREE.members(), 77));
     MemberTable table =
         bootstrapped.begin(3, new MemberChange.Remove(C)).begin(4, new MemberChange.Hold(B, true));
@@ -254,7 +256,7 @@ class MemberTableTest {
   }
 
   @Test
-  void settle_renewed_learnsAndReturnsToItsVote() {
+  void settle_renewed_becomesALearnerAndThenAVoterAgain() {
     MemberTable pending = THREE.begin(2, new MemberChange.Renew(B, 77));
     assertThat(pending.get(B)).as("until the configuration has changed").contains(voter(B, 2));
 
@@ -267,7 +269,7 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_renewAsWhatItWas_isRejected() {
+  void begin_renewWithAnEarlierIncarnation_isRejected() {
     MemberTable table = THREE.begin(2, new MemberChange.Renew(B, 77)).settle(2, true);
 
     for (int incarnation : new int[] {77, Incarnation.FIRST}) {

@@ -50,7 +50,7 @@ class MemoryBudgetTest {
 
   @ParameterizedTest
   @CsvSource({"128,512,2048", "128,384,512", "200,8192,16384", "512,512,1024", "4096,512,8192"})
-  void rows_ofAChosenBudget_addUpToNoMore(long total, long heap, long container) {
+  void rows_ofAChosenBudget_doNotExceedIt(long total, long heap, long container) {
     MemoryBudget budget = chosen(total * MIB, heap, container);
 
     assertThat(budget.totalBytes()).isEqualTo(total * MIB);
@@ -66,7 +66,7 @@ class MemoryBudgetTest {
         .isEqualTo(new MemoryBudget(384 * MIB, 32 * MIB, 128 * MIB, 48 * MIB));
   }
 
-  /** A JVM that knows of 256 MiB has a heap of 128 MiB, but the limit may be no cgroup's. */
+  /** A JVM that sees 256 MiB has a heap of 128 MiB, but the limit might not come from a cgroup. */
   @ParameterizedTest
   @ValueSource(longs = {256 * MIB, 8192 * MIB, ContainerLimit.NONE})
   void default_smallHeap_fitsAMachineOfTwiceThatSize(long container) {

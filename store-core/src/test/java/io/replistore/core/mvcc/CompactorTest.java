@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a compaction removes, and that it may be interrupted anywhere. */
+/** What a compaction removes, and that it can be interrupted at any point. */
 class CompactorTest {
   private static final long SEED = 4711;
   private static final Bytes A = Bytes.utf8("a");
@@ -76,8 +76,8 @@ class CompactorTest {
     }
   }
 
-  /** Only what takes effect with the log entry; the removal is up to a {@link Compactor}. */
-  private void giveUpBelow(long revision) {
+  /** Only the logical compaction of the log entry; a {@link Compactor} does the removal. */
+  private void compactLogically(long revision) {
     try (MvccWriter writer = store.newWriter()) {
       writer.compact(revision);
       writer.commit(++index, 1);
@@ -85,7 +85,7 @@ class CompactorTest {
   }
 
   private void compact(long revision) {
-    giveUpBelow(revision);
+    compactLogically(revision);
     new Compactor(store, Runnable::run).start();
   }
 
@@ -116,7 +116,7 @@ class CompactorTest {
     return found;
   }
 
-  /** What the Javadoc of {@link Compactor} tells: the history of two keys, revision by revision. */
+  /** The example in the Javadoc of {@link Compactor}: the history of two keys, by revision. */
   private void makeHistory() {
     put(A); // 2
     put(B); // 3
@@ -207,7 +207,7 @@ class CompactorTest {
       run.makeLongHistory();
       List<KeyValue> expected = run.readAll(run.store.revision());
       List<KeyValue> expectedAtCompacted = run.readAll(2500);
-      run.giveUpBelow(2500);
+      run.compactLogically(2500);
       run.storage.failAfter(survived);
 
       CompletableFuture<Void> interrupted =
@@ -231,7 +231,7 @@ class CompactorTest {
   private static int commitsOfACompaction(int partBatches) {
     CompactorTest run = new CompactorTest();
     run.makeLongHistory();
-    run.giveUpBelow(2500);
+    run.compactLogically(2500);
     int before = run.storage.commits();
     new Compactor(run.store, Runnable::run, partBatches).start();
     assertThat(run.recordRevisions()).isEqualTo(survivorsOfLongHistory());
@@ -239,11 +239,11 @@ class CompactorTest {
   }
 
   @Test
-  void compact_interruptedInItsLastPart_doesNotReadTheOthersAgain() {
+  void compact_interruptedInItsLastPart_doesNotRereadEarlierParts() {
     for (int i = 0; i < 3000; i++) {
       put(Bytes.utf8("k" + i));
     }
-    giveUpBelow(3001);
+    compactLogically(3001);
     failAtStep(reads.steps() + 2500);
     new Compactor(store, Runnable::run, 1).start();
     reopen();
@@ -272,7 +272,7 @@ class CompactorTest {
     }
     delete(Bytes.utf8("k0")); // 12
     put(Bytes.utf8("k0")); // 13
-    giveUpBelow(13);
+    compactLogically(13);
     long before = reads.seeks();
 
     new Compactor(store, Runnable::run).start();
@@ -281,7 +281,7 @@ class CompactorTest {
     assertThat(recordRevisions()).containsExactly(3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L, 13L);
   }
 
-  /** Three thousand changes of fifty keys, one a revision, from revision 2 on. */
+  /** 3,000 changes of 50 keys, one per revision, starting at revision 2. */
   private void makeLongHistory() {
     Random random = new Random(SEED);
     try (MvccWriter writer = store.newWriter()) {
@@ -299,7 +299,7 @@ class CompactorTest {
     }
   }
 
-  /** By the rule of S6_3, worked out from the changes alone. */
+  /** Applies rule S6_3 to the changes alone. */
   private static List<Long> survivorsOfLongHistory() {
     Random random = new Random(SEED);
     TreeMap<String, Long> alive = new TreeMap<>();
@@ -338,7 +338,7 @@ class CompactorTest {
   @Test
   void read_belowTheCompactRevision_isRejectedBeforeAnythingIsRemoved_S6_6() {
     makeHistory();
-    giveUpBelow(6);
+    compactLogically(6);
 
     assertThatThrownBy(() -> readAll(5)).isInstanceOf(CompactedException.class);
     assertThat(readAll(6)).extracting(KeyValue::keyUtf8).containsExactly("a");
@@ -348,7 +348,7 @@ class CompactorTest {
   @Test
   void whenFinished_afterStop_failsInsteadOfWaitingForever() {
     makeHistory();
-    giveUpBelow(6);
+    compactLogically(6);
     Compactor compactor = new Compactor(store, Runnable::run);
     compactor.stop();
 
@@ -361,7 +361,7 @@ class CompactorTest {
   @Test
   void whenFinished_pausedAndResumed_completes() {
     makeHistory();
-    giveUpBelow(6);
+    compactLogically(6);
     Compactor compactor = new Compactor(store, Runnable::run);
     compactor.pause();
     CompletableFuture<Void> finished = compactor.whenFinished(6);
@@ -374,9 +374,9 @@ class CompactorTest {
   }
 
   @Test
-  void pause_beforeTheRunBegins_letsItEndWithoutRemovingAnything() throws Exception {
+  void pause_beforeTheRunBegins_endsItWithoutRemovingAnything() throws Exception {
     makeHistory();
-    giveUpBelow(6);
+    compactLogically(6);
     Queue<Runnable> tasks = new ArrayDeque<>();
     Compactor compactor = new Compactor(store, tasks::add);
     compactor.start();
@@ -394,9 +394,9 @@ class CompactorTest {
   }
 
   @Test
-  void run_ofAFailingMedium_failsWhoeverWaits() {
+  void run_diskFails_failsAllWaiters() {
     makeHistory();
-    giveUpBelow(6);
+    compactLogically(6);
     storage.failAfter(0);
 
     CompletableFuture<Void> finished = new Compactor(store, Runnable::run).whenFinished(6);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The past of a few keys is read from their versions, and is the same as among all changes. */
+/** The history of a few keys is read from their versions, and matches a scan of all changes. */
 @Tag("heavy")
 class EventReaderKeyTest {
   private static final int KEYS = 5;
@@ -51,7 +51,7 @@ class EventReaderKeyTest {
     }
   }
 
-  /** Some revisions in one commit. The keys are not changed equally often, nor all the time. */
+  /** Several revisions in one commit. Keys change at different rates and in different periods. */
   private void change(Random random) {
     try (MvccWriter writer = store.newWriter()) {
       for (int requests = 1 + random.nextInt(20); requests > 0; requests--) {
@@ -98,7 +98,7 @@ class EventReaderKeyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void ofAKey_randomHistory_sameAsAmongAllChanges(long seed) {
+  void ofAKey_randomHistory_matchesAFullScan(long seed) {
     Random random = new Random(seed);
     for (int round = 0; round < 12; round++) {
       for (int commits = random.nextInt(10); commits > 0; commits--) {
@@ -130,7 +130,7 @@ class EventReaderKeyTest {
   }
 
   @Test
-  void ofAKey_thatSeldomChanges_doesNotCheckTheOthers() {
+  void ofAKey_rarelyChanged_doesNotScanOtherKeys() {
     putAlone(key(1));
     for (int i = 0; i < 20_000; i++) {
       putAlone(key(0));
@@ -144,9 +144,9 @@ class EventReaderKeyTest {
     assertThat(counter.steps() - before).isLessThan(10);
   }
 
-  /** As when thousands of clients come back at once, each of which watches a few keys. */
+  /** As when thousands of clients reconnect at once, each watching a few keys. */
   @Test
-  void ofARange_thatSeldomChanges_checksAtFewOthers() {
+  void ofARange_rarelyChanged_scansFewOtherKeys() {
     for (int i = 0; i < 10_000; i++) {
       try (MvccWriter writer = store.newWriter()) {
         put(writer, key(0), 1);
@@ -173,7 +173,7 @@ class EventReaderKeyTest {
   }
 
   @Test
-  void ofARange_amongLargeValuesOfOthers_readsFewOfThem() {
+  void ofARange_amongLargeValuesOfOtherKeys_readsFewOfThem() {
     for (int i = 0; i < 100; i++) {
       try (MvccWriter writer = store.newWriter()) {
         put(writer, key(0), 256 << 10);

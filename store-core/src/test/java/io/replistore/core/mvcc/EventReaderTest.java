@@ -9,7 +9,7 @@ import io.replistore.core.storage.memory.InMemoryStorage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Where a page of the past ends. Revisions 2 to 5 put "a" and "b" with 300 KiB each. */
+/** Where a page of history ends. Revisions 2 to 5 put "a" and "b" with 300 KiB each. */
 class EventReaderTest {
   private static final int FROM = 2;
   private static final int MANY = 1000;
@@ -59,7 +59,7 @@ class EventReaderTest {
 
   @Test
   void page_previousEntries_count() {
-    // 300, then 600 and 600 KiB: the one after is too many.
+    // 300, then 600 and 600 KiB: the next revision exceeds the limit.
     assertPage(read(KeyRange.single("a"), true, MANY), 3, 5);
   }
 }

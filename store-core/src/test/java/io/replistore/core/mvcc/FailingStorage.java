@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A storage whose medium fails at a commit that the test chooses, and at every one after it. It is
- * not closed with the store, so that the next store finds what a crash would have left.
+ * A storage that fails at a chosen commit and at every later one. It is not closed with the store,
+ * so that the next store finds what a crash would have left.
  */
 public final class FailingStorage implements OrderedStorage {
   private final OrderedStorage storage;
@@ -18,22 +18,22 @@ public final class FailingStorage implements OrderedStorage {
   private volatile int commits;
   private volatile @Nullable Error error;
 
-  /** Fails at no commit of {@code storage} yet. */
+  /** Wraps {@code storage}, initially without failures. */
   public FailingStorage(OrderedStorage storage) {
     this.storage = storage;
   }
 
-  /** Lets {@code count} more commits through. */
+  /** Allows {@code count} more commits. */
   public void failAfter(int count) {
     commitsLeft = count;
   }
 
-  /** Lets every commit fail with {@code thrown}, until null is given. */
+  /** Makes every commit fail with {@code thrown}; null resets this. */
   public void failWith(@Nullable Error thrown) {
     error = thrown;
   }
 
-  /** The number of commits that went through. */
+  /** The number of successful commits. */
   public int commits() {
     return commits;
   }

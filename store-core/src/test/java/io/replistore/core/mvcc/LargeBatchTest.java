@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Batches that are written in parts: nobody sees one of them, and a crash leaves nothing. */
+/** Batches that are written in parts: readers never see a part, and a crash leaves none behind. */
 class LargeBatchTest {
   private static final int KEYS = 60;
   private static final int PART_BYTES = 500;
@@ -49,7 +49,7 @@ class LargeBatchTest {
     }
   }
 
-  /** Some keys have a past, some a lease, some a value that does not lie beside the index. */
+  /** Some keys have history, some a lease, and some a value too large for the index. */
   private void fill() {
     change(writer -> writer.addLease(LEASE, new LeaseCodec.Entry(1000, 0, 1)));
     for (int round = 0; round < 2; round++) {
@@ -92,7 +92,7 @@ class LargeBatchTest {
   }
 
   @Test
-  void crashBetweenParts_nothingIsLeft_andTheSameCanBeDoneAgain() {
+  void crashBetweenParts_leavesNothing_andTheBatchCanBeRepeated() {
     fill();
     TreeMap<String, String> before = content();
     long indexBefore = index;
@@ -109,7 +109,7 @@ class LargeBatchTest {
     change(LargeBatchTest::large);
     TreeMap<String, String> inParts = content();
 
-    // The same in one piece.
+    // The same batch, written in one part.
     LargeBatchTest whole = new LargeBatchTest();
     whole.store = new MvccStore(whole.storage, new NoCommitListener(), 1 << 20);
     whole.fill();
@@ -132,9 +132,9 @@ class LargeBatchTest {
     assertThat(count()).isLessThan(KEYS / 2);
   }
 
-  /** Release 0.1.0 could still open the directory, and does not know of parts. */
+  /** Release 0.1.0 could still open the directory, and does not support parts. */
   @Test
-  void bootstrap_hasNoId_nothingIsWrittenBeforeTheCommit() {
+  void cluster_hasNoId_nothingIsWrittenBeforeTheCommit() {
     MemberEntry member = new MemberEntry(MemberId.of("a"), "h:1", true);
     for (long clusterId : List.of(0L, 5L)) {
       MemberTable table =

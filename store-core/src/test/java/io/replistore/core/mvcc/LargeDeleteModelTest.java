@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Deletes of more keys than are remembered one by one, between other changes of one batch. */
+/** Deletes of too many keys to track individually, between other changes of one batch. */
 class LargeDeleteModelTest {
   private static final int KEYS = 4 * MvccWriter.LISTED_MAX;
   private static final int STEPS = 30;
@@ -32,7 +32,7 @@ class LargeDeleteModelTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void changes_inABatch_areSeenByThoseAfterThem(long seed) {
+  void changes_inABatch_areVisibleToLaterChanges(long seed) {
     Random random = new Random(seed);
     try (MvccStore store = new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 20)) {
       MvccWriter writer = store.newWriter();
@@ -99,7 +99,7 @@ class LargeDeleteModelTest {
     }
   }
 
-  /** Also by way of the cache, into which each key that is found is taken. */
+  /** Also reads through the cache, which stores each key that is found. */
   private void assertPublished(MvccStore store) {
     try (ReadView view = store.read()) {
       RangePage page =

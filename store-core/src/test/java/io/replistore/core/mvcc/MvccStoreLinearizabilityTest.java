@@ -15,9 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever reads a key, from the cache or from the storage, reads what was committed last: the
- * cache, the views and the snapshots of the storage in memory together are one map that changes at
- * once.
+ * A read from the cache or the storage returns the last committed value: the cache, the views and
+ * the in-memory storage's snapshots together behave as one atomic map.
  */
 @Param(name = "key", gen = IntGen.class, conf = "0:1")
 @Tag("slow")
@@ -26,7 +25,7 @@ public class MvccStoreLinearizabilityTest {
       new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 16);
   private long index;
 
-  /** There is one thread that writes. */
+  /** There is only one writer thread. */
   @Operation(nonParallelGroup = "writer")
   public void put(@Param(name = "key") int key, int value) {
     change(key, Bytes.utf8("" + value));
@@ -51,7 +50,7 @@ public class MvccStoreLinearizabilityTest {
     }
   }
 
-  /** As the engine reads: from the cache if that can be, else from the newest view. */
+  /** Reads as the engine does: from the cache if possible, otherwise from the newest view. */
   @Operation
   public String get(@Param(name = "key") int number) {
     Bytes key = key(number);
@@ -73,7 +72,7 @@ public class MvccStoreLinearizabilityTest {
     return Bytes.utf8("key-" + number);
   }
 
-  /** What it is to look like. */
+  /** The sequential specification. */
   public static final class OneMap {
     private final Map<Integer, String> map = new HashMap<>();
 
@@ -95,7 +94,7 @@ public class MvccStoreLinearizabilityTest {
    * scenario 200 times, and 1,000 times with {@code -Dreplistore.full=true}.
    */
   @Test
-  void reads_besideAWriter_areLinearizable() {
+  void reads_withAConcurrentWriter_areLinearizable() {
     Linearizability.check(MvccStoreLinearizabilityTest.class, OneMap.class);
   }
 }

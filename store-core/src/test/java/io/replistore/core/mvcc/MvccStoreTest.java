@@ -31,7 +31,7 @@ class MvccStoreTest {
 
   private final Listener listener = new Listener();
 
-  /** Wants events from the moment that the test chooses, which may be inside a request. */
+  /** Requests events from a moment that the test chooses, possibly in the middle of a request. */
   private static final class Listener implements CommitListener {
     private final List<String> received = new ArrayList<>();
     private boolean wantsEvents;
@@ -109,7 +109,7 @@ class MvccStoreTest {
     }
   }
 
-  /** As at the end of a lease with very many keys. */
+  /** As when a lease with very many keys ends. */
   @Test
   void commit_deletesThatAreNotListed_leaveOtherKeysInTheCache() {
     try (MvccStore store = open()) {
@@ -120,7 +120,7 @@ class MvccStoreTest {
       }
       try (MvccWriter writer = store.newWriter()) {
         writer.deleteUnlisted(A, Objects.requireNonNull(writer.latest(A)));
-        // Whoever reads the state before the commit must not bring it back.
+        // A reader of the state before the commit must not put the entry back in the cache.
         store.remember(Objects.requireNonNull(store.read(view -> view.keyValue(A))), 3);
         writer.endRequest();
         writer.commit(4, 1);
@@ -145,7 +145,7 @@ class MvccStoreTest {
         writer.delete(A, one.entry());
         assertThat(writer.size()).isEqualTo(new StoreSize(0, 515, 0));
       }
-      // A watcher may have to be told of them.
+      // A watcher may need them.
       listener.wantsEvents = true;
       listener.wantsPrevious = true;
       try (MvccWriter writer = store.newWriter()) {
@@ -157,7 +157,7 @@ class MvccStoreTest {
   }
 
   @Test
-  void find_pendingChangesOverStoredKeys_areLaidOverThem() {
+  void find_pendingChangesOverStoredKeys_takePrecedence() {
     try (MvccStore store = open()) {
       put(store, Bytes.utf8("a"));
       put(store, Bytes.utf8("c"));
@@ -200,7 +200,7 @@ class MvccStoreTest {
   }
 
   @Test
-  void restore_onAStorageThatIsGone_rejectsReadersInsteadOfHoldingThemUp() {
+  void restore_onAFailedStorage_rejectsReadersInsteadOfBlockingThem() {
     InMemoryStorage storage = new InMemoryStorage();
     MvccStore store = new MvccStore(storage, listener, 1 << 20);
     storage.close();
@@ -234,23 +234,23 @@ class MvccStoreTest {
     }
   }
 
-  /** A member that is read all the time would never take in a snapshot otherwise. */
+  /** Otherwise a member under constant reads could never install a snapshot. */
   @Test
-  void restore_whileAReaderReads_letsNoOtherIn() throws Exception {
+  void restore_whileAReaderReads_admitsNoNewReaders() throws Exception {
     Path copy = directory.resolve("copy");
     try (MvccStore store = open()) {
       store.checkpoint(copy);
       CompletableFuture<Void> restored;
       try (ReadView view = store.read()) {
         restored = OwnThread.run(() -> store.restore(copy));
-        await().until(() -> !letsIn(view));
+        await().until(() -> !admitsReaders(view));
         assertThat(restored).isNotDone();
       }
       restored.get();
     }
   }
 
-  private static boolean letsIn(ReadView view) {
+  private static boolean admitsReaders(ReadView view) {
     boolean isIn = view.tryAcquire();
     if (isIn) {
       view.close();
@@ -264,7 +264,7 @@ class MvccStoreTest {
     }
   }
 
-  /** As when the applying thread has more to do than closing waits for. */
+  /** As when the apply thread is busy for longer than the close timeout. */
   @Test
   void close_whileABatchIsWritten_waitsForItsCommit() throws Exception {
     MvccStore store = open();

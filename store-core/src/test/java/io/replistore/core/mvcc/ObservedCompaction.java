@@ -3,12 +3,12 @@ package io.replistore.core.mvcc;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.storage.OrderedStorage;
 
-/** Lets a test hold up the removal of compacted versions. */
+/** Lets a test delay the removal of compacted versions. */
 public final class ObservedCompaction {
   private ObservedCompaction() {}
 
   /**
-   * {@code storage}, but a {@link Compactor} runs {@code task} before each of its batches, without
+   * Wraps {@code storage} so that a {@link Compactor} runs {@code task} before each batch, without
    * a lock.
    */
   public static OrderedStorage in(OrderedStorage storage, Runnable task) {

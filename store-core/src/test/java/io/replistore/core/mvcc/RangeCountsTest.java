@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The count of a range that is read in pages: always right, and not counted for each page. */
+/** The count of a paged range is always correct, and is not recomputed for each page. */
 @Tag("heavy")
 class RangeCountsTest {
   private static final int KEYS = 6_000;
@@ -94,13 +94,13 @@ class RangeCountsTest {
       size -= LIMIT;
       assertThat(page.count()).isEqualTo(size);
     }
-    // Those that it returns, and once more those of the page before.
+    // The returned entries, plus those of the previous page.
     assertThat(counter.steps() - before).isLessThan(pages * 3L * LIMIT);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void pages_whileKeysChange_countIsRight(long seed) {
+  void pages_whileKeysChange_countIsCorrect(long seed) {
     Random random = new Random(seed);
     change(all(), true);
     Bytes start = key(0);

@@ -17,7 +17,7 @@ class RangeSetTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void contains_randomRanges_isAsIfEachKeyWasMarked(long seed) {
+  void contains_randomRanges_matchesMarkingEachKey(long seed) {
     Random random = new Random(seed);
     for (int round = 0; round < 200; round++) {
       RangeSet set = new RangeSet();

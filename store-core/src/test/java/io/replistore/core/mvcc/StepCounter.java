@@ -8,8 +8,8 @@ import java.lang.reflect.Proxy;
 import java.util.Set;
 
 /**
- * Counts the steps of all iterators of a storage, and the bytes of the values that they return,
- * which are what reading a range costs.
+ * Measures the cost of range reads: the steps of all iterators of a storage, and the value bytes
+ * that they return.
  */
 public final class StepCounter {
   private static final Set<Class<?>> FOLLOWED =
@@ -20,12 +20,12 @@ public final class StepCounter {
   private long bytes;
   private Runnable onStep = () -> {};
 
-  /** How many there were. */
+  /** The number of steps. */
   public long steps() {
     return steps;
   }
 
-  /** How often an iterator was moved to a key. */
+  /** The number of seeks. */
   long seeks() {
     return seeks;
   }
@@ -34,7 +34,7 @@ public final class StepCounter {
     return bytes;
   }
 
-  /** Has {@code task} run within the next step, once. */
+  /** Runs {@code task} once, during the next step. */
   public void onNextStep(Runnable task) {
     onStep =
         () -> {
@@ -43,7 +43,7 @@ public final class StepCounter {
         };
   }
 
-  /** The same storage, which is counted. */
+  /** Wraps the storage so that its steps are counted. */
   public OrderedStorage counting(OrderedStorage storage) {
     return counting(OrderedStorage.class, storage);
   }

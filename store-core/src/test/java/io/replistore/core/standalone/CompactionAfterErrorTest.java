@@ -18,12 +18,12 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** A store that compacts by itself, and cannot do so for once. */
+/** Auto-compaction that fails once. */
 class CompactionAfterErrorTest {
   private final ManualTicker ticker = new ManualTicker();
 
   @Test
-  void memoryIsShortForAMoment_compactsAtTheNextCheck() {
+  void transientOutOfMemory_compactsAtTheNextCheck() {
     try (LocalState state = TestState.open(new InMemoryStorage(), ticker)) {
       LocalLog log = new LocalLog(state, new AfterApply());
       AtomicBoolean isShort = new AtomicBoolean(true);
@@ -41,7 +41,7 @@ class CompactionAfterErrorTest {
         log.propose(new Command.Put(put, 0), Duration.ofSeconds(1)).join();
       }
 
-      // The clock of a test throws what that of the system logs.
+      // The manual clock throws what the system clock only logs.
       assertThatThrownBy(() -> ticker.advance(Duration.ofMinutes(5)))
           .isInstanceOf(OutOfMemoryError.class);
       ticker.advance(Duration.ofMinutes(5));

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Nobody waits for the removal of old versions, however many there are. */
+/** No request waits for the removal of old versions, however many there are. */
 class LongCompactionTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

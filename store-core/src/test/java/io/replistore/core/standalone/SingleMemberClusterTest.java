@@ -37,7 +37,7 @@ class SingleMemberClusterTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
 
   @Test
-  void membership_hasOneMemberForEver() {
+  void membership_alwaysHasOneMember() {
     Membership membership = store.cluster().membership();
 
     assertThat(membership.list()).isEqualTo(store.cluster().members()).hasSize(1);
@@ -48,7 +48,7 @@ class SingleMemberClusterTest {
   }
 
   @Test
-  void membership_ofAScopedView_canBeCheckedAtOnly() {
+  void membership_ofAScopedView_isReadOnly() {
     for (ReplicatedStore view : List.of(store.namespace("/a/"), store.readOnly())) {
       Membership membership = view.cluster().membership();
       assertThat(membership.list()).hasSize(1);
@@ -77,7 +77,7 @@ class SingleMemberClusterTest {
   }
 
   @Test
-  void health_isThatOfTheOne() {
+  void health_isThatOfTheOnlyMember() {
     store.kv().put("k", "v");
     ClusterHealth health = store.cluster().health();
 
@@ -101,7 +101,7 @@ class SingleMemberClusterTest {
   }
 
   @Test
-  void listeners_areNotifiedHowThingsStand() {
+  void listeners_receiveTheCurrentState() {
     List<String> received = new ArrayList<>();
     store.cluster().addMembershipListener(members -> received.add("members " + members.size()));
     store.cluster().addHealthListener(health -> received.add("healthy " + health.isHealthy()));
@@ -111,7 +111,7 @@ class SingleMemberClusterTest {
   }
 
   @Test
-  void listener_withAFailedAssertion_troublesOnlyItself() {
+  void listener_withAFailedAssertion_affectsOnlyItself() {
     AtomicInteger calls = new AtomicInteger();
 
     store
@@ -119,7 +119,7 @@ class SingleMemberClusterTest {
         .addListener(
             (leader, term) -> {
               calls.incrementAndGet();
-              throw new AssertionError("of the listener");
+              throw new AssertionError("thrown by the listener");
             });
 
     assertThat(calls).hasValue(1);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DurableFilesTest {
   @TempDir Path root;
 
-  /** A power cut takes a directory, and all in it, whose name was not synced in its parent. */
+  /** A power failure loses a directory and its content unless its parent was synced. */
   @Test
   void createDirectories_severalAreMissing_syncsTheParentOfEach() throws IOException {
     List<Path> synced = new ArrayList<>();
@@ -37,7 +37,7 @@ class DurableFilesTest {
   }
 
   @Test
-  void createDirectories_isThere_syncsNothing() throws IOException {
+  void createDirectories_alreadyExists_syncsNothing() throws IOException {
     List<Path> synced = new ArrayList<>();
 
     DurableFiles.createDirectories(root, synced::add);
@@ -46,12 +46,12 @@ class DurableFilesTest {
   }
 
   /**
-   * Files that another process deletes at that moment cannot be walked. Nor can paths that are too
-   * long for the system, and these need no luck.
+   * Files that another process deletes concurrently cannot be walked. Paths over the system's
+   * length limit fail the same way, but deterministically.
    */
   @Test
-  @EnabledOnOs(OS.LINUX) // others have other limits
-  void deleteTree_cannotBeWalked_throwsWhatItDeclares() throws IOException {
+  @EnabledOnOs(OS.LINUX) // other systems have different limits
+  void deleteTree_cannotBeWalked_throwsTheDeclaredException() throws IOException {
     Path upper = Files.createDirectories(root.resolve("upper").resolve(deepPath()));
     Files.createDirectories(root.resolve("lower").resolve(deepPath()));
     Path tooDeep = Files.move(root.resolve("lower"), upper.resolve("lower"));
@@ -63,7 +63,7 @@ class DurableFilesTest {
     }
   }
 
-  /** More than half as long as a path may be. */
+  /** More than half the maximum path length. */
   private static String deepPath() {
     return ("d".repeat(200) + "/").repeat(12);
   }

@@ -32,12 +32,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every storage does with reads, writes, snapshots and iterators. */
+/** The contract of every storage for reads, writes, snapshots and iterators. */
 public abstract class OrderedStorageContract {
   @TempDir protected Path temp;
   protected OrderedStorage storage;
 
-  /** An empty storage; {@code directory} does not exist and is for it alone. */
+  /** Opens an empty storage. {@code directory} does not exist yet and is reserved for it. */
   protected abstract OrderedStorage open(Path directory);
 
   @BeforeEach
@@ -134,7 +134,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void read_smallAndLargeEntries_givesLengthAndContent() {
+  void read_smallAndLargeEntries_returnsLengthAndContent() {
     Map<String, String> entries = new TreeMap<>();
     for (int length : new int[] {1, 5_000, 10, 100_000, 500}) {
       entries.put("k" + entries.size() + "k".repeat(length), "v".repeat(length));
@@ -156,7 +156,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void iterator_noEntry_rejectsToResume() {
+  void iterator_noEntry_rejectsUse() {
     try (StorageSnapshot snapshot = storage.snapshot();
         StorageIterator iterator = snapshot.iterator(INDEX, START, null)) {
       assertThatThrownBy(iterator::next).isInstanceOf(IllegalStateException.class);
@@ -207,7 +207,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void put_largeValue_comesBack() {
+  void put_largeValue_roundTrips() {
     byte[] value = new byte[2 << 20];
     new Random(1).nextBytes(value);
     try (StorageBatch batch = storage.newBatch()) {
@@ -220,7 +220,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void newRun_severalInOneTable_areThereAfterTheirCommits() {
+  void newRun_severalInOneTable_areVisibleAfterTheirCommits() {
     putLetters("m");
     try (SortedRun below = storage.newRun(INDEX);
         SortedRun above = storage.newRun(INDEX);
@@ -245,7 +245,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void snapshot_laterCommits_staysAsItWas() {
+  void snapshot_laterCommits_isUnchanged() {
     putLetters("abc");
     try (StorageSnapshot before = storage.snapshot()) {
       delete(storage, INDEX, "a");
@@ -260,7 +260,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void snapshot_whileOthersCommit_isWholeBatchesOnly() throws Exception {
+  void snapshot_whileOthersCommit_seesOnlyWholeBatches() throws Exception {
     AtomicBoolean done = new AtomicBoolean();
     ExecutorService readers = Executors.newFixedThreadPool(2);
     try {
@@ -339,7 +339,7 @@ public abstract class OrderedStorageContract {
     }
   }
 
-  /** The keys of one letter between two bounds, as one word. */
+  /** The single-letter keys between two bounds, concatenated. */
   private String walk(String from, String to) {
     try (StorageSnapshot snapshot = storage.snapshot();
         StorageIterator iterator =

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every storage does with checkpoints. */
+/** The contract of every storage for checkpoints. */
 public abstract class StorageCheckpointContract {
   @TempDir protected Path temp;
   protected OrderedStorage storage;
   private Path checkpoint;
 
-  /** An empty storage; {@code directory} does not exist and is for it alone. */
+  /** Opens an empty storage. {@code directory} does not exist yet and is reserved for it. */
   protected abstract OrderedStorage open(Path directory);
 
   @BeforeEach
@@ -64,7 +64,7 @@ public abstract class StorageCheckpointContract {
   }
 
   @Test
-  void restore_overContent_leavesNothingOfIt() {
+  void restore_overContent_replacesAllOfIt() {
     put(storage, INDEX, "a", "1");
     storage.checkpoint(checkpoint);
     delete(storage, INDEX, "a");
@@ -94,7 +94,7 @@ public abstract class StorageCheckpointContract {
   }
 
   @Test
-  void restore_checkpointDeletedAfterwards_needsItNoMore() throws IOException {
+  void restore_checkpointDeletedAfterwards_keepsTheData() throws IOException {
     put(storage, INDEX, "a", "1");
     storage.checkpoint(checkpoint);
     Map<Path, Integer> before = contents(checkpoint);

@@ -17,7 +17,7 @@ public final class StorageEntries {
     return text.getBytes(ISO_8859_1);
   }
 
-  /** A key that sorts as {@code number}, which is not negative, does. */
+  /** A key that sorts in the order of the non-negative {@code number}. */
   public static byte[] key(int number) {
     return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
   }
@@ -59,7 +59,7 @@ public final class StorageEntries {
     }
   }
 
-  /** The entries from where {@code iterator} stands, as "key=value". */
+  /** The entries from the position of {@code iterator}, as "key=value". */
   public static List<String> rest(StorageIterator iterator) {
     List<String> entries = new ArrayList<>();
     for (; iterator.isValid(); iterator.next()) {

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random commits and reads, each read compared with a sorted map of the JDK. The name of a failed
- * run holds its seed; -Dstorage.seed=n runs that one alone.
+ * Random commits and reads, compared with a JDK sorted map. The name of a failed run contains its
+ * seed; -Dstorage.seed=n runs only that seed.
  */
 public abstract class StorageModelContract {
   private static final int SEED_COUNT = 4;
@@ -27,7 +27,7 @@ public abstract class StorageModelContract {
   private Map<Table, NavigableMap<byte[], byte[]>> model;
   private int checkpointCount;
 
-  /** An empty storage; {@code directory} does not exist and is for it alone. */
+  /** Opens an empty storage. {@code directory} does not exist yet and is reserved for it. */
   protected abstract OrderedStorage open(Path directory);
 
   static long[] seeds() {
@@ -92,7 +92,7 @@ public abstract class StorageModelContract {
     }
   }
 
-  /** Reads a range, after a while in which other commits happened. */
+  /** Reads a range after further commits have happened. */
   private void checkRange() {
     Table table = table();
     NavigableMap<byte[], byte[]> expected = copy(model).get(table);
@@ -140,7 +140,7 @@ public abstract class StorageModelContract {
     return Table.values()[random.nextInt(Table.values().length)];
   }
 
-  /** Short, and of few letters, so that keys meet again; some letters are negative as bytes. */
+  /** Short keys from a small alphabet, so that they repeat. Some letters are negative as bytes. */
   private byte[] key() {
     byte[] key = new byte[random.nextInt(4)];
     for (int i = 0; i < key.length; i++) {

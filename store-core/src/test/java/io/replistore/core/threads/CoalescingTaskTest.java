@@ -8,13 +8,13 @@ import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-/** When a task runs that is interested in news. */
+/** How notifications are coalesced into runs of a task. */
 class CoalescingTaskTest {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private int runs;
 
   @Test
-  void notifyNews_severalBeforeARun_areOne() {
+  void notifyNews_severalBeforeARun_causeOneRun() {
     CoalescingTask turn = new CoalescingTask(tasks::add, () -> runs++);
 
     turn.signal();
@@ -27,7 +27,7 @@ class CoalescingTaskTest {
   }
 
   @Test
-  void notifyNews_severalDuringARun_leadToOneMore() {
+  void notifyNews_severalDuringARun_causeOneMoreRun() {
     CoalescingTask[] turn = new CoalescingTask[1];
     turn[0] =
         new CoalescingTask(
@@ -49,7 +49,7 @@ class CoalescingTaskTest {
   }
 
   @Test
-  void notifyNews_executorHasEnded_runsHere() {
+  void notifyNews_executorShutDown_runsInline() {
     CoalescingTask turn =
         new CoalescingTask(
             task -> {
@@ -64,7 +64,7 @@ class CoalescingTaskTest {
   }
 
   @Test
-  void notifyNews_executorHasEndedAndNewsDoNotEnd_doNotFillTheStack() {
+  void notifyNews_executorShutDownAndEndlessNotifications_doesNotOverflowTheStack() {
     CoalescingTask[] turn = new CoalescingTask[1];
     turn[0] =
         new CoalescingTask(
@@ -83,7 +83,7 @@ class CoalescingTaskTest {
   }
 
   @Test
-  void notifyNews_executorHasEndedAndARunFails_nextOneTakesPlace() {
+  void notifyNews_executorShutDownAndARunFails_theNextRunHappens() {
     CoalescingTask[] turn = new CoalescingTask[1];
     turn[0] =
         new CoalescingTask(

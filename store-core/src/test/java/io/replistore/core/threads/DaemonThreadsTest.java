@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class DaemonThreadsTest {
   @Test
-  void close_fromOutside_waitsForEverythingThatWasGiven() {
+  void close_fromOutside_waitsForAllSubmittedTasks() {
     ExecutorService pool = DaemonThreads.pool("pool-test", 2);
     AtomicInteger ran = new AtomicInteger();
     for (int i = 0; i < 100; i++) {
@@ -100,7 +100,7 @@ class DaemonThreadsTest {
   }
 
   @Test
-  void execute_gateIsClosed_beginsWhenItHasOpened() {
+  void execute_gateIsClosed_startsWhenItOpens() {
     CountDownLatch gate = new CountDownLatch(1);
     List<String> steps = new CopyOnWriteArrayList<>();
     Runnable passGate =
@@ -118,7 +118,7 @@ class DaemonThreadsTest {
   }
 
   @Test
-  void execute_tooMuchWaits_isRejected() {
+  void execute_queueFull_isRejected() {
     ExecutorService pool = DaemonThreads.pool("pool-test", 1);
     CountDownLatch resume = new CountDownLatch(1);
     AtomicInteger ran = new AtomicInteger();
@@ -136,7 +136,7 @@ class DaemonThreadsTest {
   }
 
   @Test
-  void futures_applicationIsFarBehind_completeAllTheSame() throws Exception {
+  void futures_applicationIsFarBehind_stillComplete() throws Exception {
     CountDownLatch resume = new CountDownLatch(1);
     try (ReplicatedStore store = InMemoryStore.create()) {
       CountDownLatch stuck = new CountDownLatch(2);

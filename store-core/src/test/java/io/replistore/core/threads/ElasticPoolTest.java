@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of other tasks when some block their threads. The test moves the time. */
+/** How other tasks progress when some block their threads, on a manual clock. */
 class ElasticPoolTest {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -73,7 +73,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void begin_lastCallLeftAnInterrupt_forgetsIt() {
+  void begin_lastCallLeftAnInterrupt_clearsIt() {
     CompletableFuture<Boolean> next =
         CompletableFuture.supplyAsync(this::isInterruptedAfterACallThatWas, pool);
 
@@ -81,7 +81,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void begin_poolIsEnding_keepsTheInterrupt() {
+  void begin_poolIsShuttingDown_keepsTheInterrupt() {
     CompletableFuture<Boolean> next =
         CompletableFuture.supplyAsync(
             () -> {
@@ -104,7 +104,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void execute_noThreadCanBeMade_runsOnAThreadOfThePoolWhenThereIsOne() {
+  void execute_threadCreationFails_runsOnAPoolThreadLater() {
     ThreadFactory own = pool.getThreadFactory();
     AtomicInteger failures = new AtomicInteger();
     pool.setThreadFactory(
@@ -123,7 +123,7 @@ class ElasticPoolTest {
     assertThat(ran.join()).isTrue();
   }
 
-  /** As on a busy machine, where a thread may begin long after it was started. */
+  /** As on a busy machine, where a thread may first run long after it was started. */
   @Test
   void close_threadHasNotBegun_waitsForItsTask() {
     CountDownLatch checked = new CountDownLatch(1);
@@ -147,7 +147,7 @@ class ElasticPoolTest {
 
   /** The first task even blocks the only thread until the last one has run. */
   @Test
-  void close_tasksWaitAfterTheEnd_runAllTheSame() {
+  void close_tasksStillQueued_runsThem() {
     ElasticPool late = new ElasticPool("late-test", 1, ticker, () -> {});
     CompletableFuture<Void> last = new CompletableFuture<>();
     late.execute(last::join);
@@ -160,7 +160,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void close_interrupted_waitsAllTheSame() {
+  void close_interrupted_stillWaits() {
     Thread closing = Thread.currentThread();
     CompletableFuture<Void> sawItWait =
         CompletableFuture.runAsync(
@@ -178,7 +178,7 @@ class ElasticPoolTest {
     assertThat(sawItWait).isCompleted();
   }
 
-  /** The time, which is asked for when the pool looks at its threads. */
+  /** The clock, which the pool reads when it checks its threads. */
   private record CheckedAt(CountDownLatch checked) implements Ticker {
     @Override
     public long nanos() {
@@ -232,7 +232,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void execute_asManyAreBlockedAsAreReplaced_waitsUntilOneContinues() {
+  void execute_replacementLimitReached_waitsUntilOneContinues() {
     int threads = 2 + ElasticPool.BLOCKED_MAX;
     block(threads);
     CompletableFuture<Void> ran = CompletableFuture.runAsync(() -> {}, pool);
@@ -247,7 +247,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void threads_blockedOnesWentOn_endAgain() {
+  void threads_blockedOnesResume_extraThreadsExit() {
     block(20);
     advanceUntil(() -> blocked.get() == 20);
 
@@ -259,7 +259,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void call_lastsForLong_isReportedAgainWhenItsTimeHasDoubled() {
+  void call_longRunning_isReportedAgainWhenItsDurationDoubles() {
     block(1);
     advanceUntil(() -> blocked.get() == 1);
     await().until(() -> pool.workers().stream().allMatch(ElasticPoolTest::isWaiting));
@@ -276,7 +276,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void calls_manyLastForLong_areCountedAfterTheFirst() {
+  void calls_manyLongRunning_areCountedAfterTheFirst() {
     int calls = 12;
     for (int i = 1; i <= calls; i++) {
       int begun = i;
@@ -298,7 +298,7 @@ class ElasticPoolTest {
     assertThat(reports.size()).isLessThanOrEqualTo((int) periods * ElasticPool.REPORTS_MAX);
   }
 
-  /** There is always another task, so the pool looks as often as it can. */
+  /** There is always another task, so the pool checks at its maximum rate. */
   private void advanceWhileBusy(Duration duration) {
     for (long checks = duration.dividedBy(POLL_INTERVAL); checks > 0; checks--) {
       pool.execute(() -> {});

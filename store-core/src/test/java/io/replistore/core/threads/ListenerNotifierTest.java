@@ -23,7 +23,7 @@ class ListenerNotifierTest {
       };
 
   private static void fail() {
-    throw new AssertionError("of the listener");
+    throw new AssertionError("thrown by the listener");
   }
 
   @Test

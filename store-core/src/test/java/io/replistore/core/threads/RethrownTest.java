@@ -10,7 +10,7 @@ import io.replistore.api.lease.LeaseId;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Several threads that wait for the same thing, which fails. */
+/** Several threads wait for the same operation, which fails. */
 class RethrownTest {
   private static final IOException CAUSE = new IOException("on purpose");
 
@@ -35,7 +35,7 @@ class RethrownTest {
   }
 
   @Test
-  void here_storeHasFailed_eachGetsItsOwnThatShowsWhere() {
+  void here_storeHasFailed_eachGetsItsOwnStackTrace() {
     StoreException failure = new StorageException("the disk is full", CAUSE);
     StoreException one = Rethrown.here(failure);
     one.addSuppressed(new IllegalStateException("when one was closing something"));

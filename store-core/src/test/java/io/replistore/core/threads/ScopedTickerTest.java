@@ -57,7 +57,7 @@ class ScopedTickerTest {
   }
 
   @Test
-  void epochMillis_always_isTheTimeOfDay() {
+  void epochMillis_always_isTheWallClockTime() {
     try (SystemTicker clock = new SystemTicker("test")) {
       assertThat(new ScopedTicker(clock, () -> {}).epochMillis())
           .isCloseTo(System.currentTimeMillis(), within(Duration.ofMinutes(1).toMillis()));

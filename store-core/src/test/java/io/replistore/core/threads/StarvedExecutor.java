@@ -2,11 +2,13 @@ package io.replistore.core.threads;
 
 import java.util.concurrent.Executor;
 
-/** Runs tasks at once, but first fails some times as a pool does when the system has no thread. */
+/**
+ * Runs tasks inline, but first fails a number of times, like a pool that cannot create a thread.
+ */
 public final class StarvedExecutor implements Executor {
   private int failures;
 
-  /** The next {@code count} tasks find no thread. */
+  /** Thread creation fails for the next {@code count} tasks. */
   public void failNext(int count) {
     failures = count;
   }

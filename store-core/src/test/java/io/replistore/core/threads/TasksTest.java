@@ -9,13 +9,13 @@ import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-/** Tasks that must run, whatever becomes of the executor. */
+/** Tasks that must run even if the executor fails. */
 class TasksTest {
   private final Queue<Runnable> queue = new ArrayDeque<>();
   private int runs;
 
   @Test
-  void executeOrRun_executorHasEnded_runsHere() {
+  void executeOrRun_executorShutDown_runsInline() {
     Tasks.executeOrRun(
         task -> {
           throw new RejectedExecutionException();
@@ -26,7 +26,7 @@ class TasksTest {
   }
 
   @Test
-  void executeOrRun_noThreadCanBeMadeForAQueuedTask_runsItOnce() {
+  void executeOrRun_threadCreationFailsForAQueuedTask_runsItOnce() {
     Tasks.executeOrRun(
         task -> {
           queue.add(task);
@@ -39,7 +39,7 @@ class TasksTest {
   }
 
   @Test
-  void executeOrRetry_noThreadCanBeMade_runsItWhenThereIsOne() {
+  void executeOrRetry_threadCreationFails_runsItLater() {
     ManualTicker ticker = new ManualTicker();
     int[] failures = {3};
     Tasks.executeOrRetry(
@@ -62,7 +62,7 @@ class TasksTest {
   }
 
   @Test
-  void executeOrRetry_executorHasEnded_runsTheOther() {
+  void executeOrRetry_executorShutDown_runsTheFallback() {
     Tasks.executeOrRetry(
         task -> {
           throw new RejectedExecutionException();

@@ -10,9 +10,9 @@ class AbsoluteTimerTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   private final ManualTicker clock = new ManualTicker();
-  private final AtomicInteger rung = new AtomicInteger();
+  private final AtomicInteger fired = new AtomicInteger();
 
-  /** A clock that somebody moves just before a timer is set, the first time. */
+  /** A clock that advances just before the first timer is set. */
   private final class Moved implements Ticker {
     private boolean isMoved;
 
@@ -32,37 +32,37 @@ class AbsoluteTimerTest {
   }
 
   @Test
-  void set_theClockIsMovedMeanwhile_ringsInTime() {
+  void set_clockAdvancesConcurrently_firesOnTime() {
     long at = SECOND.multipliedBy(3).toNanos();
-    assertThat(AbsoluteTimer.set(new Moved(), at, rung::incrementAndGet)).isPresent();
+    assertThat(AbsoluteTimer.set(new Moved(), at, fired::incrementAndGet)).isPresent();
 
     clock.advance(SECOND.multipliedBy(2).minusNanos(1));
-    assertThat(rung).hasValue(0);
+    assertThat(fired).hasValue(0);
     clock.advance(Duration.ofNanos(1));
 
-    assertThat(rung).hasValue(1);
+    assertThat(fired).hasValue(1);
     clock.advance(SECOND.multipliedBy(10));
-    assertThat(rung).hasValue(1);
+    assertThat(fired).hasValue(1);
   }
 
   @Test
-  void set_theTimeIsOver_isNotSet() {
+  void set_timeHasPassed_isNotSet() {
     clock.advance(SECOND);
 
-    assertThat(AbsoluteTimer.set(clock, SECOND.toNanos(), rung::incrementAndGet)).isEmpty();
-    assertThat(AbsoluteTimer.set(new Moved(), SECOND.toNanos() + 1, rung::incrementAndGet))
+    assertThat(AbsoluteTimer.set(clock, SECOND.toNanos(), fired::incrementAndGet)).isEmpty();
+    assertThat(AbsoluteTimer.set(new Moved(), SECOND.toNanos() + 1, fired::incrementAndGet))
         .isEmpty();
   }
 
   @Test
-  void deadline_isOverBeforeTheTimerIsSet_rings() {
+  void deadline_passesBeforeTheTimerIsSet_fires() {
     Deadline deadline = Deadline.after(SECOND, clock);
     clock.advance(SECOND);
 
-    Ticker.Timer timer = deadline.whenOver(rung::incrementAndGet);
+    Ticker.Timer timer = deadline.whenOver(fired::incrementAndGet);
 
     timer.cancel();
-    assertThat(rung).hasValue(1);
+    assertThat(fired).hasValue(1);
     assertThat(deadline.isOver()).isTrue();
   }
 }

@@ -10,7 +10,7 @@ class DeadlineTest {
   private final ManualTicker clock = new ManualTicker();
 
   @Test
-  void left_countsDownToZero_andStaysThere() {
+  void left_countsDownToZero_andStaysAtZero() {
     Deadline deadline = Deadline.after(Duration.ofSeconds(3), clock);
 
     clock.advance(Duration.ofSeconds(1));

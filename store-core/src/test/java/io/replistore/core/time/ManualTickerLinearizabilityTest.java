@@ -12,10 +12,10 @@ import org.jetbrains.lincheck.datastructures.Validate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What several threads move the clock by adds up, and each task runs once when it is due. */
+/** Concurrent advances of the clock add up, and each task runs once when it is due. */
 @Tag("slow")
 public class ManualTickerLinearizabilityTest {
-  /** No task is due below it, so that moving the time does not stop on its way. */
+  /** No task is due before this time, so an advance never stops partway. */
   private static final long FAR = 1_000;
 
   private final ManualTicker ticker = new ManualTicker();
@@ -33,7 +33,7 @@ public class ManualTickerLinearizabilityTest {
     return ticker.nanos();
   }
 
-  /** Leaves a task, or takes it back at once. */
+  /** Schedules a task, and optionally cancels it at once. */
   @Operation
   public void schedule(@Param(gen = IntGen.class, conf = "0:1") int cancel) {
     AtomicInteger runs = new AtomicInteger();
@@ -44,7 +44,7 @@ public class ManualTickerLinearizabilityTest {
     tasks.add(new Task(runs, cancel == 1));
   }
 
-  /** None has run yet; far later each has, but for those that were cancelled. */
+  /** No task has run yet. After a large advance, all but the cancelled ones have. */
   @Validate
   public void validate() {
     check(0);
@@ -60,7 +60,7 @@ public class ManualTickerLinearizabilityTest {
     }
   }
 
-  /** What it is to look like. */
+  /** The sequential specification. */
   public static final class Sequential {
     private long nanos;
 

@@ -134,7 +134,7 @@ class ManualTickerTest {
   }
 
   @Test
-  void schedule_hugeDelay_neitherRunsOverNorRunsEarly() {
+  void schedule_hugeDelay_neitherOverflowsNorRunsEarly() {
     ticker.advance(Duration.ofDays(365));
     schedule(Duration.ofSeconds(9_000_000_000L), "far");
     schedule(Duration.ofSeconds(Long.MAX_VALUE), "never");

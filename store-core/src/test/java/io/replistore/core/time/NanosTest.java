@@ -13,13 +13,13 @@ class NanosTest {
   }
 
   @Test
-  void of_durationThatDoesNotFit_isTheNearest() {
+  void of_durationThatDoesNotFit_saturates() {
     assertThat(Nanos.of(Duration.ofSeconds(Long.MAX_VALUE))).isEqualTo(Long.MAX_VALUE);
     assertThat(Nanos.ofMillis(Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
-  void plus_sumThatDoesNotFit_isTheEndOfTime() {
+  void plus_sumThatDoesNotFit_saturates() {
     assertThat(Nanos.plus(3, 4)).isEqualTo(7);
     assertThat(Nanos.plus(-3, 4)).isEqualTo(1);
     assertThat(Nanos.plus(3, -4)).isEqualTo(-1);

@@ -14,7 +14,7 @@ class OpenRequestsTest {
   private final CountingTicker counting = new CountingTicker(ticker);
   private final OpenRequests<One> requests = new OpenRequests<>(counting, Duration.ZERO);
 
-  /** Counts the timers, and fails to set one when it is told to. */
+  /** Counts the timers, and can be made to fail when one is set. */
   private static final class CountingTicker implements Ticker {
     final Ticker real;
     int timers;
@@ -32,7 +32,7 @@ class OpenRequestsTest {
     @Override
     public Timer schedule(Duration delay, Runnable task) {
       if (isStackFull) {
-        throw new StackOverflowError("of the test");
+        throw new StackOverflowError("thrown by the test");
       }
       timers++;
       return real.schedule(delay, task);
@@ -78,7 +78,7 @@ class OpenRequestsTest {
   }
 
   @Test
-  void add_deadlinePasses_endsThen() {
+  void add_deadlinePasses_timesOut() {
     add(70);
     add(50);
     add(60);
@@ -92,9 +92,9 @@ class OpenRequestsTest {
   }
 
   @Test
-  void add_withGrace_endsThatMuchLater() {
-    OpenRequests<One> patient = new OpenRequests<>(ticker, Duration.ofMillis(20));
-    patient.add(new One(50));
+  void add_withGrace_timesOutAfterTheGracePeriod() {
+    OpenRequests<One> withGrace = new OpenRequests<>(ticker, Duration.ofMillis(20));
+    withGrace.add(new One(50));
     ticker.advance(Duration.ofMillis(69));
     assertThat(ended).isEmpty();
     ticker.advance(Duration.ofMillis(1));
@@ -102,7 +102,7 @@ class OpenRequestsTest {
   }
 
   @Test
-  void add_deadlineHasPassed_endsAtOnce() {
+  void add_deadlineHasPassed_timesOutAtOnce() {
     add(-5);
     ticker.advance(Duration.ZERO);
     assertThat(ended).containsExactly(-5L);
@@ -120,7 +120,7 @@ class OpenRequestsTest {
   }
 
   @Test
-  void add_earlierOnesComeLater_theirTimersDoNotAddUp() {
+  void add_earlierDeadlinesAddedLater_timersDoNotAccumulate() {
     for (int i = 0; i < 100; i++) {
       add(1_000 - i);
     }
@@ -129,7 +129,7 @@ class OpenRequestsTest {
     assertThat(counting.timers).isLessThanOrEqualTo(200);
   }
 
-  /** As when the application has recursed too deeply. */
+  /** As when the application's stack overflows. */
   private void addWithoutTimer(long millis) {
     counting.isStackFull = true;
     assertThatThrownBy(() -> add(millis)).isInstanceOf(StackOverflowError.class);
@@ -145,7 +145,7 @@ class OpenRequestsTest {
   }
 
   @Test
-  void add_timerCannotBeSet_earlierOnesEndInTimeAllTheSame() {
+  void add_timerCannotBeSet_earlierRequestsStillTimeOut() {
     add(60);
     addWithoutTimer(50);
     ticker.advance(Duration.ofMillis(60));
@@ -153,7 +153,7 @@ class OpenRequestsTest {
   }
 
   @Test
-  void add_waitsForEver_noTimer() {
+  void add_infiniteTimeout_setsNoTimer() {
     add(Long.MAX_VALUE);
     ticker.advance(Duration.ofDays(365));
     assertThat(ended).isEmpty();

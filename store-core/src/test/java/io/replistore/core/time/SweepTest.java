@@ -13,7 +13,7 @@ class SweepTest {
   private int waiting;
   private int checks;
 
-  /** Each check finds that one of those who wait is done. */
+  /** Each check finds one waiter done. */
   private final Sweep sweep =
       new Sweep(
           ticker,
@@ -25,7 +25,7 @@ class SweepTest {
           () -> waiting > 0);
 
   @Test
-  void start_severalWait_checksUntilNobodyDoes() {
+  void start_severalWaiters_checksUntilNoneIsLeft() {
     waiting = 2;
     sweep.start();
     sweep.start();

@@ -61,7 +61,7 @@ class SystemTickerTest {
     boolean inTime = ticker.nanos() - before < 99_000_000;
     ticker.schedule(Duration.ofMillis(101), () -> done.complete("yes"));
     done.join();
-    assumeTrue(inTime, "the machine was too busy to tell");
+    assumeTrue(inTime, "the machine was too busy for a reliable result");
     assertThat(ran).containsExactly("sooner", "later");
   }
 
@@ -96,7 +96,7 @@ class SystemTickerTest {
   }
 
   @Test
-  void schedule_hugeDelay_doesNotRunOver() {
+  void schedule_hugeDelay_doesNotOverflow() {
     List<String> ran = new CopyOnWriteArrayList<>();
     ticker.schedule(Duration.ofSeconds(9_000_000_000L), () -> ran.add("far"));
     ticker.schedule(Duration.ofSeconds(Long.MAX_VALUE), () -> ran.add("never"));

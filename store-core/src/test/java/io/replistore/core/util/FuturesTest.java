@@ -11,7 +11,7 @@ class FuturesTest {
   private final Exception failure = new IllegalStateException(new IllegalArgumentException());
 
   @Test
-  void of_aCallThatThrows_hasFailed() {
+  void of_aCallThatThrows_returnsAFailedFuture() {
     CompletableFuture<?> thrown =
         Futures.of(
             () -> {
@@ -22,7 +22,7 @@ class FuturesTest {
   }
 
   @Test
-  void cause_ofWhatDependentFuturesFailWith_isTheFirstFailure() {
+  void cause_ofADependentFuturesFailure_isTheOriginalFailure() {
     CompletableFuture<Object> failed =
         CompletableFuture.failedFuture(failure).thenApply(result -> result);
 
@@ -32,7 +32,7 @@ class FuturesTest {
   }
 
   @Test
-  void cause_ofWhatWrapsNothing_isItself() {
+  void cause_ofAnUnwrappedException_isItself() {
     Throwable empty = new CompletionException("without a cause", null);
 
     assertThat(Futures.cause(failure)).isSameAs(failure);

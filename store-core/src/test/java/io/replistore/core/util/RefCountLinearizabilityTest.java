@@ -7,14 +7,17 @@ import org.jetbrains.lincheck.datastructures.Validate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Native memory is freed once, when it is closed and nobody uses it; who is let in may use it. */
+/**
+ * Native memory is freed once, after the close and the last release. A successful acquire makes it
+ * safe to use.
+ */
 @Tag("slow")
 public class RefCountLinearizabilityTest {
   private final AtomicInteger freed = new AtomicInteger();
   private final RefCount uses = new RefCount(freed::incrementAndGet);
   private volatile boolean closed;
 
-  /** Whether it was let in. */
+  /** Whether the acquire succeeded. */
   @Operation
   public boolean use() {
     if (!uses.tryAcquire()) {
@@ -28,14 +31,14 @@ public class RefCountLinearizabilityTest {
     return true;
   }
 
-  /** May come from several threads. */
+  /** May be called from several threads. */
   @Operation
   public void close() {
     closed = true;
     uses.close();
   }
 
-  /** In the end it is freed if it was closed, and only once. */
+  /** At the end, it has been freed exactly once if it was closed. */
   @Validate
   public void validate() {
     if (freed.get() != (closed ? 1 : 0)) {
@@ -43,7 +46,7 @@ public class RefCountLinearizabilityTest {
     }
   }
 
-  /** What it is to look like. */
+  /** The sequential specification. */
   public static final class Sequential {
     private boolean closed;
 
@@ -57,7 +60,7 @@ public class RefCountLinearizabilityTest {
   }
 
   @Test
-  void users_besideClosing_areLinearizable() {
+  void users_concurrentWithClose_areLinearizable() {
     Linearizability.check(RefCountLinearizabilityTest.class, Sequential.class);
   }
 }

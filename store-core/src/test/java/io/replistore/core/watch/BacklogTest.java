@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What may wait for one watcher. */
+/** The limits on one watcher's backlog. */
 final class BacklogTest {
   private static final Bytes KEY = Bytes.utf8("k");
   private static final int HALF = (int) Backlog.BYTES_MAX / 2;
@@ -38,7 +38,7 @@ final class BacklogTest {
   }
 
   @Test
-  void offer_asManyEventsAsMayBe_takesNoMore() {
+  void offer_eventLimitReached_isRejected() {
     assertThat(backlog.offer(events(3, 0))).isTrue();
     assertThat(backlog.offer(events(2, 0))).isFalse();
     assertThat(backlog.offer(events(1, 0))).isTrue();
@@ -46,7 +46,7 @@ final class BacklogTest {
   }
 
   @Test
-  void offer_asManyBytesAsMayBe_takesNoMore() {
+  void offer_byteLimitReached_isRejected() {
     assertThat(backlog.offer(events(1, HALF - 1))).isTrue();
     assertThat(backlog.offer(events(1, HALF))).isFalse();
     assertThat(backlog.offer(events(1, HALF - 1))).isTrue();
@@ -62,13 +62,13 @@ final class BacklogTest {
   }
 
   @Test
-  void offer_whenNothingWaits_takesAnySize() {
+  void offer_emptyBacklog_acceptsAnySize() {
     assertThat(backlog.offer(events(5, HALF))).isTrue();
     assertThat(backlog.offer(events(1, 0))).isFalse();
   }
 
   @Test
-  void takeRequests_nothingRequestedOrNotThere_false() {
+  void takeRequests_nothingRequestedOrRevisionNotReached_false() {
     assertThat(backlog.takeRequests(100)).isFalse();
     backlog.requestProgress(5);
     assertThat(backlog.takeRequests(4)).isFalse();
@@ -77,7 +77,7 @@ final class BacklogTest {
   }
 
   @Test
-  void takeRequests_betweenFirstAndLast_respondsBothInTheirTime() {
+  void takeRequests_betweenFirstAndLast_respondsToEachAtItsRevision() {
     backlog.requestProgress(5);
     backlog.requestProgress(7);
     backlog.requestProgress(9);
@@ -89,7 +89,7 @@ final class BacklogTest {
   }
 
   @Test
-  void poll_makesSpace() {
+  void poll_freesSpace() {
     backlog.offer(events(4, HALF));
     assertThat(backlog.poll()).isNotNull();
     assertThat(backlog.offer(events(1, HALF - 1))).isTrue();

@@ -18,14 +18,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store's past on the heap, for tests: it makes the events of puts and deletes, serves them in
- * pages, and keeps what it compacts for a checker to look at. Safe for any number of threads.
+ * An in-memory event history. It creates events for puts and deletes, serves them in pages, and
+ * retains compacted events for a checker. Thread-safe.
  */
 final class FakeEventHistory implements EventHistory {
   private static final long NONE = -1;
 
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, all below.
+  // All fields below are guarded by lock.
   private final NavigableMap<Long, List<Event>> log = new TreeMap<>();
   private final Map<Bytes, KeyValue> state = new HashMap<>();
   private long current = 1;
@@ -36,7 +36,7 @@ final class FakeEventHistory implements EventHistory {
   private Runnable afterRead = () -> {};
   private long notifiedNext = NONE;
 
-  /** One change: {@code value} null deletes. */
+  /** One change; a null {@code value} is a delete. */
   record Change(String key, @Nullable String value) {}
 
   static Change put(String key, String value) {
@@ -91,7 +91,7 @@ final class FakeEventHistory implements EventHistory {
     return new KeyValue(key, value, created, now, version, LeaseId.NONE);
   }
 
-  /** Everything below {@code revision} cannot be read any more. */
+  /** Makes everything below {@code revision} unreadable. */
   void compact(long revision) {
     lock.lock();
     try {
@@ -101,7 +101,7 @@ final class FakeEventHistory implements EventHistory {
     }
   }
 
-  /** How many changes a page looks at. */
+  /** The number of changes that a page scans. */
   void scanMax(int changes) {
     lock.lock();
     try {
@@ -111,7 +111,7 @@ final class FakeEventHistory implements EventHistory {
     }
   }
 
-  /** Lets every read fail, until null is given. */
+  /** Makes every read fail; null resets this. */
   void failWith(@Nullable RuntimeException exception) {
     lock.lock();
     try {
@@ -132,8 +132,8 @@ final class FakeEventHistory implements EventHistory {
   }
 
   /**
-   * Lets the next call of {@link #currentRevision} return {@code revision}, as to a thread that was
-   * held up since.
+   * Makes the next call of {@link #currentRevision} return {@code revision}, as if the calling
+   * thread had been paused.
    */
   void notifyNext(long revision) {
     lock.lock();
@@ -231,7 +231,7 @@ final class FakeEventHistory implements EventHistory {
     return lost ? new Event(event.type(), event.keyValue(), Previous.COMPACTED, null) : event;
   }
 
-  /** What happened from {@code from} to {@code to}, both inclusive, also if it was compacted. */
+  /** The events from {@code from} to {@code to}, both inclusive, even if compacted. */
   List<Event> everything(KeyRange range, long from, long to) {
     lock.lock();
     try {

@@ -32,7 +32,7 @@ final class HubFixture {
     hub = hub(history, executor, ticker, backlogEventsMax, waitingBytesMax);
   }
 
-  /** A hub whose watchers all have their turns on {@code executor}. */
+  /** A hub that runs all its watchers on {@code executor}. */
   static WatchHub hub(
       EventHistory history, Executor executor, Ticker ticker, int backlogEventsMax) {
     return hub(history, executor, ticker, backlogEventsMax, 64L << 20);
@@ -83,7 +83,9 @@ final class HubFixture {
     return history.currentRevision();
   }
 
-  /** Hands out a commit as an apply thread does that asked before it collected the events. */
+  /**
+   * Publishes a commit like an apply thread that queried the hub before it collected the events.
+   */
   void publish(boolean wanted, boolean previous, List<Event> events) {
     List<Event> collected =
         previous ? events : events.stream().map(EventFilter::withoutPrevious).toList();

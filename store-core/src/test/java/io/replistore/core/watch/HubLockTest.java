@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class HubLockTest {
   private final HubLock lock = new HubLock();
 
-  /** A virtual thread that was woken may get no carrier for long. */
+  /** A woken virtual thread may wait a long time for a carrier. */
   @Test
   void runAsStore_lockIsFree_doesNotWaitForTheNextInLineToWake() throws InterruptedException {
     boolean wasFirst = false;

@@ -24,7 +24,7 @@ final class IntervalTreeTest {
   }
 
   @Test
-  void find_keyAtBounds_startIsInEndIsNot() {
+  void find_keyAtBounds_includesStartAndExcludesEnd() {
     add(range("b", "d"));
 
     assertThat(at("a")).isEmpty();
@@ -44,7 +44,7 @@ final class IntervalTreeTest {
   }
 
   @Test
-  void find_longRangeFarLeft_notCutOffByShortOnes() {
+  void find_longRangeFarLeft_isNotHiddenByShortOnes() {
     add(range("a", "z"));
     for (char c = 'b'; c < 'y'; c++) {
       add(range("" + c, c + "1"));
@@ -92,7 +92,7 @@ final class IntervalTreeTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void randomChanges_everySearch_asNaiveScan(long seed) {
+  void randomChanges_everySearch_matchesANaiveScan(long seed) {
     Random random = new Random(seed);
     Map<KeyRange, String> model = new HashMap<>();
     for (int step = 0; step < 2_000; step++) {

@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Runs tasks when a test says so, on the test's thread. Not safe for several threads. */
+/** Runs tasks on demand, on the test's thread. Not thread-safe. */
 final class LaterExecutor implements Executor {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private boolean rejecting;
@@ -37,7 +37,7 @@ final class LaterExecutor implements Executor {
     int count = 0;
     while (runOne()) {
       if (++count > 1_000_000) {
-        throw new AssertionError("the tasks do not come to an end");
+        throw new AssertionError("the tasks do not terminate");
       }
     }
   }

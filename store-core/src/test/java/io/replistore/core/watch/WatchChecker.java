@@ -16,11 +16,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares all that one watcher is told with what happened: filter, ordered, unique, atomic,
- * reliable, resumable, bookmarkable, previous entries, and that the last call is the last.
+ * Checks one watcher's signals against the history: filtering, order, uniqueness, atomicity,
+ * reliability, resumption, progress, previous entries, and no call after the final one.
  *
- * <p>One rule says most of it: a signal up to revision {@code R} carries exactly the wanted events
- * between what was covered before and {@code R}.
+ * <p>The main rule: a signal up to revision {@code R} carries exactly the matching events between
+ * the previously covered revision and {@code R}.
  */
 final class WatchChecker implements WatchListener {
   private final FakeEventHistory history;
@@ -46,7 +46,7 @@ final class WatchChecker implements WatchListener {
     }
   }
 
-  /** The registration returned when {@code revision} was the newest: later events must come. */
+  /** The registration returned at {@code revision}, so all later events must be delivered. */
   void registeredBy(long revision) {
     registeredBy = revision;
   }
@@ -94,7 +94,9 @@ final class WatchChecker implements WatchListener {
     covered = upTo;
   }
 
-  /** Without a start the first signal shows where the watcher began: at its registration. */
+  /**
+   * Without a start revision, the first signal shows the revision at which the watcher registered.
+   */
   private void coverFirst(List<Event> events, long upTo) {
     long first = events.isEmpty() ? upTo + 1 : events.get(0).revision().value();
     covered = Math.min(first - 1, registeredBy);
@@ -129,7 +131,7 @@ final class WatchChecker implements WatchListener {
     }
   }
 
-  /** Whether the watcher has ended or been told all that it wants up to {@code revision}. */
+  /** Whether the watcher has ended or received all matching events up to {@code revision}. */
   boolean isCompleteUpTo(long revision) {
     long from = covered < 0 ? Math.min(registeredBy, revision) + 1 : covered + 1;
     return end != null || wanted(from, revision).isEmpty();

@@ -43,7 +43,7 @@ final class WatchHubCatchUpTest {
   }
 
   @Test
-  void caughtUp_syncedAgain_historyNotReadAnyMore() {
+  void caughtUp_syncedAgain_stopsReadingHistory() {
     store.watchAll(WatchOptions.DEFAULT, seen);
     List<String> expected = new ArrayList<>(putMany(2, 20));
     store.run();
@@ -87,7 +87,7 @@ final class WatchHubCatchUpTest {
   }
 
   @Test
-  void historyAheadOfTheHub_commitNotifiedLater_notRepeated() {
+  void historyAheadOfTheHub_commitPublishedLater_notRepeated() {
     putMany(2, 3);
     store.watchAll(HubFixture.from(2), seen);
     var events = store.history.append(FakeEventHistory.put("k", "4"));
@@ -169,7 +169,7 @@ final class WatchHubCatchUpTest {
   }
 
   @Test
-  void historyNotReadableNow_triesAgain() {
+  void historyTemporarilyUnreadable_retries() {
     putMany(2, 3);
     store.history.failWith(new UnavailableException("a snapshot is being installed"));
     store.watchAll(HubFixture.from(2), seen);
@@ -184,7 +184,7 @@ final class WatchHubCatchUpTest {
   }
 
   @Test
-  void historyNotReadableNow_closeDoesNotWaitForTheNextTry() {
+  void historyTemporarilyUnreadable_closeDoesNotWaitForTheRetry() {
     putMany(2, 3);
     store.history.failWith(new UnavailableException("a snapshot is being installed"));
     var watcher = store.watchAll(HubFixture.from(2), seen);
@@ -211,7 +211,7 @@ final class WatchHubCatchUpTest {
   }
 
   @Test
-  void manySlowWatchers_everyoneGetsEverythingOnce() {
+  void manySlowWatchers_eachGetsEveryEventOnce() {
     List<WatchRecorder> recorders = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
       recorders.add(new WatchRecorder());
@@ -229,7 +229,7 @@ final class WatchHubCatchUpTest {
     assertThat(recorders).allSatisfy(r -> assertThat(r.texts()).isEqualTo(expected));
   }
 
-  /** Puts "k" at each revision from {@code first} to {@code last}; what a watcher should see. */
+  /** Puts "k" at each revision from {@code first} to {@code last}; returns the expected events. */
   private List<String> putMany(long first, long last) {
     List<String> expected = new ArrayList<>();
     for (long revision = first; revision <= last; revision++) {

@@ -15,13 +15,13 @@ import java.util.concurrent.Executors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Turns on the dispatcher: one watcher does not hold up another, refusals are survived. */
+/** Dispatching: one watcher does not delay another, and rejected tasks are retried. */
 final class WatchHubDispatchTest {
   private final HubFixture store = new HubFixture();
   private final WatchRecorder seen = new WatchRecorder();
 
   @Test
-  void blockedListener_othersResume() {
+  void blockedListener_othersContinue() {
     CountDownLatch resume = new CountDownLatch(1);
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try (WatchHub hub = HubFixture.hub(store.history, threads, store.ticker, 1000)) {
@@ -43,7 +43,7 @@ final class WatchHubDispatchTest {
   }
 
   @Test
-  void dispatcherRejects_triesAgain() {
+  void dispatcherRejects_retries() {
     store.watchAll(WatchOptions.DEFAULT, seen);
     store.executor.reject(true);
     store.put("a", "1");
@@ -57,7 +57,7 @@ final class WatchHubDispatchTest {
   }
 
   @Test
-  void dispatcherGone_hubCloseStillEndsEveryone() {
+  void dispatcherShutDown_hubCloseStillEndsAllWatchers() {
     store.watchAll(WatchOptions.DEFAULT, seen);
     store.put("a", "1");
     store.executor.dropAll();
@@ -68,7 +68,7 @@ final class WatchHubDispatchTest {
   }
 
   @Test
-  void fairness_manySignals_othersInBetween() {
+  void fairness_manySignals_othersAreInterleaved() {
     HubFixture wide = new HubFixture(10_000);
     List<String> order = new ArrayList<>();
     Watcher chatty = wide.watch(KeyRange.single("a"), signal -> order.add("chatty"));
@@ -86,7 +86,7 @@ final class WatchHubDispatchTest {
 
   @Test
   void listenerRunsTheDispatcher_othersAreServed() {
-    // A call that waits inside a listener of a store without threads can only go on like this.
+    // On a store without threads, a call that blocks inside a listener can progress only this way.
     store.watch(
         KeyRange.single("a"),
         signal -> {

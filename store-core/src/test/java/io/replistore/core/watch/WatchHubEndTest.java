@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** how watchers end (S7_19). */
+/** How watchers end (S7_19). */
 final class WatchHubEndTest {
   private final HubFixture store = new HubFixture();
   private final WatchRecorder seen = new WatchRecorder();
@@ -106,7 +106,7 @@ final class WatchHubEndTest {
   }
 
   @Test
-  void listenerThrowsInThePast_endsWithTheCause() {
+  void listenerThrowsDuringCatchUp_endsWithTheCause() {
     AssertionError cause = new AssertionError("listener");
     store.put("a", "1");
     WatchRecorder failing = throwing(cause);
@@ -166,7 +166,7 @@ final class WatchHubEndTest {
   }
 
   @Test
-  void hubClose_dispatcherHasNoThread_endsEveryoneBeforeItReturns() {
+  void hubClose_dispatcherHasNoThread_endsAllWatchersBeforeItReturns() {
     List<Watcher> watchers = new ArrayList<>();
     watchers.add(store.watchAll(WatchOptions.DEFAULT, seen));
     watchers.add(store.watchAll(HubFixture.from(100), seen));
@@ -184,7 +184,7 @@ final class WatchHubEndTest {
   }
 
   @Test
-  void hubClose_fromInsideAListener_returnsAndEveryoneEnds() {
+  void hubClose_fromInsideAListener_returnsAndAllWatchersEnd() {
     WatchRecorder closing =
         new WatchRecorder(
             signal -> {

@@ -10,7 +10,7 @@ import io.replistore.api.watch.WatchSignal.Compacted;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** No gap where the commits have one: snapshots (S7_22), and commits whose events are missing. */
+/** Watchers see no gap after a snapshot (S7_22), or after a commit whose events are missing. */
 final class WatchHubGapTest {
   private final HubFixture store = new HubFixture();
   private final WatchRecorder seen = new WatchRecorder();
@@ -74,7 +74,7 @@ final class WatchHubGapTest {
   }
 
   @Test
-  void registeredAfterApplyRequestedEvents_eventReadFromHistory() {
+  void registeredAfterApplyQueriedTheHub_eventReadFromHistory() {
     boolean wanted = store.hub.wantsEvents();
     assertThat(wanted).isFalse();
     store.watchAll(WatchOptions.DEFAULT, seen);
@@ -88,7 +88,7 @@ final class WatchHubGapTest {
   }
 
   @Test
-  void commitsNotNotifiedWhileNobodyWatched_noGap() {
+  void commitsUnpublishedWithoutWatchers_noGap() {
     store.put("a", "2");
     store.history.append(FakeEventHistory.put("a", "3"));
     store.history.append(FakeEventHistory.put("a", "4"));

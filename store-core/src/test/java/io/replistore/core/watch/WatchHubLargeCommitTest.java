@@ -64,7 +64,7 @@ final class WatchHubLargeCommitTest {
         .containsExactly("1", "2");
   }
 
-  /** A watcher that caught up while the commit was handed over had missed a part of it. */
+  /** A watcher that caught up while the commit was being published used to miss part of it. */
   @Test
   void onLargeCommit_watcherCatchesUpMeanwhile_losesNothing() {
     store.put("a", "1");
@@ -89,10 +89,10 @@ final class WatchHubLargeCommitTest {
     assertThat(ofRange.texts()).isEqualTo(late.texts());
   }
 
-  /** The part with its key had been offered, and its thread did not know of the commit yet. */
+  /** The part with its key was already offered, and its thread had not seen the commit yet. */
   @Test
-  void onLargeCommit_watcherComesBetweenTheParts_losesNothing() {
-    store.watch(KeyRange.single("z"), ofOther); // for nobody, no part would be read
+  void onLargeCommit_watcherRegistersBetweenTheParts_losesNothing() {
+    store.watch(KeyRange.single("z"), ofOther); // without a watcher, no part would be read
     store.history.scanMax(1);
     store.history.afterRead(
         () -> {

@@ -15,20 +15,20 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Threads that open and close watchers without a pause hold up neither commits nor last calls. */
+/** Threads that continuously open and close watchers delay neither commits nor final calls. */
 final class WatchHubLockTest {
   private final FakeEventHistory history = new FakeEventHistory();
   private final LaterExecutor executor = new LaterExecutor();
   private final WatchRecorder seen = new WatchRecorder();
   private final List<Thread> threads = new ArrayList<>();
 
-  /** Whoever opens a watcher asks for the time, and keeps the hub's lock until it is told. */
+  /** Opening a watcher reads this clock, and holds the hub's lock until the clock returns. */
   private volatile CountDownLatch time = new CountDownLatch(0);
 
   private final WatchHub hub = HubFixture.hub(history, executor, new StoppedTicker(), 100);
 
   @AfterEach
-  void letAllEnd() throws InterruptedException {
+  void releaseAllThreads() throws InterruptedException {
     time.countDown();
     for (Thread thread : threads) {
       thread.join();
@@ -43,7 +43,7 @@ final class WatchHubLockTest {
     }
     List<Event> events = history.append(FakeEventHistory.put("a", "1"));
     startAndAwaitWaiting(() -> hub.onCommit(2, events));
-    letAllEnd();
+    releaseAllThreads();
     executor.runAll();
 
     // Only the watcher that was being opened is older than the commit.

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What waits for all watchers together is limited, however little waits for each. */
+/** The total backlog of all watchers is limited, however small each one is. */
 final class WatchHubOldEventsTest {
   private static final int WATCHERS = 200;
   private static final String VALUE = "v".repeat(1000);
 
-  /** Room for about ten events. */
+  /** Space for about ten events. */
   private final HubFixture store = new HubFixture(100, 12_000);
 
   private final List<WatchRecorder> seen = new ArrayList<>();
@@ -27,7 +27,7 @@ final class WatchHubOldEventsTest {
   }
 
   @Test
-  void manySuspended_oneEventForEach_onlyTheNewestAreHeld_allCome() {
+  void manySuspended_oneEventEach_buffersOnlyTheNewestAndDeliversAll() {
     for (int i = 0; i < WATCHERS; i++) {
       watch(KeyRange.single("k" + i));
     }
@@ -62,7 +62,7 @@ final class WatchHubOldEventsTest {
   }
 
   @Test
-  void eventsThatNobodyWatches_doNotCount() {
+  void unwatchedEvents_doNotCount() {
     watch(KeyRange.single("k"));
     store.put("k", "1");
     for (int i = 0; i < 100; i++) {
@@ -74,7 +74,7 @@ final class WatchHubOldEventsTest {
   }
 
   @Test
-  void progressRequested_thenTooOld_isNotifiedAfterTheEvents() {
+  void progressRequested_thenTooOld_isDeliveredAfterTheEvents() {
     watch(KeyRange.single("k"));
     watch(KeyRange.single("other"));
     store.put("k", "1");
@@ -107,7 +107,7 @@ final class WatchHubOldEventsTest {
 
   /** A blocked thread is replaced, so all listeners may run at once. */
   @Test
-  void manyListenersThatRunAtOnce_holdFewPagesOfTheHistory_allGetAll() {
+  void manyConcurrentListeners_holdFewHistoryPages_andReceiveEverything() {
     HubFixture small = new HubFixture(100, 4 * CatchUpBudget.UNREAD_BYTES);
     for (int i = 0; i < 10; i++) {
       small.history.append(
@@ -135,9 +135,9 @@ final class WatchHubOldEventsTest {
     assertThat(seen).allSatisfy(one -> assertThat(one.events()).hasSize(10));
   }
 
-  /** Otherwise their place would stay empty for as long as another listener is blocked. */
+  /** Otherwise their slot would stay unused for as long as another listener is blocked. */
   @Test
-  void waitForSpace_theFirstNeedItNoMore_theNextOneReads() {
+  void waitForSpace_firstWaitersNoLongerNeedIt_theNextOneReads() {
     HubFixture small = new HubFixture(100, 2 * CatchUpBudget.UNREAD_BYTES);
     small.history.append(
         FakeEventHistory.put("k", "v".repeat((int) CatchUpBudget.UNREAD_BYTES - 1)));
@@ -153,7 +153,7 @@ final class WatchHubOldEventsTest {
     small.watchAll(
         HubFixture.from(2),
         signal -> {
-          small.run(); // those that find no room
+          small.run(); // the watchers that find no space
           watchers.get(0).suspend();
           watchers.get(1).close();
         });

@@ -8,7 +8,7 @@ import io.replistore.api.watch.WatchOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Entries before the change (S7_14, D9). */
+/** Previous entries (S7_14, D9). */
 final class WatchHubPreviousTest {
   private static final WatchOptions WITH_PREVIOUS = WatchOptions.DEFAULT.withPrevious();
 
@@ -31,7 +31,7 @@ final class WatchHubPreviousTest {
   }
 
   @Test
-  void notRequested_notRequestedAndSharedAmongWatchers() {
+  void notRequested_isMarkedSoAndEventsAreShared() {
     WatchRecorder one = new WatchRecorder();
     WatchRecorder two = new WatchRecorder();
     store.watchAll(WITH_PREVIOUS, seen);
@@ -57,7 +57,7 @@ final class WatchHubPreviousTest {
   }
 
   @Test
-  void registeredAfterApplyRequested_takesThatCommitFromHistory() {
+  void registeredAfterApplyQueriedTheHub_readsThatCommitFromHistory() {
     store.put("a", "1");
     store.watchAll(WatchOptions.DEFAULT, new WatchRecorder());
     boolean previous = store.hub.wantsPrevious();
@@ -75,7 +75,7 @@ final class WatchHubPreviousTest {
   }
 
   @Test
-  void D9_compactedBeforeTheWatcherCame_reportedSo() {
+  void D9_compactedBeforeTheWatcherRegistered_isReportedAsCompacted() {
     store.put("a", "1");
     store.put("a", "2");
     store.put("a", "3");

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Progress by itself and on request (S7_16 to S7_18, D11). */
+/** Periodic and requested progress notifications (S7_16 to S7_18, D11). */
 final class WatchHubProgressTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -38,7 +38,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void S7_16_eventsSent_intervalBeginsAnew() {
+  void S7_16_eventsSent_intervalRestarts() {
     watch("k", WatchOptions.DEFAULT.progressEvery(SECOND));
     advance(Duration.ofMillis(600));
     store.put("k", "1");
@@ -105,7 +105,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_requestWhenIdle_respondedWithTheHead() {
+  void D11_requestWhenIdle_respondsWithTheHead() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     store.put("other", "1");
     watcher.requestProgress();
@@ -116,7 +116,7 @@ final class WatchHubProgressTest {
 
   /** The apply thread makes a commit readable before it hands it to the hub. */
   @Test
-  void D11_requestBetweenReadableAndHandedOut_respondedAfterThat() {
+  void D11_requestBetweenReadableAndPublished_respondsAfterPublishing() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     var unrelated = store.history.append(FakeEventHistory.put("other", "1"));
     watcher.requestProgress();
@@ -135,7 +135,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_requestBetweenReadableAndHandedOut_whileBehind_responded() {
+  void D11_requestBetweenReadableAndPublished_whileBehind_responds() {
     store.put("other", "1");
     Watcher watcher = watch("k", HubFixture.from(1));
     List<Event> unrelated = new ArrayList<>();
@@ -153,7 +153,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void S7_17_requestWithEventsWaiting_respondedBehindThem() {
+  void S7_17_requestWithEventsWaiting_respondsAfterThem() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     store.put("k", "1");
     store.put("other", "1");
@@ -165,14 +165,14 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_requestWhenBehind_respondedOnceThere() {
+  void D11_requestWhenBehind_respondsAfterCatchingUp() {
     store.history.scanMax(2);
     for (int i = 2; i <= 9; i++) {
       store.put("k", "" + i);
     }
     Watcher watcher = watch("k", HubFixture.from(2));
     watcher.requestProgress();
-    // A second one, later, must not hold up the first.
+    // A later request must not delay the first.
     store.history.afterRead(
         () -> {
           store.put("k", "more");
@@ -192,7 +192,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_requestAfterFallingBehind_responded() {
+  void D11_requestAfterFallingBehind_responds() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     for (int i = 2; i <= 12; i++) {
       store.put("k", "" + i);
@@ -205,7 +205,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_startInTheFuture_respondedJustBeforeTheStart() {
+  void D11_startInTheFuture_respondsJustBeforeTheStart() {
     Watcher watcher = watch("k", HubFixture.from(5));
     watcher.requestProgress();
     store.put("k", "2");
@@ -219,7 +219,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void requestsWithoutEnd_listenerSlow_boundedSignals() {
+  void endlessRequests_listenerSlow_boundedSignals() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     for (int i = 0; i < 1000; i++) {
       watcher.requestProgress();
@@ -256,7 +256,7 @@ final class WatchHubProgressTest {
   }
 
   private void advance(Duration duration) {
-    // In small steps, since what falls due is delivered on the way.
+    // Advances in small steps, delivering due signals after each.
     for (Duration left = duration; !left.isZero(); ) {
       Duration step = left.compareTo(SECOND) > 0 ? SECOND : left;
       store.ticker.advance(step);
@@ -276,7 +276,7 @@ final class WatchHubProgressTest {
     return kinds;
   }
 
-  /** No event comes at or below a progress before it, and none goes back. */
+  /** No event is at or below an earlier progress revision, and revisions never decrease. */
   private void assertBookmarkable() {
     long delivered = 0;
     for (WatchSignal signal : seen.signals()) {

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random commits, registrations, closings, compactions, snapshots and time on one thread, with each
- * watcher checked at each signal. The seed says it all.
+ * Random commits, registrations, closes, compactions, snapshots and clock advances on one thread.
+ * Every signal of every watcher is checked. The seed determines the run.
  */
 @Tag("heavy")
 final class WatchHubSimulationTest {
@@ -36,7 +36,7 @@ final class WatchHubSimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void randomSteps_everyWatcherNotifiedExactlyWhatHappened(long seed) {
+  void randomSteps_everyWatcherReceivesExactlyItsEvents(long seed) {
     random = new Random(seed);
     store.history.scanMax(1 + random.nextInt(6));
     try {
@@ -73,7 +73,7 @@ final class WatchHubSimulationTest {
     runs.removeIf(run -> run.watcher().isEnded());
   }
 
-  /** Asks, lets others come in between, collects some revisions, and tells the hub. */
+  /** Queries the hub, lets other steps interleave, collects some revisions, and publishes them. */
   private void commit() {
     List<Event> events = new ArrayList<>();
     for (int count = 1 + random.nextInt(3); count > 0; count--) {
@@ -148,7 +148,7 @@ final class WatchHubSimulationTest {
     return runs.get(random.nextInt(runs.size()));
   }
 
-  /** Once nothing goes on any more, every watcher is complete or was told why not. */
+  /** Once idle, every watcher has received all its events or a final signal with the reason. */
   private void finish() {
     store.run();
     long newest = store.history.currentRevision();

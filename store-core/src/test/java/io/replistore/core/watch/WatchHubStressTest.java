@@ -31,9 +31,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Real threads: commits, registrations, closings and slow listeners at once, every signal checked.
  */
-@SuppressWarnings("ThreadPriorityCheck") // yielding lets others come between, whatever the order
+@SuppressWarnings("ThreadPriorityCheck") // yielding lets other threads interleave in any order
 final class WatchHubStressTest {
-  /** How many watchers each of two clients registers; commits go on until the last. */
+  /**
+   * The number of watchers that each of two clients registers. Commits continue until the last one.
+   */
   private static final int REGISTRATIONS = 40;
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -57,7 +59,7 @@ final class WatchHubStressTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void everythingAtOnce_everyWatcherNotifiedExactlyWhatHappened(long seed) throws Exception {
+  void everythingAtOnce_everyWatcherReceivesExactlyItsEvents(long seed) throws Exception {
     List<Future<?>> clients = new ArrayList<>();
     for (int i = 1; i <= 2; i++) {
       Random random = new Random(seed * 1000 + i);
@@ -107,7 +109,7 @@ final class WatchHubStressTest {
   }
 
   @Test
-  void closingTheHub_whileAllContinues_everyWatcherEndsOnce() throws Exception {
+  void closingTheHub_underLoad_everyWatcherEndsOnce() throws Exception {
     for (int round = 0; round < 30; round++) {
       WatchHub closing = HubFixture.hub(history, dispatcher, ticker, 16);
       List<WatchRecorder> recorders = new ArrayList<>();
@@ -199,7 +201,7 @@ final class WatchHubStressTest {
     return new Run(watcher, checker);
   }
 
-  /** A listener that takes as long as a good number of commits. */
+  /** A listener that is as slow as many commits. */
   private WatchListener slow(WatchChecker checker) {
     return signal -> {
       checker.onSignal(signal);

@@ -17,7 +17,7 @@ final class WatchHubSuspendTest {
   private final WatchRecorder seen = new WatchRecorder();
 
   @Test
-  void suspended_fewChanges_comeAfterResume() {
+  void suspended_fewChanges_areDeliveredAfterResume() {
     Watcher watcher = store.watchAll(WatchOptions.DEFAULT, seen);
     store.run();
     watcher.suspend();
@@ -32,7 +32,7 @@ final class WatchHubSuspendTest {
   }
 
   @Test
-  void suspended_moreThanTheBacklogTakes_comesFromTheHistoryAfterResume() {
+  void suspended_backlogOverflows_readsTheHistoryAfterResume() {
     Watcher watcher = store.watchAll(WatchOptions.DEFAULT, seen);
     watcher.suspend();
     List<String> expected = new ArrayList<>(putMany(2, 40));
@@ -59,7 +59,7 @@ final class WatchHubSuspendTest {
   }
 
   @Test
-  void resumed_nothingHasHappened_takesNoTurn() {
+  void resumed_noEvents_isNotDispatched() {
     Watcher watcher = store.watchAll(WatchOptions.DEFAULT, seen);
     store.run();
     watcher.suspend();

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a watcher is told, by the statements of the semantics (S7). */
+/** The signals that a watcher receives, by the rules in section S7 of the semantics. */
 final class WatchHubTest {
   private final HubFixture store = new HubFixture();
   private final WatchRecorder seen = new WatchRecorder();
@@ -28,7 +28,7 @@ final class WatchHubTest {
   }
 
   @Test
-  void S7_4_noStart_onlyWhatComesAfter() {
+  void S7_4_noStart_onlyLaterEvents() {
     store.put("a", "old");
     store.watch(KeyRange.single("a"), seen);
     store.put("a", "new");

@@ -11,7 +11,7 @@ import io.replistore.core.time.ManualTicker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** On whose threads a watcher is called. */
+/** Which threads call a watcher's listener. */
 class WatchLanesTest {
   private final FakeEventHistory history = new FakeEventHistory();
   private final LaterExecutor own = new LaterExecutor();
@@ -37,7 +37,7 @@ class WatchLanesTest {
   }
 
   @Test
-  void watchers_thatKeepUp_areCalledWhereTheyBelong() {
+  void watchers_thatKeepUp_areCalledOnTheirOwnExecutor() {
     WatchRecorder ofLibrary = new WatchRecorder();
     WatchRecorder ofApplication = new WatchRecorder();
     hub.registerOwn(KeyRange.all(), WatchOptions.DEFAULT, ofLibrary);
@@ -52,7 +52,7 @@ class WatchLanesTest {
   }
 
   @Test
-  void watcher_farBehind_takesNoTurnFromThoseThatKeepUp() {
+  void watcher_farBehind_doesNotDelayThoseThatKeepUp() {
     for (int i = 0; i < 1000; i++) {
       commit();
     }
@@ -71,9 +71,9 @@ class WatchLanesTest {
     assertThat(late.events()).hasSize(1001);
   }
 
-  /** Nothing else happens that would have the queue run in which its last turn waits. */
+  /** Nothing else would run the queue that holds its final call. */
   @Test
-  void watcher_closedWhileItCannotRead_receivesOfItAtOnce() {
+  void watcher_closedWhileItCannotRead_isNotifiedAtOnce() {
     for (int i = 0; i < 1000; i++) {
       commit();
     }

@@ -6,7 +6,7 @@ import io.replistore.api.watch.WatchSignal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Keeps the signals of one watcher, and can be told to do something at each. */
+/** Records one watcher's signals, and can run an action on each. */
 final class WatchRecorder implements WatchListener {
   private final List<WatchSignal> signals = new CopyOnWriteArrayList<>();
   private final WatchListener also;
@@ -15,7 +15,7 @@ final class WatchRecorder implements WatchListener {
     this(signal -> {});
   }
 
-  /** Calls {@code also} after keeping the signal. */
+  /** Calls {@code also} after recording the signal. */
   WatchRecorder(WatchListener also) {
     this.also = also;
   }
@@ -34,7 +34,7 @@ final class WatchRecorder implements WatchListener {
     return signals.stream().flatMap(signal -> signal.events().stream()).toList();
   }
 
-  /** The events as {@code revision:key=value}, of a delete {@code revision:key}. */
+  /** The events as {@code revision:key=value}, or {@code revision:key} for a delete. */
   List<String> texts() {
     return events().stream().map(WatchRecorder::text).toList();
   }

@@ -36,7 +36,7 @@ final class WatcherIndexTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void randomChanges_everyMatch_asNaiveScan(long seed) {
+  void randomChanges_everyMatch_matchesANaiveScan(long seed) {
     Random random = new Random(seed);
     List<HubWatcher> present = new ArrayList<>();
     for (int step = 0; step < 2_000; step++) {
@@ -85,7 +85,7 @@ final class WatcherIndexTest {
     return found;
   }
 
-  /** Ranges of all kinds, with stems of more lengths than there is room for. */
+  /** Ranges of all kinds, with more distinct stem lengths than the index supports. */
   private static KeyRange randomRange(Random random) {
     Bytes key = randomKey(random, 24);
     return switch (random.nextInt(4)) {

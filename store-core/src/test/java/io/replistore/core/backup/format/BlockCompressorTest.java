@@ -18,7 +18,7 @@ class BlockCompressorTest {
   }
 
   @Test
-  void compress_worthIt_dependsOnTheBlockAlone() {
+  void compress_decision_dependsOnlyOnTheBlock() {
     try (BlockCompressor one = new BlockCompressor();
         BlockCompressor other = new BlockCompressor()) {
       for (int i = 0; i < 10; i++) {
@@ -33,7 +33,7 @@ class BlockCompressorTest {
   }
 
   @Test
-  void compress_shortBlock_isLeftAsItIs() {
+  void compress_shortBlock_isNotCompressed() {
     try (BlockCompressor compressor = new BlockCompressor()) {
       assertThat(compressor.compress(TEXT, 1_000)).isNull();
     }

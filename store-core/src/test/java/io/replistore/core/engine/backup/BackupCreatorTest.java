@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Backups of a store that is used, and that fail. */
+/** Backups of a store under load, and backups that fail. */
 class BackupCreatorTest {
   @TempDir Path directory;
 
@@ -46,7 +46,7 @@ class BackupCreatorTest {
     return store;
   }
 
-  /** A target where the first write lasts until it is let go. */
+  /** A target whose first write blocks until it is released. */
   private static final class Blocking extends OutputStream {
     final CountDownLatch begun = new CountDownLatch(1);
     final CountDownLatch resume = new CountDownLatch(1);
@@ -114,7 +114,7 @@ class BackupCreatorTest {
   }
 
   @Test
-  void backup_thatFails_leavesTheOneBefore() throws Exception {
+  void backup_thatFails_keepsThePreviousBackup() throws Exception {
     try (ReplicatedStore store = open(false)) {
       Path file = directory.resolve("backup");
       store.maintenance().backup(file);
@@ -145,7 +145,7 @@ class BackupCreatorTest {
     }
   }
 
-  /** As clients of object stores do. */
+  /** Object store clients throw such exceptions. */
   @Test
   void backup_toStreamThatThrowsAnyException_reportsIt() {
     OutputStream rejecting =

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Backups that a store makes by itself. */
+/** Scheduled backups. */
 class BackupJobTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
@@ -121,7 +121,7 @@ class BackupJobTest {
   }
 
   @Test
-  void schedule_makesOneAtOnceAndThenOneEachTime() throws Exception {
+  void schedule_backsUpAtOnceAndThenEachInterval() throws Exception {
     store.kv().put("a", "0");
     ScheduledBackups backups = start();
     assertThat(target.list()).hasSize(1);
@@ -149,7 +149,7 @@ class BackupJobTest {
   }
 
   @Test
-  void schedule_afterOpeningAgain_continuesFromTheNewest() throws Exception {
+  void schedule_afterReopening_continuesFromTheNewest() throws Exception {
     start().close();
     clock.advance(Duration.ofMinutes(40));
 
@@ -267,7 +267,7 @@ class BackupJobTest {
   }
 
   @Test
-  void schedule_whenTheTargetFails_raisesTheAlarmAndTriesAgain() throws Exception {
+  void schedule_whenTheTargetFails_raisesTheAlarmAndRetries() throws Exception {
     ScheduledBackups backups = start();
     List<String> good = target.list();
     target.isFull = true;
@@ -290,7 +290,7 @@ class BackupJobTest {
   }
 
   @Test
-  void schedule_whenOldOnesCannotBeDeleted_makesNoMoreThanOtherwise() throws Exception {
+  void schedule_whenOldBackupsCannotBeDeleted_takesNoExtraBackups() throws Exception {
     target.isLocked = true;
     ScheduledBackups backups = start();
     clock.advance(HOUR.multipliedBy(5));
@@ -315,7 +315,7 @@ class BackupJobTest {
   }
 
   @Test
-  void schedule_whenBackupCannotBeReadAgain_keepsTheOlderOnes() throws Exception {
+  void schedule_whenBackupFailsVerification_keepsTheOlderOnes() throws Exception {
     start();
     clock.advance(HOUR.multipliedBy(2));
     List<String> good = target.list();
@@ -332,9 +332,9 @@ class BackupJobTest {
     assertThat(lastFailure()).contains("is truncated");
   }
 
-  /** Whoever looks for the newest one would take it for good. */
+  /** A search for the newest backup would otherwise treat it as valid. */
   @Test
-  void schedule_whenTheFileIsThereButNotGood_deletesIt() throws Exception {
+  void schedule_whenTheWrittenFileIsInvalid_deletesIt() throws Exception {
     start();
     List<String> good = target.list();
 
@@ -356,7 +356,7 @@ class BackupJobTest {
   }
 
   @Test
-  void schedule_whenChangesCannotBeKept_makesWholeBackupsAllTheSame() {
+  void schedule_whenChangesCannotBeSaved_stillTakesFullBackups() {
     target.rejectsChanges = true;
     ScheduledBackups backups =
         store
@@ -376,9 +376,9 @@ class BackupJobTest {
     assertThat(alarms()).isEmpty();
   }
 
-  /** Otherwise nobody would notice before the day on which they are needed. */
+  /** Otherwise the damage would go unnoticed until a restore. */
   @Test
-  void schedule_whenChangesCannotBeReadAgain_keepsThemOnceMore() throws Exception {
+  void schedule_whenChangesFailVerification_savesThemAgain() throws Exception {
     store
         .maintenance()
         .scheduleBackups(target, o -> o.every(HOUR).changesEvery(Duration.ofMinutes(1)));
@@ -398,9 +398,9 @@ class BackupJobTest {
     assertThat(alarms()).isEmpty();
   }
 
-  /** Nobody else would ever begin the next one, and nobody would be told. */
+  /** Otherwise backups would stop silently. */
   @Test
-  void check_noThreadCanBeMade_checksAgain() {
+  void check_threadCreationFails_checksAgain() {
     StarvedExecutor executor = new StarvedExecutor();
     List<String> checks = new ArrayList<>();
     ClusterState follower =

@@ -35,7 +35,7 @@ class CallbacksTest {
   }
 
   @Test
-  void after_threadsOfTheApplicationAreBusy_runsOnThoseOfTheStore() {
+  void after_applicationThreadsAreBusy_runsOnStoreThreads() {
     Executor busy =
         task -> {
           throw new RejectedExecutionException("busy");
@@ -45,7 +45,7 @@ class CallbacksTest {
         Callbacks.ofApplication(busy, tasks::add)
             .after(() -> CompletableFuture.completedFuture("it"), Function.identity());
 
-    assertThat(response).as("not on the thread that has the answer").isNotDone();
+    assertThat(response).as("not on the thread that completes the request").isNotDone();
     tasks.remove().run();
     assertThat(response).isCompletedWithValue("it");
   }

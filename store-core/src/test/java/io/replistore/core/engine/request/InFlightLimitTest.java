@@ -11,7 +11,7 @@ class InFlightLimitTest {
   private final InFlightLimit inFlight = new InFlightLimit("limit", 1);
 
   @Test
-  void admit_tooMany_isRejectedUntilOneGetsAResponse() {
+  void admit_tooMany_isRejectedUntilOneCompletes() {
     CompletableFuture<String> first = new CompletableFuture<>();
     assertThat(inFlight.admit(() -> first)).isNotDone();
 
@@ -23,7 +23,7 @@ class InFlightLimitTest {
   }
 
   @Test
-  void admit_requestThrows_makesSpace() {
+  void admit_requestThrows_freesItsSlot() {
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(
               () ->

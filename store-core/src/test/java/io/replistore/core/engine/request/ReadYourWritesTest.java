@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When an answer of another member is passed on. */
+/** When a response from another member is returned to the caller. */
 class ReadYourWritesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Op.Put PUT =
@@ -54,7 +54,7 @@ class ReadYourWritesTest {
   }
 
   @Test
-  void outcome_appliedBefore_isGivenAtOnce() {
+  void outcome_alreadyApplied_isReturnedAtOnce() {
     state.machine().apply(List.of(new LogEntry(1, 1, new Command.Put(PUT, 0), true)));
     CompletableFuture<Outcome> held = readYourWrites.outcome(putAt(2), TIMEOUT);
 
@@ -62,7 +62,7 @@ class ReadYourWritesTest {
   }
 
   @Test
-  void outcome_whenTheTimeIsOver_isIndeterminate() {
+  void outcome_onTimeout_isIndeterminate() {
     CompletableFuture<Outcome> held = readYourWrites.outcome(putAt(2), TIMEOUT);
 
     ticker.advance(TIMEOUT.minusMillis(1));
@@ -77,7 +77,7 @@ class ReadYourWritesTest {
   }
 
   @Test
-  void outcome_whenTheMemberStops_isGivenAllTheSame() {
+  void outcome_whenTheMemberStops_isStillReturned() {
     CompletableFuture<Outcome> held = readYourWrites.outcome(putAt(2), TIMEOUT);
 
     state.fail(new StoreClosedException());
@@ -86,7 +86,7 @@ class ReadYourWritesTest {
   }
 
   @Test
-  void result_isHeldForWhatIsLeftOfTheTime() {
+  void result_isHeldForTheRemainingTimeout() {
     CompletableFuture<PutResult> response = new CompletableFuture<>();
     CompletableFuture<PutResult> held = readYourWrites.result(response, TIMEOUT);
     ticker.advance(Duration.ofSeconds(3));
@@ -103,7 +103,7 @@ class ReadYourWritesTest {
   }
 
   @Test
-  void result_comesTooLateAndAheadOfThisMember_isNotHeldForEver() {
+  void result_lateAndAheadOfThisMember_isNotHeldForever() {
     CompletableFuture<PutResult> response = new CompletableFuture<>();
     CompletableFuture<PutResult> held = readYourWrites.result(response, TIMEOUT);
     ticker.advance(TIMEOUT.plusMillis(1));
@@ -126,9 +126,9 @@ class ReadYourWritesTest {
     assertThat(held).isCompletedExceptionally();
   }
 
-  /** It was read from what is published, of which the gate hears a moment later. */
+  /** The result comes from the published state, of which the gate is notified slightly later. */
   @Test
-  void result_ofThisMemberItself_waitsForNothing() {
+  void result_fromThisMember_doesNotWait() {
     PutResult own = new PutResult(new Header(state.self(), Revision.of(2), new Term(1)), null);
     CompletableFuture<PutResult> response = CompletableFuture.completedFuture(own);
 

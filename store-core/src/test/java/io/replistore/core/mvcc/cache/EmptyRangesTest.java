@@ -31,7 +31,7 @@ class EmptyRangesTest {
   }
 
   @Test
-  void skip_whereAWalkHasPassedDeletedKeys_beginsWithTheFirstOneThatIsThere() {
+  void skip_afterAScanOverDeletedKeys_startsAtTheFirstExistingKey() {
     delete("queue/1");
     delete("queue/2");
     assertThat(emptyRanges.skip(QUEUE, revision)).isEqualTo(QUEUE);
@@ -60,7 +60,7 @@ class EmptyRangesTest {
   }
 
   @Test
-  void skip_inAStateBeforeTheDeletion_leavesOutNothing() {
+  void skip_atARevisionBeforeTheDelete_skipsNothing() {
     delete("queue/1");
 
     emptyRanges.found(QUEUE.start(), SEVENTH, revision);
@@ -69,7 +69,7 @@ class EmptyRangesTest {
   }
 
   @Test
-  void found_ofAWalkWithoutDeletedKeys_isNotRemembered() {
+  void found_scanWithoutDeletedKeys_isNotRemembered() {
     delete("other");
 
     emptyRanges.found(QUEUE.start(), SEVENTH, revision);
@@ -77,13 +77,10 @@ class EmptyRangesTest {
     assertThat(emptyRanges.skip(QUEUE, revision)).isEqualTo(QUEUE);
   }
 
-  /**
-   * Whatever is changed, by one batch after the other, and in whichever of the last states somebody
-   * walks: no key is passed over.
-   */
+  /** No key is skipped, for any sequence of batches and a scan at any recent revision. */
   @ParameterizedTest
   @ValueSource(ints = {10, 60, 4000})
-  void skip_afterRandomChanges_passesOverNoKey(int keysMax) {
+  void skip_afterRandomChanges_skipsNoExistingKey(int keysMax) {
     Random random = new Random(keysMax);
     List<NavigableSet<Bytes>> states = new ArrayList<>(List.of(new TreeSet<>()));
     int skipped = 0;

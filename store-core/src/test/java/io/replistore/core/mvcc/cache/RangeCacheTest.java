@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Through the store, which tells the cache of changes and publishes them. */
+/** Tested through the store, which notifies the cache of changes and publishes them. */
 @Tag("heavy")
 class RangeCacheTest {
   private static final KeyRange SERVICES = KeyRange.prefix("services/");
@@ -133,7 +133,7 @@ class RangeCacheTest {
   }
 
   @Test
-  void read_ofMoreThanTheCacheHolds_isRight() {
+  void read_ofMoreThanTheCacheHolds_isCorrect() {
     store.close();
     store = open(64 << 10);
     putServices(5_000);
@@ -151,7 +151,7 @@ class RangeCacheTest {
   }
 
   @Test
-  void read_ofLargeValues_findsThemWhereTheyAre() {
+  void read_ofLargeValues_loadsThemFromTheirRecords() {
     String large = "x".repeat(5_000);
     change(writer -> put(writer, "services/a", large));
     read(SERVICES);
@@ -162,7 +162,7 @@ class RangeCacheTest {
   }
 
   @Test
-  void walk_whileALargerRangeTakesThePlaceOfItsOwn_meetsEachKeyOnce() {
+  void walk_whileALargerRangeReplacesIt_visitsEachKeyOnce() {
     putServices(100);
     KeyRange part = KeyRange.closedOpen("services/00020", "services/00040");
     read(part);
@@ -180,10 +180,7 @@ class RangeCacheTest {
     assertThat(found).doesNotHaveDuplicates().hasSize(40);
   }
 
-  /**
-   * Whatever is changed, and in whichever of the last states somebody reads: the answer is the one
-   * of that state.
-   */
+  /** After any changes, a read at any recent revision returns the state at that revision. */
   @ParameterizedTest
   @ValueSource(ints = {8, 100, 1_000})
   void read_afterRandomChanges_findsTheKeysOfItsState(int keysMax) {
@@ -212,7 +209,7 @@ class RangeCacheTest {
     views.forEach(ReadView::close);
   }
 
-  /** Others read while somebody walks a range. */
+  /** Other reads happen during the scan of a range. */
   private void assertWalkIsWhole(Random random, int keysMax, NavigableMap<Bytes, String> state) {
     KeyRange range = range(random, keysMax);
     List<Bytes> found = new ArrayList<>();
@@ -272,7 +269,7 @@ class RangeCacheTest {
         .isEqualTo(expected.subList(0, Math.min(limit, expected.size())));
   }
 
-  /** Few different ones, so that many are read again. */
+  /** Few distinct ranges, so that many are read repeatedly. */
   private static KeyRange range(Random random, int keysMax) {
     int part = Math.max(1, keysMax / 8);
     int from = part * random.nextInt(8);

@@ -52,7 +52,7 @@ class ReadCacheTest {
   }
 
   @Test
-  void update_ofAKeyThatNobodyReads_addsNothing() {
+  void update_ofAnUnreadKey_addsNothing() {
     ReadCache cache = new ReadCache(1 << 20);
     update(cache, 5);
 
@@ -71,7 +71,7 @@ class ReadCacheTest {
   }
 
   @Test
-  void fill_byAReaderThatAChangeHasOvertaken_isIgnored() {
+  void fill_byAStaleReader_isIgnored() {
     ReadCache cache = new ReadCache(1 << 20);
     update(cache, 5);
     cache.remove(KEY, 6);
@@ -83,7 +83,7 @@ class ReadCacheTest {
   }
 
   @Test
-  void fill_overANewerEntry_keepsThat() {
+  void fill_overANewerEntry_keepsTheNewerEntry() {
     ReadCache cache = new ReadCache(1 << 20);
     cache.fill(version(4), 4);
     update(cache, 5);
@@ -122,10 +122,11 @@ class ReadCacheTest {
     assertThat(held).isBetween(1L, 60L);
   }
 
-  /** Each answer of the cache must be what the storage holds at the reader's own revision. */
+  /** Each cache hit must match the storage at the reader's revision. */
   @ParameterizedTest
   @ValueSource(longs = {1500, 1 << 20})
-  void readers_besideAWriter_getTheVersionOfTheirOwnRevision(long cacheBytesMax) throws Exception {
+  void readers_withAConcurrentWriter_getTheVersionOfTheirOwnRevision(long cacheBytesMax)
+      throws Exception {
     MvccStore store = new MvccStore(new InMemoryStorage(), new NoCommitListener(), cacheBytesMax);
     AtomicBoolean done = new AtomicBoolean();
     List<CompletableFuture<Long>> readers = new ArrayList<>();

@@ -68,7 +68,7 @@ class WriteCacheTest {
   }
 
   @Test
-  void get_ofAKeyThatWasDeleted_reportsThatThereIsNone() {
+  void get_ofADeletedKey_reportsItAbsent() {
     WriteCache cache = new WriteCache(1 << 20);
     cache.put(key(1), entry(1));
 
@@ -82,7 +82,7 @@ class WriteCacheTest {
     return Bytes.utf8("k".repeat(10_000) + number);
   }
 
-  /** What it holds is what was put last, however much of it is removed or has to make room. */
+  /** The cache holds only the latest put, regardless of removals and evictions. */
   @ParameterizedTest
   @ValueSource(longs = {0, 10_000, 20_000, 1 << 20})
   void get_afterRandomChanges_isTheNewestVersionOrNothing(long bytesMax) {

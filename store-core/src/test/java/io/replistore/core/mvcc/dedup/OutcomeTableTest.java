@@ -25,7 +25,7 @@ class OutcomeTableTest {
   }
 
   @Test
-  void reload_aPartOfAnEntryWasForgotten_hasTheOthers() {
+  void reload_partOfAnEntryWasForgotten_keepsTheRest() {
     try (MvccStore store = new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1)) {
       OutcomeTable table = store.read(view -> new OutcomeTable(view, OUTCOMES_MAX));
       addEntry(table, store, 1, 1, 2, 3);

@@ -58,7 +58,7 @@ class RangePageTest {
   }
 
   @Test
-  void readPage_entryLargerThanAPage_isAPageAlone() {
+  void readPage_entryLargerThanAPage_getsItsOwnPage() {
     assertThat(page(KeyRange.atLeast(Bytes.utf8("k3")), RangeOptions.DEFAULT, 100, 204))
         .matches(page -> page.keyValues().size() == 1 && page.more());
   }

@@ -76,7 +76,7 @@ class InMemoryStorageTest {
   }
 
   @Test
-  void copy_changesOfOne_doNotTouchTheOther() {
+  void copy_changesOfOne_doNotAffectTheOther() {
     try (InMemoryStorage storage = new InMemoryStorage()) {
       put(storage, INDEX, "a", "1");
       try (InMemoryStorage copy = storage.copy()) {

@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A process that commits until it is killed: commit n adds an entry to each table, and n under
- * {@link #NEWEST}. Every {@value #REPORT_COUNT} commits it prints n; it flushes before the first
- * time only, and leaves the rest to RocksDB.
+ * A process that commits until it is killed: commit n adds an entry to each table, and writes n
+ * under {@link #NEWEST}. It prints n every {@value #REPORT_COUNT} commits. It flushes only before
+ * the first report, and leaves later flushes to RocksDB.
  */
 final class CrashingWriter {
   static final String NEWEST = "newest";

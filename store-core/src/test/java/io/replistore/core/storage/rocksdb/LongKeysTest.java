@@ -17,7 +17,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** Keys so long that the index of a table file is larger than the cache has room for. */
+/** Keys so long that a table file's index does not fit in the cache. */
 class LongKeysTest {
   private static final RocksDbOptions OPTIONS = new RocksDbOptions(1 << 20, 4 << 20, 2, 64);
   private static final int KEYS = 4_000;
@@ -34,7 +34,7 @@ class LongKeysTest {
   void load() throws RocksDBException {
     database = RocksDatabase.open(directory, OPTIONS, true);
     family = database.family(Table.INDEX);
-    // Two files that overlap become others, whose index need not stay in the cache.
+    // Two overlapping files are compacted into new ones, whose index need not stay in the cache.
     put(0);
     put(1);
     database.db().compactRange(family);

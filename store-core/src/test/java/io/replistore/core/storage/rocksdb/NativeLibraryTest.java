@@ -17,14 +17,14 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Loading the library of RocksDB, which needs a new JVM each time. */
+/** Loading RocksDB's native library, which needs a new JVM each time. */
 class NativeLibraryTest {
   private static final String OPENED = "opened";
 
   @TempDir Path temp;
 
   @Test
-  void open_directoryOfTheLibraryIsMissing_reportsItEachTimeUntilItIsThere() throws Exception {
+  void open_libraryDirectoryIsMissing_failsUntilItExists() throws Exception {
     Path libraries = temp.resolve("libraries");
     List<String> reported = run(NativeLibraryTest.class, libraries);
 

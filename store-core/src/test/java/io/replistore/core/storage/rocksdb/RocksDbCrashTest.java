@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What is there after a process was killed. A copy of the files of an open storage stands for it.
- */
+/** What survives a killed process, simulated by copying the files of an open storage. */
 @Tag("heavy")
 class RocksDbCrashTest {
   @TempDir Path temp;
@@ -115,7 +113,7 @@ class RocksDbCrashTest {
     assertRecovers("new");
   }
 
-  /** Two databases beside the place of the live one. */
+  /** Creates two databases next to the live one's path. */
   private void makeOldAndNew() throws IOException {
     for (String content : new String[] {"old", "new"}) {
       try (OrderedStorage storage = open(data)) {

@@ -38,7 +38,7 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Wrong use, damaged files, and what is left when a storage is closed. */
+/** Misuse, damaged files, and resource leaks after close. */
 class RocksDbFailureTest {
   @TempDir Path temp;
 
@@ -59,7 +59,7 @@ class RocksDbFailureTest {
     open().close();
   }
 
-  /** As a tool does that opens the database itself. */
+  /** Like a tool that opens the database directly. */
   @Test
   void open_heldByRocksDbAlone_isRejected() throws RocksDBException {
     open().close();
@@ -94,7 +94,7 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void open_damagedManifest_failsAndGivesTheLockBack() throws IOException {
+  void open_damagedManifest_failsAndReleasesTheLock() throws IOException {
     writeOneTableFile();
     Path file = only(temp.resolve("db"), "MANIFEST");
     byte[] content = Files.readAllBytes(file);
@@ -109,7 +109,7 @@ class RocksDbFailureTest {
     openAndRead();
   }
 
-  /** RocksDB would else take the directory for an empty one, and start anew. */
+  /** Otherwise RocksDB would treat the directory as empty and create a new database. */
   @Test
   void open_currentFileLost_fails() throws IOException {
     writeOneTableFile();
@@ -118,10 +118,10 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void flush_fileCannotBeWritten_isAFailureOfTheStorage() throws IOException {
+  void flush_fileCannotBeWritten_isAStorageFailure() throws IOException {
     OrderedStorage storage = open();
     put(storage, INDEX, "a", "1");
-    // What it is about to call its next table files is there, and is no file.
+    // Directories occupy the names of the next table files.
     for (int number = 1; number < 100; number++) {
       Files.createDirectories(temp.resolve(String.format("db/%06d.sst", number)));
     }
@@ -133,7 +133,7 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void open_directoryCannotBeMade_isAFailureOfTheStorage() throws IOException {
+  void open_directoryCannotBeCreated_isAStorageFailure() throws IOException {
     Files.createFile(temp.resolve("db"));
     assertThatThrownBy(this::open).isInstanceOf(StorageException.class);
   }
@@ -154,7 +154,7 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void failures_ofTheMedium_areNotifiedFromDamage() {
+  void failures_ofTheDisk_areDistinguishedFromCorruption() {
     Status full = new Status(Status.Code.IOError, Status.SubCode.NoSpace, "No space left");
     Status damaged = new Status(Status.Code.Corruption, Status.SubCode.None, "bad checksum");
 
@@ -195,7 +195,7 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void open_compressionMissing_isNotifiedFromOtherFailures() {
+  void open_compressionMissing_isDistinguishedFromOtherFailures() {
     Path directory = temp.resolve("db");
     assertThatThrownBy(
             () ->
@@ -207,7 +207,7 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void close_stillRead_freesWithLastReader() {
+  void close_withOpenReaders_freesAfterTheLastOne() {
     RocksDbStorage storage =
         RocksDbStorage.open(temp, RocksDbOptions.DEFAULT, Duration.ofMillis(10));
     put(storage, INDEX, "a", "1");
@@ -259,7 +259,7 @@ class RocksDbFailureTest {
     for (int i = 0; i < 50; i++) {
       cycle();
     }
-    // Each cycle would leave one at least; others come and go with what the JVM does besides.
+    // A leak would add at least one per cycle; the JVM's own activity adds some noise.
     await()
         .untilAsserted(
             () -> {
@@ -275,7 +275,7 @@ class RocksDbFailureTest {
     }
   }
 
-  /** All of the process, also those of RocksDB; 0 where the system does not tell. */
+  /** Counts the whole process, including RocksDB; 0 if the system does not report it. */
   private static int threadCount() throws IOException {
     return entryCount(Path.of("/proc/self/task"));
   }

@@ -7,7 +7,7 @@ import io.replistore.core.storage.StorageModelContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
-/** The contracts, on disk. What only a disk can do is in the other tests of this package. */
+/** The storage contracts on disk. The other tests in this package cover disk-specific behavior. */
 class RocksDbStorageTest {
   @Nested
   class Contract extends OrderedStorageContract {

@@ -15,13 +15,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 class SerializedBatchTest {
-  /** On both sides of each length that takes one more byte to write down. */
+  /** Lengths on both sides of each boundary where the encoded length grows by a byte. */
   private static final int[] LENGTHS = {0, 1, 127, 128, 16_383, 16_384, 70_000};
 
   @TempDir private Path directory;
 
   @Test
-  void toWriteBatch_isWhatRocksDbMakesOfTheSameEntries() throws RocksDBException {
+  void toWriteBatch_matchesRocksDbsOwnEncoding() throws RocksDBException {
     RocksDatabase database = RocksDatabase.open(directory, RocksDbOptions.DEFAULT, true);
     SerializedBatch serialized = new SerializedBatch();
     try (WriteBatch expected = new WriteBatch()) {
@@ -45,7 +45,7 @@ class SerializedBatchTest {
   }
 
   @Test
-  void clear_leavesNothingOfTheEntriesBefore() throws RocksDBException {
+  void clear_removesAllEarlierEntries() throws RocksDBException {
     RocksDB.loadLibrary();
     SerializedBatch used = new SerializedBatch();
     used.put(1, new byte[10_000], new byte[10_000]);
