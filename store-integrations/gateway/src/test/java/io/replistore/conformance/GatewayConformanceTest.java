@@ -20,33 +20,32 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * A client of the gateway sees what one of etcd saw, to the text of each error; where it does not,
- * that is counted. One recording of each kind is replayed, and all with {@code
- * -Dtest.recordings=all}.
+ * The gateway returns the responses that etcd returned, including error texts; known differences
+ * are counted. One recording of each kind is replayed, or all with {@code -Dtest.recordings=all}.
  */
 @Tag("heavy")
 class GatewayConformanceTest {
-  /** Of the 2,300 steps in the first recording of each kind. */
-  private static final Map<WireOutcome, Long> OF_SOME =
+  /** The outcomes of the 2,300 steps in the first recording of each kind. */
+  private static final Map<WireOutcome, Long> SAMPLE_OUTCOMES =
       Map.of(
           WireOutcome.SAME, 2291L,
-          WireOutcome.SORT_ORDER_REFUSED, 3L,
-          WireOutcome.OVERLAP_REFUSED, 2L,
-          WireOutcome.OVERLAP_REFUSED_AND_MADE_UP_FOR, 3L,
+          WireOutcome.SORT_ORDER_REJECTED, 3L,
+          WireOutcome.OVERLAP_REJECTED, 2L,
+          WireOutcome.OVERLAP_REJECTED_AND_COMPENSATED, 3L,
           WireOutcome.OTHER_TRACE_OF_OVERLAP, 1L);
 
-  /** Of all 45,091 steps. */
-  private static final Map<WireOutcome, Long> OF_ALL =
+  /** The outcomes of all 45,091 steps. */
+  private static final Map<WireOutcome, Long> ALL_OUTCOMES =
       Map.of(
           WireOutcome.SAME, 44_995L,
           WireOutcome.OTHER_FAULT, 17L,
-          WireOutcome.SORT_ORDER_REFUSED, 46L,
-          WireOutcome.OVERLAP_REFUSED, 12L,
-          WireOutcome.OVERLAP_REFUSED_AND_MADE_UP_FOR, 17L,
+          WireOutcome.SORT_ORDER_REJECTED, 46L,
+          WireOutcome.OVERLAP_REJECTED, 12L,
+          WireOutcome.OVERLAP_REJECTED_AND_COMPENSATED, 17L,
           WireOutcome.OTHER_TRACE_OF_OVERLAP, 4L);
 
   @TestFactory
-  Stream<DynamicTest> replay_overTheWire_respondsAsEtcd() {
+  Stream<DynamicTest> replay_overTheWire_respondsLikeEtcd() {
     boolean all = System.getProperty("replistore.recordings", "some").equals("all");
     Map<WireOutcome, Long> counts = new EnumMap<>(WireOutcome.class);
     Consumer<WireOutcome> count = outcome -> counts.merge(outcome, 1L, Long::sum);
@@ -57,12 +56,12 @@ class GatewayConformanceTest {
         Stream.of(
             dynamicTest(
                 "no step is left out, and no more of them differ",
-                () -> assertThat(counts).isEqualTo(all ? OF_ALL : OF_SOME))));
+                () -> assertThat(counts).isEqualTo(all ? ALL_OUTCOMES : SAMPLE_OUTCOMES))));
   }
 
   private static List<WireOutcome> replay(String name) {
     Transcript transcript = Transcript.load(name);
-    // Some leases last for 2 s; with a clock that stands still none ends by itself.
+    // Some leases have a TTL of 2 s. With a stopped clock, none expires.
     try (ReplicatedStore store =
             InMemoryStore.create(o -> o.limits(transcript.limits()).ticker(new ManualTicker()));
         EtcdGateway gateway =

@@ -16,7 +16,7 @@ import io.replistore.gateway.shaded.etcd.MvccPb;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import java.util.List;
 
-/** Messages as a transcript writes them: what is default is left out. */
+/** Messages in the format of a transcript, which omits default values. */
 final class WireAnswers {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 

@@ -38,7 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** Sends the requests of a transcript over the wire, and compares answers, codes and texts. */
+/** Sends the requests of a transcript over the wire, and compares responses, codes and texts. */
 final class WireReplayer {
   private final KVBlockingStub keyValues;
   private final LeaseBlockingStub leases;
@@ -50,7 +50,7 @@ final class WireReplayer {
   private long revision = 1;
   private long compactRevision = -1;
 
-  /** Sends the requests over {@code channel}, behind which is {@code store}, empty so far. */
+  /** Sends the requests over {@code channel}, which serves the empty {@code store}. */
   WireReplayer(Transcript transcript, Channel channel, ReplicatedStore store) {
     this.transcript = transcript;
     this.store = store;
@@ -102,7 +102,7 @@ final class WireReplayer {
     throw divergence(step, difference.get() + "\nanswer: " + response);
   }
 
-  /** Leaves out what tells that a key was changed twice in one revision, which no store can do. */
+  /** Omits the traces of a key that changed twice in one revision, which a store never does. */
   private JsonNode withoutOverlaps(JsonNode response) {
     JsonNode copy = response.deepCopy();
     for (JsonNode entry : copy.path("kvs")) {
@@ -133,27 +133,27 @@ final class WireReplayer {
   private WireOutcome ofRejection(Step step, String actual) {
     String rejection = rejection(step);
     if (!actual.equals(rejection)) {
-      if (areBothTrue(step, rejection, actual)) {
+      if (hasBothErrors(step, rejection, actual)) {
         return WireOutcome.OTHER_FAULT;
       }
       throw divergence(step, "expected " + rejection + ", but was " + actual);
     }
     if (step.hangsOn(EtcdError.OVERLAP_ACCEPTED)) {
       return step.result().path("rev").asLong() > revision
-          ? makeUpFor(step)
-          : WireOutcome.OVERLAP_REFUSED;
+          ? compensate(step)
+          : WireOutcome.OVERLAP_REJECTED;
     }
-    return step.hangsOn("3.17") ? WireOutcome.SORT_ORDER_REFUSED : WireOutcome.SAME;
+    return step.hangsOn("3.17") ? WireOutcome.SORT_ORDER_REJECTED : WireOutcome.SAME;
   }
 
-  private WireOutcome makeUpFor(Step step) {
+  private WireOutcome compensate(Step step) {
     WireStandIn standIn = new WireStandIn(step);
     long made = keyValues.txn(standIn.request()).getHeader().getRevision();
     if (made != step.result().path("rev").asLong()) {
       throw divergence(step, "what stands in for it has led to revision " + made);
     }
     keysChangedTwice.put(made, standIn.keysChangedTwice());
-    return WireOutcome.OVERLAP_REFUSED_AND_MADE_UP_FOR;
+    return WireOutcome.OVERLAP_REJECTED_AND_COMPENSATED;
   }
 
   private Divergence divergence(Step step, String what) {
@@ -161,10 +161,10 @@ final class WireReplayer {
   }
 
   /**
-   * Whether a transaction has both faults. etcd and the store look at its operations in another
-   * order, and each says what it finds first.
+   * Whether a transaction has both errors. etcd and the store validate operations in different
+   * orders, and each reports the first error that it finds.
    */
-  private boolean areBothTrue(Step step, String rejection, String actual) {
+  private boolean hasBothErrors(Step step, String rejection, String actual) {
     if (!step.type().equals("txn") || rejection.isEmpty()) {
       return false;
     }
@@ -176,7 +176,7 @@ final class WireReplayer {
                 .map(fault -> text(ErrorMapping.status(fault)))
                 .toList());
     if (step.hangsOn("3.6")) {
-      // A revision below zero, which the types of the store cannot say.
+      // A negative revision, which the store's types cannot express.
       faults.add(text(EtcdStatus.COMPACTED.status()));
     }
     return faults.containsAll(List.of(rejection, actual));
@@ -186,7 +186,7 @@ final class WireReplayer {
     return status.getCode() + " " + status.getDescription();
   }
 
-  /** What must be refused, also where the recorded version of etcd was more lenient. */
+  /** The expected rejection, even if the recorded version of etcd was more lenient. */
   private static String rejection(Step step) {
     if (step.hangsOn(EtcdError.OVERLAP_ACCEPTED)) {
       return "INVALID_ARGUMENT etcdserver: duplicate key given in txn request";

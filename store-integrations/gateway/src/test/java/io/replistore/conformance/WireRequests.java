@@ -10,7 +10,7 @@ import io.replistore.gateway.shaded.etcd.KvPb.TxnRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
 
-/** The requests of a transcript as messages: on the wire, everything can be asked. */
+/** The requests of a transcript as protobuf messages, which can also express invalid requests. */
 final class WireRequests {
   private WireRequests() {}
 

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Changes in one revision what etcd changed with a transaction that a store refuses, because it
- * could put and delete the same key. So the steps after it can be compared.
+ * Applies in one revision what etcd changed with a transaction that a store rejects, because it
+ * could put and delete the same key. This keeps the following steps comparable.
  */
 final class WireStandIn {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
@@ -31,7 +31,7 @@ final class WireStandIn {
     return TxnRequest.newBuilder().addAllSuccess(ops).build();
   }
 
-  /** The keys that etcd did both put and delete. */
+  /** The keys that etcd both put and deleted. */
   Set<ByteString> keysChangedTwice() {
     return keysChangedTwice;
   }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A watch on a stream of its own, and what came for it. */
+/** A watch on its own stream, and the responses that it has received. */
 final class WireWatch implements StreamObserver<WatchResponse> {
   private final StreamObserver<WatchRequest> requests;
   private final long start;
@@ -54,7 +54,7 @@ final class WireWatch implements StreamObserver<WatchResponse> {
   @Override
   public void onCompleted() {}
 
-  /** The answer to its creation. */
+  /** The response to the create request. */
   WatchResponse created() {
     await()
         .pollDelay(Duration.ZERO)
@@ -67,7 +67,7 @@ final class WireWatch implements StreamObserver<WatchResponse> {
     return received.stream().findFirst();
   }
 
-  /** Waits until everything up to {@code revision} has come, if the watch begins before it. */
+  /** Waits for all events up to {@code revision}, if the watch starts before it. */
   void awaitCovered(long revision) {
     if (start <= revision && !isOver()) {
       requests.onNext(
@@ -97,7 +97,7 @@ final class WireWatch implements StreamObserver<WatchResponse> {
     await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(this::isOver);
   }
 
-  /** What came since the last call; empty if nothing did. */
+  /** The responses since the last call; empty if there are none. */
   synchronized Optional<ObjectNode> read(long label) {
     ObjectNode node = JsonNodeFactory.instance.objectNode().put("w", label);
     if (!unread.isEmpty()) {

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 class ArchitectureTest {
   private static final String ROOT = "io.replistore.gateway";
 
-  /** Neither tests nor what was relocated. */
+  /** Excludes tests and relocated classes. */
   static final class OwnClasses implements ImportOption {
     @Override
     public boolean includes(Location location) {
@@ -78,7 +78,7 @@ class ArchitectureTest {
           .haveRawReturnType(JavaClass.Predicates.resideInAPackage(ROOT + ".shaded.."));
 
   @ArchTest
-  static final ArchRule gateway_usesThePublicInterfacesOfTheStoreAlone =
+  static final ArchRule gateway_usesOnlyPublicStoreInterfaces =
       noClasses()
           .should()
           .dependOnClassesThat()
@@ -88,9 +88,9 @@ class ArchitectureTest {
   static final ArchRule memoryLimits_comeFromTheStore =
       noClasses().should().callMethod(Runtime.class, "maxMemory");
 
-  /** The JDK's thread for that never ends, and keeps the classes of who needed it first. */
+  /** The JDK's timeout thread never exits, and retains the class loader of its first user. */
   @ArchTest
-  static final ArchRule futures_doNotEndByTheClockOfTheJdk =
+  static final ArchRule futures_doNotUseJdkTimeouts =
       noClasses()
           .should()
           .callMethod(CompletableFuture.class, "orTimeout", long.class, TimeUnit.class)

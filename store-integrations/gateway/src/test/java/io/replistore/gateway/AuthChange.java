@@ -30,7 +30,7 @@ enum AuthChange {
     this.rejection = "etcdserver: " + rejection;
   }
 
-  /** What the client gets afterwards. */
+  /** The error that the client gets afterwards. */
   String rejection() {
     return rejection;
   }
@@ -39,7 +39,7 @@ enum AuthChange {
   Login prepare(Login root, Channel there) {
     if (this == AUTH_ENABLED) {
       root.auth().authDisable(AuthDisableRequest.getDefaultInstance());
-      return Login.nobody(there);
+      return Login.anonymous(there);
     }
     root.addUser(name(), "p");
     root.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName(name()).build());

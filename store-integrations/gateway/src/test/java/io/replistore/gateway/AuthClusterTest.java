@@ -24,7 +24,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Users hold at the gateways of all members. */
+/** Users and roles apply at the gateways of all members. */
 @Tag("heavy")
 class AuthClusterTest {
   private static EtcdGateway gateway(TestMember member) {
@@ -47,7 +47,7 @@ class AuthClusterTest {
   }
 
   @Test
-  void changes_atOneMember_holdAtTheOthers_alsoAfterARestart() {
+  void changes_onOneMember_applyOnTheOthers_alsoAfterARestart() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember other = cluster.followers().get(0);
       EtcdGateway first = gateway(cluster.leader());
@@ -55,7 +55,7 @@ class AuthClusterTest {
       ManagedChannel here = Served.channel(first);
       ManagedChannel there = Served.channel(second);
       Login root = Login.enable(here);
-      await().until(() -> isRejected(Login.nobody(there), "user name is empty"));
+      await().until(() -> isRejected(Login.anonymous(there), "user name is empty"));
 
       root.permit(READWRITE, "a", "");
       Login user = Login.of(here, "u", "p");
@@ -76,7 +76,8 @@ class AuthClusterTest {
       try (EtcdGateway third = gateway(other)) {
         ManagedChannel again = Served.channel(third);
         assertRejected(
-            () -> Login.nobody(again).put("a"), "INVALID_ARGUMENT: etcdserver: user name is empty");
+            () -> Login.anonymous(again).put("a"),
+            "INVALID_ARGUMENT: etcdserver: user name is empty");
         new Login(Login.withToken(again, user.token()), "").put("a");
         again.shutdownNow();
       }
@@ -137,7 +138,7 @@ class AuthClusterTest {
   }
 
   @Test
-  void memberAlone_whoseUsersMayBeOutdated_letsNobodyIn() {
+  void isolatedMember_withPossiblyStaleUsers_rejectsAllClients() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember alone = cluster.followers().get(0);
       try (EtcdGateway gateway = gateway(cluster.leader())) {
@@ -159,7 +160,7 @@ class AuthClusterTest {
         RangeRequest local =
             RangeRequest.newBuilder().setKey(Served.bytes("a")).setSerializable(true).build();
         assertRejected(
-            () -> Login.nobody(channel).kv().range(local), "UNAVAILABLE: etcdserver: no leader");
+            () -> Login.anonymous(channel).kv().range(local), "UNAVAILABLE: etcdserver: no leader");
         channel.shutdownNow();
       }
     }

@@ -54,7 +54,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What users may do besides reading and writing single keys. */
+/** Authorization of requests other than single-key reads and writes. */
 @Tag("heavy")
 class AuthRulesTest {
   private static final String DENIED =
@@ -67,7 +67,7 @@ class AuthRulesTest {
   }
 
   @Test
-  void txn_allItCouldTouch_mustBePermitted() {
+  void txn_everyKeyItCouldTouch_mustBePermitted() {
     try (Served served = AuthTest.open()) {
       Login root = Login.enable(served.channel());
       root.permit(WRITE, "w", "");
@@ -126,7 +126,7 @@ class AuthRulesTest {
   }
 
   @Test
-  void lease_withKeysOfOthers_isNotTheUsers() {
+  void lease_withForbiddenKeys_isDenied() {
     try (Served served = AuthTest.open()) {
       Login root = Login.enable(served.channel());
       root.permit(READWRITE, "a", "");
@@ -152,13 +152,13 @@ class AuthRulesTest {
       assertThat(renewed.end()).failsWithin(Duration.ofMinutes(1));
       root.leases().leaseRevoke(revoke);
       assertRejected(
-          () -> Login.nobody(served.channel()).leases().leaseGrant(grant),
+          () -> Login.anonymous(served.channel()).leases().leaseGrant(grant),
           "INVALID_ARGUMENT: etcdserver: user name is empty");
     }
   }
 
   @Test
-  void lease_withMoreKeysThanAnResponseMayHave_isStillTheUsers() {
+  void lease_withMoreKeysThanFitInAResponse_isStillPermitted() {
     ReplicatedStore store =
         InMemoryStore.create(o -> o.limits(o.limits().toBuilder().answerBytesMax(2_000).build()));
     try (Served served = Served.open(store, AuthTest::options)) {
@@ -181,7 +181,7 @@ class AuthRulesTest {
   }
 
   @Test
-  void cluster_isForRoot() {
+  void clusterOperations_requireRoot() {
     try (Served served = AuthTest.open()) {
       Login root = Login.enable(served.channel());
       Login user = Login.of(served.channel(), "u", "p");
@@ -201,7 +201,7 @@ class AuthRulesTest {
       AuthStatusRequest status = AuthStatusRequest.getDefaultInstance();
       assertDenied(() -> user.auth().authStatus(status));
       assertRejected(
-          () -> Login.nobody(served.channel()).auth().authStatus(status),
+          () -> Login.anonymous(served.channel()).auth().authStatus(status),
           "INVALID_ARGUMENT: etcdserver: user name is empty");
     }
   }
@@ -225,7 +225,7 @@ class AuthRulesTest {
   }
 
   @Test
-  void watch_tokenHasEnded_isNotifiedInAnResponse() {
+  void watch_tokenHasExpired_isReportedInAResponse() {
     try (Served served = AuthTest.open()) {
       Login.enable(served.channel());
       Received<WatchRequest, WatchResponse> seen = new Received<>(10);
@@ -271,7 +271,7 @@ class AuthRulesTest {
   }
 
   @Test
-  void json_nameWithHalfOfASurrogatePair_isTheFaultOfTheClient() throws Exception {
+  void json_nameWithUnpairedSurrogate_isAClientError() throws Exception {
     try (Served served = AuthTest.open()) {
       Login.enable(served.channel());
       HttpResponse<String> rejected =
@@ -299,22 +299,22 @@ class AuthRulesTest {
   }
 
   @Test
-  void partOfTheStore_givesNoPowerOverUsers() {
+  void namespacedView_cannotManageUsers() {
     try (Served served = Served.open(o -> o.viewFor((store, shown) -> store.namespace("/n/")))) {
-      assertDenied(() -> Login.nobody(served.channel()).addUser("root", ""));
-      Login.nobody(served.channel()).put("a");
+      assertDenied(() -> Login.anonymous(served.channel()).addUser("root", ""));
+      Login.anonymous(served.channel()).put("a");
     }
   }
 
   @Test
   @Tag("slow")
-  void passwords_beingChecked_holdUpNobody() {
+  void passwordChecks_doNotBlockOtherRequests() {
     try (Served served =
         Served.open(o -> o.auth(GatewayAuth.DEFAULT.withPasswordRounds(2_000_000)))) {
-      Login nobody = Login.nobody(served.channel());
-      var adding = CompletableFuture.runAsync(() -> nobody.addUser("slow", "p"));
+      Login anonymous = Login.anonymous(served.channel());
+      var adding = CompletableFuture.runAsync(() -> anonymous.addUser("slow", "p"));
       for (int i = 0; i < 10; i++) {
-        nobody.put("k" + i);
+        anonymous.put("k" + i);
       }
       assertThat(adding).isNotDone();
       adding.join();
@@ -340,12 +340,12 @@ class AuthRulesTest {
           NettyChannelBuilder.forAddress("localhost", encrypted.addresses().get(0).getPort())
               .sslContext(context)
               .build();
-      // It hears a little later that there are users.
-      await().untilAsserted(() -> assertDenied(() -> Login.nobody(channel).put("a")));
+      // The gateway learns of the users with a short delay.
+      await().untilAsserted(() -> assertDenied(() -> Login.anonymous(channel).put("a")));
       root.addUser("member", "");
       root.grant("member", "team");
-      await().untilAsserted(() -> Login.nobody(channel).put("a"));
-      assertDenied(() -> Login.nobody(channel).put("b"));
+      await().untilAsserted(() -> Login.anonymous(channel).put("a"));
+      assertDenied(() -> Login.anonymous(channel).put("b"));
       new Login(Login.withToken(channel, root.token()), "").put("b");
       channel.shutdownNow();
     }

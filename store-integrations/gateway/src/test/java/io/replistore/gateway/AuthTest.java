@@ -32,7 +32,7 @@ import io.replistore.gateway.translate.ReservedKeys;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Users and roles, with the answers of etcd. */
+/** Users and roles, with etcd's responses. */
 class AuthTest {
   static Served open() {
     return Served.open(AuthTest::options);
@@ -53,27 +53,27 @@ class AuthTest {
   @Test
   void notEnabled_rootIsNeededFirst() {
     try (Served served = open()) {
-      Login nobody = Login.nobody(served.channel());
+      Login anonymous = Login.anonymous(served.channel());
       ThrowingCallable enable =
-          () -> nobody.auth().authEnable(AuthEnableRequest.getDefaultInstance());
+          () -> anonymous.auth().authEnable(AuthEnableRequest.getDefaultInstance());
       assertRejected(
           () -> Login.of(served.channel(), "root", "r"),
           "FAILED_PRECONDITION: etcdserver: authentication is not enabled");
       assertRejected(enable, "FAILED_PRECONDITION: etcdserver: root user does not exist");
-      nobody.addUser("root", "r");
+      anonymous.addUser("root", "r");
       assertRejected(enable, "FAILED_PRECONDITION: etcdserver: root user does not have root role");
-      assertThat(nobody.auth().authStatus(AuthStatusRequest.getDefaultInstance()).getEnabled())
+      assertThat(anonymous.auth().authStatus(AuthStatusRequest.getDefaultInstance()).getEnabled())
           .isFalse();
-      nobody.put("k");
+      anonymous.put("k");
     }
   }
 
   @Test
-  void enabled_onlyWhoReportsTheRightPassword_isSomebody() {
+  void enabled_onlyTheCorrectPassword_authenticates() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());
       assertRejected(
-          () -> Login.nobody(served.channel()).put("k"),
+          () -> Login.anonymous(served.channel()).put("k"),
           "INVALID_ARGUMENT: etcdserver: user name is empty");
       for (String name : new String[] {"root", "somebody"}) {
         assertRejected(
@@ -90,7 +90,7 @@ class AuthTest {
           .isTrue();
 
       root.auth().authDisable(AuthDisableRequest.getDefaultInstance());
-      Login.nobody(served.channel()).put("k");
+      Login.anonymous(served.channel()).put("k");
       root.auth().authEnable(AuthEnableRequest.getDefaultInstance());
       assertRejected(() -> root.put("k"), "UNAUTHENTICATED: etcdserver: invalid auth token");
     }
@@ -131,7 +131,7 @@ class AuthTest {
   }
 
   @Test
-  void users_eachMistake_isNotifiedAsByEtcd() {
+  void users_invalidRequests_getEtcdsErrors() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());
       assertRejected(
@@ -185,7 +185,7 @@ class AuthTest {
   }
 
   @Test
-  void password_changed_olderTokensEnd() {
+  void password_changed_invalidatesOlderTokens() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());
       root.permit(READWRITE, "a", "");
@@ -226,11 +226,11 @@ class AuthTest {
   }
 
   @Test
-  void keysOfTheGateway_deletedByTheApplication_nobodyIsLetIn() {
+  void gatewayKeys_deletedByTheApplication_allClientsAreRejected() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());
       served.store().kv().delete(KeyRange.all(), o -> o);
-      ThrowingCallable put = () -> Login.nobody(served.channel()).put("k");
+      ThrowingCallable put = () -> Login.anonymous(served.channel()).put("k");
       assertRejected(put, "INVALID_ARGUMENT: etcdserver: user name is empty");
       await().until(() -> served.store().kv().get(ReservedKeys.of("auth/state")).exists());
       assertRejected(put, "INVALID_ARGUMENT: etcdserver: user name is empty");
@@ -249,7 +249,7 @@ class AuthTest {
         EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build())) {
       ManagedChannel channel = Served.channel(gateway);
       try {
-        Login.nobody(channel).put("k");
+        Login.anonymous(channel).put("k");
       } finally {
         channel.shutdownNow();
       }
@@ -257,7 +257,7 @@ class AuthTest {
   }
 
   @Test
-  void keysOfTheGateway_neitherSeenNorChanged() {
+  void gatewayKeys_cannotBeReadOrChanged() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());
       root.put("k");

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What clients count on without saying it, so that no recording of requests would show it. */
+/** Behavior that clients rely on implicitly, and that no recording of requests would show. */
 class ClientExpectationsTest {
   private static Received<WatchRequest, WatchResponse> watch(
       Served served, WatchCreateRequest.Builder wanted) {
@@ -87,13 +87,13 @@ class ClientExpectationsTest {
                   status.getRaftAppliedIndex()))
           .doesNotContain(0L);
       assertThat(status.getRaftIndex()).isGreaterThanOrEqualTo(status.getRaftAppliedIndex());
-      // Kubernetes asks for progress only from 3.5.13 on, and Patroni reads nothing but numbers.
+      // Kubernetes requests progress only from 3.5.13 on, and Patroni parses only numbers.
       assertThat(status.getVersion()).matches("3\\.[6-9]\\.[0-9]+");
     }
   }
 
   @Test
-  void watch_fromARevisionToCome_createdAtThePresentOne_beginsThere() {
+  void watch_fromAFutureRevision_isCreatedAtTheCurrentOne_andStartsAtTheRequestedOne() {
     try (Served served = Served.open()) {
       var client = watch(served, prefix("k").setStartRevision(4));
       assertThat(client.responses().get(0).getHeader().getRevision()).isEqualTo(1);
@@ -108,7 +108,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void watch_fromACompactedRevision_endsAtNoRevision_reportsWhereToResume() {
+  void watch_fromACompactedRevision_isCanceledWithRevisionZero_andReportsTheCompactRevision() {
     try (Served served = Served.open()) {
       for (int i = 2; i <= 4; i++) {
         served.put("k", "" + i);
@@ -122,7 +122,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void watch_txn_comesWhole_withWhatWasThereBefore() {
+  void watch_txn_arrivesInOneResponse_withPreviousValues() {
     try (Served served = Served.open()) {
       served.put("k/a", "old");
       var client = watch(served, prefix("k/").setPrevKv(true));
@@ -158,7 +158,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void put_keyOfHighestBytes_isForClients() {
+  void put_keyOfHighestBytes_isAllowed() {
     String key = "\u00ff".repeat(31);
     ByteString bytes = ByteString.copyFrom(key, StandardCharsets.ISO_8859_1);
     try (Served served = Served.open()) {
@@ -170,7 +170,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void range_boundBelowZero_nothingIsBelow_everythingAbove() {
+  void range_negativeRevisionBound_isBelowEveryRevision() {
     try (Served served = Served.open()) {
       served.put("k", "1");
       KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(served.channel());
@@ -182,7 +182,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void highestRevision_isToCome() {
+  void highestRevision_isAFutureRevision() {
     try (Served served = Served.open()) {
       KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(served.channel());
       RangeRequest.Builder range =
@@ -200,14 +200,14 @@ class ClientExpectationsTest {
 
   @ParameterizedTest
   @CsvSource({
-    // result, target, whether it holds for a key that is there, and for another one
+    // result, target, whether it holds for an existing key, and for a missing one
     "9, 0, true, true",
     "9, 3, true, false",
     "0, 9, true, true",
     "1, 9, false, false",
     "3, 9, false, false"
   })
-  void txn_compareOfUnknownKind_holdsAsInEtcd(
+  void txn_compareOfUnknownKind_evaluatesAsInEtcd(
       int result, int target, boolean ifThere, boolean ifNot) {
     try (Served served = Served.open()) {
       served.put("k", "1");
@@ -225,7 +225,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void lease_shorterThanEtcdGrants_isRaised() {
+  void lease_ttlBelowEtcdsMinimum_isRaised() {
     try (Served served = Served.open()) {
       LeaseGrantRequest shortest = LeaseGrantRequest.newBuilder().setTTL(1).build();
       assertThat(LeaseGrpc.newBlockingStub(served.channel()).leaseGrant(shortest).getTTL())
@@ -234,7 +234,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void lease_inItsLastSecond_hasNoneLeft() {
+  void lease_inItsLastSecond_reportsZeroTtl() {
     ManualTicker time = new ManualTicker();
     try (Served served = Served.open(InMemoryStore.create(o -> o.ticker(time)), o -> o)) {
       var leases = LeaseGrpc.newBlockingStub(served.channel());
@@ -247,7 +247,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void lease_grantedAsRequested_revoked_isKeptAliveNoMore() {
+  void lease_grantedAsRequested_thenRevoked_cannotBeKeptAlive() {
     try (Served served = Served.open()) {
       var leases = LeaseGrpc.newBlockingStub(served.channel());
       LeaseGrantResponse lease =
@@ -286,7 +286,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void fullStore_rejectsWithTheText_takesPutsAfterTheUsualRemedy() throws Exception {
+  void fullStore_rejectsWithEtcdsText_andAcceptsPutsAfterTheUsualRemedy() throws Exception {
     StoreLimits limits = StoreLimits.builder().quotaBytes(64 << 10).build();
     try (Served served =
         Served.open(

@@ -62,7 +62,7 @@ class ClientMemoryTest {
     try {
       Received<WatchRequest, WatchResponse> modest = GreedyClientTest.watch(other);
       modest.await(WatchResponse::getCreated);
-      Login.nobody(other).put("k");
+      Login.anonymous(other).put("k");
       modest.await(response -> response.getEventsCount() == 1);
       assertThat(served.post("/v3/kv/range", "{\"key\":\"aw==\"}").statusCode()).isEqualTo(200);
     } finally {
@@ -136,7 +136,7 @@ class ClientMemoryTest {
   /** Once by their memory, and once by their number. */
   @ParameterizedTest
   @CsvSource({"20000, 19", "10, 35"})
-  void lockWaiters_areRejected_andTakeNoPlaceOfOtherCalls(int callsMax, int rejected)
+  void lockWaiters_areRejected_andDoNotDisplaceOtherCalls(int callsMax, int rejected)
       throws Exception {
     try (Served served = open(LIMITS.withCallsMax(callsMax))) {
       served.put("lock/holder", "");

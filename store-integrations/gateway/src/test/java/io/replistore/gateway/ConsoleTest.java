@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
-/** What a browser gets, without one; {@code ConsoleBrowserTest} looks at the page. */
+/** The console's HTTP responses, without a browser. {@code ConsoleBrowserTest} checks the page. */
 class ConsoleTest {
   private static Served open() {
     return Served.open(
@@ -26,7 +26,7 @@ class ConsoleTest {
   }
 
   @Test
-  void off_unlessSomebodyWantsIt() throws Exception {
+  void console_byDefault_isOff() throws Exception {
     try (Served served = Served.open()) {
       for (String path : new String[] {"/", "/console/", "/console/state", "/console/main.js"}) {
         assertThat(served.get(path).statusCode()).isEqualTo(404);
@@ -35,7 +35,7 @@ class ConsoleTest {
   }
 
   @Test
-  void page_mayDoNothingButTalkToThisGateway() throws Exception {
+  void page_mayConnectOnlyToThisGateway() throws Exception {
     try (Served served = open()) {
       assertThat(served.get("/").headers().firstValue("location")).contains("console/");
       HttpResponse<String> page = served.get("/console/");
@@ -57,7 +57,7 @@ class ConsoleTest {
   }
 
   @Test
-  void keys_wrongQuestion_reportsWhatIsWrong() throws Exception {
+  void keys_invalidQuery_reportsTheError() throws Exception {
     try (Served served = open()) {
       served.put("a/b", "");
       assertThat(served.get(keys("")).body()).isEqualTo("{\"nodes\":[\"" + base64("a/") + "\"]}");
@@ -67,7 +67,7 @@ class ConsoleTest {
   }
 
   @Test
-  void users_seeWhatTheyMaySee() throws Exception {
+  void users_seeOnlyPermittedData() throws Exception {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());
       root.permit(Permission.Type.READ, "a/", "a0");

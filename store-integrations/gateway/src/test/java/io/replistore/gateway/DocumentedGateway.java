@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** What the manual shows. It is compiled, and not run: the ports may be in use. */
+/** The snippets of the manual. They are compiled but not run, because the ports may be in use. */
 final class DocumentedGateway {
   private DocumentedGateway() {}
 

@@ -41,8 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A client that wants too much harms nobody else. With {@code -Dtest.recordings=all} it opens
- * 20,000 streams.
+ * A client that exceeds the limits does not affect other clients. With {@code
+ * -Dtest.recordings=all} it opens 20,000 streams.
  */
 class GreedyClientTest {
   private static final int STREAMS =
@@ -51,7 +51,7 @@ class GreedyClientTest {
   private static final String LENGTH = "Content-Length: " + (100 << 20);
   private static final String TOO_LARGE = "\"message\":\"etcdserver: request is too large\"";
 
-  /** Begins to watch the key "k". */
+  /** A request to watch the key "k". */
   static Received<WatchRequest, WatchResponse> watch(Channel channel) {
     Received<WatchRequest, WatchResponse> client = new Received<>(10);
     WatchGrpc.newStub(channel)
@@ -65,7 +65,7 @@ class GreedyClientTest {
 
   @Test
   @Tag("slow")
-  void allStreamsWanted_halfAreHad_othersStillWatchAndPut() {
+  void allStreamsRequested_halfAreGranted_othersStillWatchAndPut() {
     GatewayLimits limits = GatewayLimits.DEFAULT.withCallsMax(STREAMS);
     try (Served served = Served.open(options -> options.limits(limits))) {
       List<Received<WatchRequest, WatchResponse>> greedy = new ArrayList<>();
@@ -142,9 +142,9 @@ class GreedyClientTest {
     }
   }
 
-  /** So does curl. */
+  /** curl does this. */
   @Test
-  void hundredMebibytesOfJson_clientQueriesFirst_rejectedBeforeItSends() throws Exception {
+  void hundredMebibytesOfJson_expectContinue_isRejectedBeforeTheBodyIsSent() throws Exception {
     try (Served served = Served.open();
         Socket greedy = new Socket("127.0.0.1", served.url("").getPort())) {
       send(greedy, PUT + LENGTH + "\r\nExpect: 100-continue\r\n\r\n");
@@ -159,7 +159,7 @@ class GreedyClientTest {
   }
 
   @Test
-  void connections_oneTooMany_isClosed_untilAnotherGoes() throws Exception {
+  void connections_oneTooMany_isClosed_untilAnotherCloses() throws Exception {
     GatewayLimits limits = GatewayLimits.DEFAULT.withConnectionsMax(1);
     try (Served served = Served.open(options -> options.limits(limits))) {
       served.put("k", "first");
@@ -172,7 +172,7 @@ class GreedyClientTest {
   }
 
   @Test
-  void clientsGoAwayInTheMiddleOfARequest_nothingOfThemIsLeft() throws Exception {
+  void clientsDisconnectDuringARequest_leakNothing() throws Exception {
     try (Served served = Served.open()) {
       served.put("k", "before");
       for (String beginning :
@@ -183,14 +183,14 @@ class GreedyClientTest {
           }
         }
       }
-      // The channel of this test, and the client that asks.
+      // The channel of this test, and the client that sends the query.
       await().until(() -> served.get("/metrics").body().contains("_connections 2\n"));
       served.put("k", "after");
     }
   }
 
   @Test
-  void respondsNotRead_noMoreAreBuilt_untilTheClientIsGone() {
+  void responsesNotRead_noMoreAreBuilt_untilTheClientDisconnects() {
     GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(8 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {
       for (int i = 0; i < 5; i++) {
@@ -206,7 +206,7 @@ class GreedyClientTest {
       await()
           .until(
               () -> {
-                // Once more each time: it is refused itself if the other one comes first.
+                // Sent again each time, because it is rejected if the other request arrives first.
                 KVGrpc.newStub(lazy).range(all, new Received<RangeRequest, RangeResponse>(0));
                 return isRejected(() -> client.range(all));
               });
@@ -217,7 +217,7 @@ class GreedyClientTest {
   }
 
   @Test
-  void clientGivesUpWhileItGetsAnResponse_isNotLogged() {
+  void clientCancelsDuringAResponse_isNotLogged() {
     List<LogRecord> logged = new CopyOnWriteArrayList<>();
     Logger grpc = Logger.getLogger("io.replistore.gateway.shaded.grpc");
     Handler handler =
@@ -250,10 +250,10 @@ class GreedyClientTest {
   }
 
   @Test
-  void oldEventsNotRead_takeALimitedPartOfTheHeap_andComeLater() {
+  void oldEventsNotRead_useBoundedHeap_andArriveLater() {
     GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(4 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {
-      // More than a client takes in before it reads.
+      // More than a client buffers before it reads.
       served.store().kv().put(Bytes.utf8("k"), Bytes.of(new byte[1_400_000]), o -> o);
       WatchRequest fromTheStart =
           WatchRequest.newBuilder()
@@ -282,17 +282,18 @@ class GreedyClientTest {
   }
 
   @Test
-  void allLeasesListed_notOnAThreadOfConnections() {
+  void listAllLeases_doesNotRunOnANetworkThread() {
     Set<String> threads = ConcurrentHashMap.newKeySet();
-    try (Served served = Served.open(o -> o.viewFor((store, shown) -> noting(store, threads)))) {
+    try (Served served =
+        Served.open(o -> o.viewFor((store, shown) -> recordingThreads(store, threads)))) {
       LeaseGrpc.newBlockingStub(served.channel())
           .leaseLeases(LeaseLeasesRequest.getDefaultInstance());
       assertThat(threads).singleElement().asString().startsWith("gateway-blocking");
     }
   }
 
-  /** The same store, which notes the threads that ask for its leases. */
-  private static ReplicatedStore noting(ReplicatedStore store, Set<String> threads) {
+  /** Wraps the store, and records the threads that list its leases. */
+  private static ReplicatedStore recordingThreads(ReplicatedStore store, Set<String> threads) {
     return (ReplicatedStore)
         Proxy.newProxyInstance(
             ReplicatedStore.class.getClassLoader(),

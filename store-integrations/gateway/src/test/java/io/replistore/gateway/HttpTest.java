@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** JSON, health and metrics on the port of gRPC. */
+/** JSON, health and metrics on the gRPC port. */
 class HttpTest {
   @Test
   void json_putAndRange_asInEtcd() throws Exception {
@@ -48,7 +48,7 @@ class HttpTest {
   }
 
   @Test
-  void json_wrongRequest_reportsWhatIsWrong() throws Exception {
+  void json_invalidRequest_reportsTheError() throws Exception {
     try (Served served = Served.open()) {
       HttpResponse<String> rejected = served.post("/v3/kv/range", "{}");
       assertThat(rejected.statusCode()).isEqualTo(400);
@@ -96,13 +96,13 @@ class HttpTest {
 
       assertThat(served.post("/v3/lease/keepalive", "{\"ID\":1}{\"ID\"").body())
           .contains("not valid JSON");
-      // Who asks for a snapshot sends one request.
+      // A snapshot call has only one request.
       assertThat(served.post("/v3/maintenance/snapshot", "{}{}").statusCode()).isEqualTo(200);
     }
   }
 
   @Test
-  void json_asManyCallsAsAllowed_nextOneWaitsUntilOneIsOver() throws Exception {
+  void json_atTheCallLimit_nextCallWaitsUntilOneCompletes() throws Exception {
     GatewayLimits limits = GatewayLimits.DEFAULT.withConnectionCallsMax(1);
     try (Served served = Served.open(options -> options.limits(limits))) {
       HttpClient client = HttpClient.newHttpClient();
@@ -116,7 +116,7 @@ class HttpTest {
         assertThat(stream.read()).isEqualTo('{');
         range = send(client, served, "{\"key\":\"Zm9v\"}");
         wrong = send(client, served, "{");
-        // Pages are no calls, and clients of gRPC have connections of their own.
+        // Pages do not count as calls, and gRPC clients have their own connections.
         assertThat(served.get("/health").statusCode()).isEqualTo(200);
         served.put("foo", "bar");
         assertThat(range).isNotDone();
@@ -138,7 +138,7 @@ class HttpTest {
   @Test
   void json_streamThatIsRejected_getsAResponseLikeAnyOtherCall() throws Exception {
     try (Served served = Served.open()) {
-      // More than fits between the gateway and a client that does not read.
+      // More than the buffers hold between the gateway and a client that does not read.
       Random random = new Random(1);
       for (int i = 0; i < 32; i++) {
         byte[] value = new byte[1 << 20];
@@ -165,7 +165,7 @@ class HttpTest {
   void json_largeResponseNotRead_othersAreRejected_untilTheClientIsGone() throws Exception {
     GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(8 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {
-      // More than fits between the gateway and a client that does not read.
+      // More than the buffers hold between the gateway and a client that does not read.
       for (int i = 0; i < 20; i++) {
         served.store().kv().put(Bytes.utf8("k" + i), Bytes.of(new byte[1 << 20]), o -> o);
       }
@@ -205,7 +205,7 @@ class HttpTest {
   }
 
   @Test
-  void health_noMemoryToReadTheUsers_isBadUntilThereIs() throws Exception {
+  void health_noMemoryToReadTheUsers_failsUntilMemoryIsAvailable() throws Exception {
     List<RangeView> views = new CopyOnWriteArrayList<>();
     AtomicBoolean hasMemory = new AtomicBoolean(true);
     UnaryOperator<Object> ifThereIsMemory =
@@ -286,7 +286,7 @@ class HttpTest {
         status.failure());
   }
 
-  /** {@code target}, whose {@code method} answers what {@code change} makes of its answer. */
+  /** A proxy of {@code target} that applies {@code change} to the result of {@code method}. */
   private static <T> T with(
       Class<T> type, Object target, String method, UnaryOperator<Object> change) {
     return type.cast(
@@ -299,9 +299,9 @@ class HttpTest {
             }));
   }
 
-  /** As from a browser that knows cookies of everything else on this host. */
+  /** A browser may send the cookies of every other service on this host. */
   @Test
-  void longHead_isRead() throws Exception {
+  void longHeaders_areAccepted() throws Exception {
     try (Served served = Served.open()) {
       String much = "x".repeat(100_000);
       assertThat(served.get("/version", "Cookie", much).statusCode()).isEqualTo(200);
@@ -310,8 +310,8 @@ class HttpTest {
   }
 
   @Test
-  void headThatCannotBeRead_isRejected_connectionEnds() throws Exception {
-    // One byte too many, and no more: a client that still sends may lose the answer.
+  void unreadableHeaders_areRejected_andTheConnectionIsClosed() throws Exception {
+    // Exactly one byte too many, because a client that is still sending may lose the response.
     String tooLong = "x".repeat((128 << 10) + 1);
     String line = "GET /version HTTP/1.1\r\n";
     try (Served served = Served.open()) {

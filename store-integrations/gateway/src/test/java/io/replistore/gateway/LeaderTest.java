@@ -31,15 +31,15 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What clients see when the leader is away, or is to be another one. */
+/** What clients see when there is no leader, or leadership is transferred. */
 @Tag("heavy")
 class LeaderTest {
   private static final String NO_LEADER = "UNAVAILABLE: etcdserver: no leader";
   private static final RangeRequest LOCAL =
       RangeRequest.newBuilder().setKey(Served.bytes("k")).setSerializable(true).build();
 
-  /** Its members notice nothing by themselves, so the leader stays who it is. */
-  private static TestCluster calmCluster() {
+  /** Its members start no elections by themselves, so the leader is stable. */
+  private static TestCluster stableCluster() {
     return TestCluster.open(o -> o.config(c -> c.electionTimeout(Duration.ofMinutes(1))));
   }
 
@@ -50,7 +50,7 @@ class LeaderTest {
     return served;
   }
 
-  private static Channel needingLeader(Served served) {
+  private static Channel requiringLeader(Served served) {
     Metadata headers = new Metadata();
     headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
     return ClientInterceptors.intercept(
@@ -74,7 +74,7 @@ class LeaderTest {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember member = cluster.followers().get(0);
       try (Served served = served(member, Duration.ofMinutes(1))) {
-        Channel needy = needingLeader(served);
+        Channel needy = requiringLeader(served);
         var ended = await().until(() -> watch(needy), opened -> !opened.end().isDone());
         var patient = watch(served.channel());
 
@@ -130,8 +130,8 @@ class LeaderTest {
   }
 
   @Test
-  void put_leaderReceivesNobody_timesOut() {
-    try (TestCluster cluster = calmCluster()) {
+  void put_leaderReceivesNoMessages_timesOut() {
+    try (TestCluster cluster = stableCluster()) {
       TestMember leader = cluster.leader();
       try (Served served = served(leader, Duration.ofMillis(500))) {
         cluster.followers().forEach(TestMember::pause);
@@ -150,7 +150,7 @@ class LeaderTest {
 
   @Test
   void moveLeader_atLeaderOrFollower_targetLeads_unlessItIsNoMember() {
-    try (TestCluster cluster = calmCluster()) {
+    try (TestCluster cluster = stableCluster()) {
       TestMember first = cluster.leader();
       try (Served served = served(first, Duration.ofMinutes(1))) {
         for (TestMember target : cluster.followers()) {
@@ -166,7 +166,7 @@ class LeaderTest {
 
   @Test
   void watch_afterAnElection_reportsTheNewTerm() {
-    try (TestCluster cluster = calmCluster()) {
+    try (TestCluster cluster = stableCluster()) {
       TestMember member = cluster.followers().get(0);
       try (Served served = served(member, Duration.ofMinutes(1))) {
         Received<WatchRequest, WatchResponse> client = watch(served.channel());

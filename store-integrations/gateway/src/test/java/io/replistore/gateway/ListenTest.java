@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Addresses where not the same may be done as at the others. */
+/** Listen addresses that serve different things or use different security. */
 @Tag("heavy")
 class ListenTest {
   private static final String RANGE = "/v3/kv/range";
@@ -45,7 +45,7 @@ class ListenTest {
   }
 
   @Test
-  void metrics_atTheirOwnAddress_nothingElseThere() throws Exception {
+  void metrics_onASeparateAddress_nothingElseIsServedThere() throws Exception {
     List<Integer> ports = LoopbackPorts.free(2);
     int clients = ports.get(0);
     int metrics = ports.get(1);
@@ -88,12 +88,12 @@ class ListenTest {
   }
 
   @Test
-  void open_failsWhenThePortIsOpen_givesItBack() {
+  void open_failsAfterBinding_releasesThePort() {
     assertFailsTwiceForTheSameCause(store -> store);
   }
 
   @Test
-  void open_failsAndAPartDoesNotClose_reportsTheCause_givesThePortBack() {
+  void open_failsAndCleanupFails_reportsTheCause_andReleasesThePort() {
     assertFailsTwiceForTheSameCause(ListenTest::withStuckListeners);
   }
 
@@ -112,7 +112,7 @@ class ListenTest {
     }
   }
 
-  /** The same store, but what listens to its times cannot be closed. */
+  /** Wraps the store so that its timing listeners cannot be closed. */
   private static ReplicatedStore withStuckListeners(ReplicatedStore store) {
     Monitoring stuck =
         new Monitoring() {

@@ -53,7 +53,7 @@ class LockAndElectionTest {
   }
 
   @Test
-  void lock_waitingClientGoesAway_leavesTheQueue() {
+  void lock_waitingClientDisconnects_leavesTheQueue() {
     try (Served served = Served.open()) {
       LockGrpc.newBlockingStub(served.channel()).lock(lock("l"));
       Received<LockRequest, LockResponse> second = new Received<>(1);
@@ -66,7 +66,7 @@ class LockAndElectionTest {
   }
 
   @Test
-  void lock_leaseBelowZero_keyIsThatOfEtcdsOwnClients() {
+  void lock_negativeLeaseId_keyMatchesEtcdsClients() {
     try (Served served = Served.open()) {
       served.store().leases().grant(LeaseId.of(-31), Duration.ofMinutes(1));
       LockRequest lock = lock("l").toBuilder().setLease(-31).build();
@@ -76,7 +76,7 @@ class LockAndElectionTest {
   }
 
   @Test
-  void rejections_haveNoCodeOfTheirOwn() {
+  void rejections_haveNoSpecificStatusCode() {
     try (Served served = Served.open()) {
       assertRejected(
           () ->

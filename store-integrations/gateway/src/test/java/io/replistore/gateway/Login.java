@@ -31,8 +31,8 @@ record Login(Channel channel, String token) {
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** Somebody who does not say who it is. */
-  static Login nobody(Channel channel) {
+  /** An anonymous client. */
+  static Login anonymous(Channel channel) {
     return new Login(channel, "");
   }
 
@@ -63,15 +63,17 @@ record Login(Channel channel, String token) {
         });
   }
 
-  /** Puts users in force: root, with the password "r", and "u" with "p" and the role "team". */
+  /**
+   * Enables authentication for root, with the password "r", and "u", with "p" and the role "team".
+   */
   static Login enable(Channel channel) {
-    Login nobody = nobody(channel);
-    nobody.addUser("root", "r");
-    nobody.grant("root", "root");
-    nobody.addUser("u", "p");
-    nobody.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("team").build());
-    nobody.grant("u", "team");
-    nobody.auth().authEnable(AuthEnableRequest.getDefaultInstance());
+    Login anonymous = anonymous(channel);
+    anonymous.addUser("root", "r");
+    anonymous.grant("root", "root");
+    anonymous.addUser("u", "p");
+    anonymous.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("team").build());
+    anonymous.grant("u", "team");
+    anonymous.auth().authEnable(AuthEnableRequest.getDefaultInstance());
     return of(channel, "root", "r");
   }
 
@@ -95,7 +97,7 @@ record Login(Channel channel, String token) {
     auth().userGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build());
   }
 
-  /** Lets "team" use the keys from {@code key} to {@code end}, or that key alone. */
+  /** Grants "team" access to the keys from {@code key} to {@code end}, or to that key alone. */
   void permit(Permission.Type type, String key, String end) {
     auth()
         .roleGrantPermission(

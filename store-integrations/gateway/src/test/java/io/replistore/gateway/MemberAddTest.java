@@ -37,7 +37,7 @@ class MemberAddTest {
   }
 
   @Test
-  void learnerThatHasNotCome_cannotVoteYet() {
+  void learnerThatHasNotStarted_cannotBePromoted() {
     try (TestCluster cluster = TestCluster.open();
         EtcdGateway gateway =
             EtcdGateway.open(
@@ -81,7 +81,7 @@ class MemberAddTest {
   }
 
   @Test
-  void added_keepsItsNumber_atAllGateways_alsoAfterARestart() {
+  void added_keepsItsId_onAllGateways_alsoAfterARestart() {
     try (TestCluster cluster = TestCluster.open()) {
       long id;
       try (EtcdGateway requested = gateway(cluster.leader())) {
@@ -110,7 +110,7 @@ class MemberAddTest {
   }
 
   @Test
-  void added_canBeRemovedBeforeItComes_atAnyGateway() {
+  void added_canBeRemovedBeforeItStarts_onAnyGateway() {
     try (TestCluster cluster = TestCluster.open();
         EtcdGateway first = gateway(cluster.leader());
         EtcdGateway second = gateway(cluster.followers().get(0))) {
@@ -124,7 +124,7 @@ class MemberAddTest {
   }
 
   @Test
-  void added_atAWrongAddress_canBeCorrectedBeforeItComes() {
+  void added_atAWrongAddress_canBeCorrectedBeforeItStarts() {
     try (TestCluster cluster = TestCluster.open();
         EtcdGateway gateway = gateway(cluster.leader())) {
       String behindTheName = members(cluster).get(0).address().replaceFirst("^[^.]+", "");
@@ -147,7 +147,7 @@ class MemberAddTest {
   }
 
   @Test
-  void added_aRemovedOneStillRuns_doesNotComeInItsPlace() {
+  void added_aRemovedMemberStillRuns_doesNotTakeItsPlace() {
     try (TestCluster cluster = TestCluster.open();
         EtcdGateway gateway = gateway(cluster.leader())) {
       String behindTheName = members(cluster).get(0).address().replaceFirst("^[^.]+", "");
@@ -203,7 +203,7 @@ class MemberAddTest {
   }
 
   @Test
-  void added_votesWhenItHasCome_theNextOneHasToWait() {
+  void added_votesOnceStarted_andBlocksTheNextAddUntilThen() {
     try (TestCluster cluster = TestCluster.open();
         EtcdGateway gateway =
             EtcdGateway.open(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The figures that dashboards made for etcd look for. */
+/** The metrics that etcd dashboards query. */
 class MetricsTest {
   private static final String WATCH =
       "grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"}";
@@ -45,7 +45,7 @@ class MetricsTest {
   }
 
   @Test
-  void page_dashboardOfEtcd_findsItsMetrics() throws Exception {
+  void page_etcdDashboard_findsItsMetrics() throws Exception {
     requireAll(
         "etcd_server_has_leader",
         "etcd_server_leader_changes_seen_total",
@@ -75,7 +75,7 @@ class MetricsTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void page_onLinux_reportsOfMemoryAndFiles() throws Exception {
+  void page_onLinux_reportsMemoryAndFiles() throws Exception {
     requireAll("process_resident_memory_bytes", "process_open_fds", "process_max_fds");
   }
 
@@ -114,7 +114,7 @@ class MetricsTest {
   }
 
   @Test
-  void changes_areCountedWhenTheyAreApplied() throws Exception {
+  void writes_areCountedWhenTheyAreApplied() throws Exception {
     try (Served served = Served.open()) {
       double before = value(served, "etcd_mvcc_put_total").orElseThrow();
       served.put("k", "v");
@@ -143,7 +143,7 @@ class MetricsTest {
   }
 
   @Test
-  void stream_clientGoesAway_endsAsCanceled() throws Exception {
+  void stream_clientDisconnects_endsAsCanceled() throws Exception {
     try (Served served = Served.open()) {
       Received<WatchRequest, WatchResponse> client = new Received<>(Integer.MAX_VALUE);
       WatchGrpc.newStub(served.channel())
@@ -166,7 +166,7 @@ class MetricsTest {
   }
 
   @Test
-  void traffic_growsWithWhatClientsSendAndGet() throws Exception {
+  void traffic_countsBytesSentAndReceived() throws Exception {
     try (Served served = Served.open()) {
       served.put("k", "v".repeat(10_000));
       assertThat(value(served, "etcd_network_client_grpc_received_bytes_total").orElse(0))
@@ -181,7 +181,7 @@ class MetricsTest {
   }
 
   @Test
-  void keys_areThoseThatClientsSee() throws Exception {
+  void keys_countsOnlyKeysVisibleToClients() throws Exception {
     try (Served served = Served.open()) {
       served.put("a", "1");
       served.put("a", "2");

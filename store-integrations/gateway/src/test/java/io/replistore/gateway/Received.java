@@ -9,22 +9,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
-/** What a client got over a stream. It reads nothing that it was not told to read. */
+/** The responses that a client has received on a stream, with manual flow control. */
 final class Received<Q, A> implements ClientResponseObserver<Q, A> {
-  private final int readAtFirst;
+  private final int initialRequests;
   private final List<A> responses = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> end = new CompletableFuture<>();
   private volatile ClientCallStreamObserver<Q> call;
 
-  /** Reads {@code readAtFirst} answers by itself. */
-  Received(int readAtFirst) {
-    this.readAtFirst = readAtFirst;
+  /** Requests {@code initialRequests} responses initially. */
+  Received(int initialRequests) {
+    this.initialRequests = initialRequests;
   }
 
   @Override
   public void beforeStart(ClientCallStreamObserver<Q> started) {
     call = started;
-    started.disableAutoRequestWithInitial(readAtFirst);
+    started.disableAutoRequestWithInitial(initialRequests);
   }
 
   @Override
@@ -47,7 +47,7 @@ final class Received<Q, A> implements ClientResponseObserver<Q, A> {
   }
 
   void cancel() {
-    call.cancel("the client goes away", null);
+    call.cancel("the client disconnects", null);
   }
 
   List<A> responses() {

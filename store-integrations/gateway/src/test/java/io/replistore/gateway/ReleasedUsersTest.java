@@ -55,7 +55,7 @@ class ReleasedUsersTest {
     try (Served served = Served.open(restore(release), o -> o.auth(AUTH))) {
       Channel channel = served.channel();
       assertRejected(
-          () -> Login.nobody(channel).put("/shop/a"),
+          () -> Login.anonymous(channel).put("/shop/a"),
           "INVALID_ARGUMENT: etcdserver: user name is empty");
       assertThat(Login.of(channel, "Zoë", "nëw").token()).isNotEmpty();
       assertThatThrownBy(() -> Login.of(channel, "Zoë", "old"))

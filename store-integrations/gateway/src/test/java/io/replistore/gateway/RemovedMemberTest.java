@@ -18,14 +18,14 @@ import io.replistore.raft.testing.TestCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What clients are told when the application has removed a member. */
+/** The errors that clients get after the application has removed a member. */
 class RemovedMemberTest {
   private static void remove(TestCluster cluster, MemberId member) {
     List<Member> unused = cluster.leader().store().cluster().membership().remove(member);
   }
 
   @Test
-  void thatOfTheGateway_clientsResumeElsewhere() {
+  void gatewaysOwnMember_clientsResumeElsewhere() {
     try (TestCluster cluster = TestCluster.open()) {
       ReplicatedStore store = cluster.followers().get(0).store();
       try (EtcdGateway gateway =
@@ -44,11 +44,11 @@ class RemovedMemberTest {
   }
 
   @Test
-  void theOneThatIsNamed_isNotFound() {
+  void memberNamedInTheRequest_isNotFound() {
     try (TestCluster cluster = TestCluster.open()) {
       ReplicatedStore store = cluster.leader().store();
       MemberId removed = MemberId.of(cluster.followers().get(0).name());
-      ReplicatedStore late = withMembersOfNow(store);
+      ReplicatedStore late = withFrozenMembers(store);
       remove(cluster, removed);
       try (EtcdGateway gateway =
           EtcdGateway.open(
@@ -69,8 +69,8 @@ class RemovedMemberTest {
     }
   }
 
-  /** The same store, which does not learn of members that go. */
-  private static ReplicatedStore withMembersOfNow(ReplicatedStore store) {
+  /** Wraps the store so that it keeps reporting the current members after a removal. */
+  private static ReplicatedStore withFrozenMembers(ReplicatedStore store) {
     List<Member> members = store.cluster().members();
     Cluster late =
         Proxies.of(

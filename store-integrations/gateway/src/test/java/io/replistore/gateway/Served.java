@@ -16,7 +16,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** A store in memory behind a gateway, and a client of it. */
+/** An in-memory store behind a gateway, and a client of it. */
 record Served(ReplicatedStore store, EtcdGateway gateway, ManagedChannel channel)
     implements AutoCloseable {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -25,12 +25,12 @@ record Served(ReplicatedStore store, EtcdGateway gateway, ManagedChannel channel
     return open(InMemoryStore.create(), options);
   }
 
-  /** With a store of the caller, which is closed with the rest. */
+  /** Serves the given store, and takes ownership of it. */
   static Served open(ReplicatedStore store, UnaryOperator<GatewayConfig.Builder> options) {
     EtcdGateway gateway =
         EtcdGateway.open(
             store, options.apply(GatewayConfig.builder().listen("127.0.0.1:0")).build());
-    // Each gateway follows the users, and begins with that beside everything else.
+    // Each gateway watches the users, and starts that watch asynchronously.
     await().until(() -> store.metrics().watchers() == 1);
     return new Served(store, gateway, channel(gateway));
   }

@@ -288,7 +288,7 @@ class StaleAuthTest {
   }
 
   @Test
-  void newPermission_holdsAtOnce() {
+  void newPermission_appliesImmediately() {
     Login client = Login.of(there, "u", "p");
     gateways.freeze();
     root.permit(READWRITE, "a", "b");
@@ -382,9 +382,9 @@ class StaleAuthTest {
   @MethodSource("otherRequests")
   void authEnabled_anonymousRequestIsRejected(String name, Consumer<Login> request) {
     store.kv().put("a/leader", "secret");
-    Login nobody = lockedOut(AuthChange.AUTH_ENABLED);
+    Login anonymous = lockedOut(AuthChange.AUTH_ENABLED);
 
-    assertThatThrownBy(() -> request.accept(nobody), name)
+    assertThatThrownBy(() -> request.accept(anonymous), name)
         .hasMessageContaining("user name is empty");
   }
 
@@ -415,12 +415,12 @@ class StaleAuthTest {
   void clientWithANamespace_isRejectedToo() {
     try (LaggingUsers scoped =
         new LaggingUsers(o -> o.viewFor((all, shown) -> all.namespace("n/")))) {
-      Login nobody = Login.nobody(scoped.lagging().channel());
-      nobody.put("a");
+      Login anonymous = Login.anonymous(scoped.lagging().channel());
+      anonymous.put("a");
       scoped.freeze();
       Login.enable(scoped.current().channel());
 
-      assertThatThrownBy(() -> nobody.put("b")).hasMessageContaining("user name is empty");
+      assertThatThrownBy(() -> anonymous.put("b")).hasMessageContaining("user name is empty");
       assertThat(scoped.current().store().kv().get("n/b").exists()).isFalse();
     }
   }

@@ -12,10 +12,10 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.recipes.Proxies;
 import java.util.function.UnaryOperator;
 
-/** Lets a test decide what happens while a watcher is opened. */
+/** Lets a test intercept the opening of a watcher. */
 @FunctionalInterface
 public interface TestWatches extends Watches {
-  /** The same store, whose watchers {@code watches} opens. */
+  /** Wraps the store so that {@code watches} opens its watchers. */
   static ReplicatedStore in(ReplicatedStore store, TestWatches watches) {
     return Proxies.of(
         ReplicatedStore.class,

@@ -21,7 +21,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
-/** Encrypted connections, certificates of clients, and what may be open to others. */
+/** TLS, client certificates, and the addresses on which plaintext is allowed. */
 class TlsTest {
   private static SSLContext context() {
     return TestTls.config().sslContext();
@@ -106,9 +106,9 @@ class TlsTest {
     }
   }
 
-  /** Clients of etcd show their certificate to any server that asks for one. */
+  /** etcd clients present their certificate to any server that requests one. */
   @Test
-  void certificatesThatDoNotMatter_areNotRequested() throws Exception {
+  void unusedClientCertificates_areNotRequested() throws Exception {
     try (ReplicatedStore store = InMemoryStore.create();
         EtcdGateway gateway =
             EtcdGateway.open(
@@ -133,7 +133,7 @@ class TlsTest {
   }
 
   @Test
-  void certificateThatIsMissing_rejected_beforeAnythingIsServed() {
+  void missingCertificate_isRejected_beforeAnythingIsServed() {
     TlsConfig files =
         TlsConfig.pemFiles(
             file("ca.pem").resolveSibling("none.pem"), file("member.key.pem"), file("ca.pem"));
@@ -149,7 +149,7 @@ class TlsTest {
   }
 
   @Test
-  void clientUrlThatIsNone_rejected() {
+  void invalidClientUrl_isRejected() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       GatewayConfig.Builder config =
           GatewayConfig.builder().listen("127.0.0.1:0").clientUrls(List.of("http://db 1:2379"));
@@ -160,7 +160,7 @@ class TlsTest {
   }
 
   @Test
-  void plaintextBeyondThisMachine_rejected_unlessItIsAllowed() {
+  void plaintextBeyondLoopback_isRejected_unlessAllowed() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       GatewayConfig.Builder config = GatewayConfig.builder().listen("0.0.0.0:0");
       assertThatThrownBy(() -> EtcdGateway.open(store, config.build()))

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Many watches over one stream, and clients that do not read what they asked for. */
+/** Many watches on one stream, and clients that do not read their responses. */
 class WatchStreamTest {
   private static final int ALL = Integer.MAX_VALUE;
 
@@ -47,7 +47,7 @@ class WatchStreamTest {
   }
 
   @Test
-  void slowReader_muchMoreThanItTakes_getsAllOfItLater_othersAreNotHeldUp() {
+  void slowReader_largeBacklog_getsAllEventsLater_andDoesNotBlockOthers() {
     try (Served served = Served.open()) {
       Received<WatchRequest, WatchResponse> slow = new Received<>(1);
       WatchGrpc.newStub(served.channel()).watch(slow).onNext(watch("k"));
@@ -96,7 +96,7 @@ class WatchStreamTest {
   }
 
   @Test
-  void progressNotify_otherKeysChange_isNotifiedAgainAndAgain_onlyWhoRequested() {
+  void progressNotify_otherKeysChange_isSentRepeatedly_onlyIfRequested() {
     try (Served served = Served.open(options -> options.progressInterval(Duration.ofMillis(100)))) {
       Received<WatchRequest, WatchResponse> client = new Received<>(ALL);
       StreamObserver<WatchRequest> stream = WatchGrpc.newStub(served.channel()).watch(client);
@@ -115,12 +115,12 @@ class WatchStreamTest {
     }
   }
 
-  /** Clients such as jetcd do not wait until they are told that there is a watch. */
+  /** Clients such as jetcd do not wait for the response that confirms a watch. */
   @Test
-  void writeThatFollowsTheRequestAtOnce_isSeen() {
+  void writeImmediatelyAfterTheCreateRequest_isSeen() {
     int count = 300;
     try (Served served = Served.open()) {
-      served.put("first", "1"); // a channel that is not connected yet sends in no order
+      served.put("first", "1"); // a channel that is not connected yet does not preserve the order
       Received<WatchRequest, WatchResponse> client = new Received<>(ALL);
       StreamObserver<WatchRequest> stream = WatchGrpc.newStub(served.channel()).watch(client);
       for (int i = 0; i < count; i++) {
@@ -164,7 +164,7 @@ class WatchStreamTest {
   }
 
   @Test
-  void largeRevision_fragmentsRequested_comesInParts_otherwiseWhole() {
+  void largeRevision_isFragmentedOnlyIfRequested() {
     try (Served served = Served.open()) {
       Received<WatchRequest, WatchResponse> parts = new Received<>(ALL);
       Received<WatchRequest, WatchResponse> whole = new Received<>(ALL);
@@ -229,7 +229,7 @@ class WatchStreamTest {
   }
 
   @Test
-  void clientGoesAway_itsWatchesEnd() {
+  void clientDisconnects_itsWatchesEnd() {
     try (Served served = Served.open()) {
       long before = served.store().metrics().watchers();
       Received<WatchRequest, WatchResponse> client = new Received<>(ALL);

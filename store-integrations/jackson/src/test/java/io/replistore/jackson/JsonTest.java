@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Both versions of Jackson write the same. */
+/** Both versions of Jackson write the same JSON. */
 class JsonTest {
   private final ReplicatedStore store = InMemoryStore.create();
 
@@ -101,7 +101,7 @@ class JsonTest {
 
   @ParameterizedTest
   @EnumSource
-  void write_status_reportsWhoLeads(Jackson jackson) {
+  void write_status_includesTheLeader(Jackson jackson) {
     assertThat(jackson.write(store.status())).contains("\"leader\":\"local\"");
     assertThat(jackson.write(store.cluster().health())).contains("\"healthy\":true");
     assertThat(jackson.write(store.metrics())).contains("\"member\":\"local\"");
@@ -110,7 +110,7 @@ class JsonTest {
 
   @ParameterizedTest
   @EnumSource
-  void write_bytesOfAnyKind_canBeReadAgain(Jackson jackson) {
+  void write_arbitraryBytes_roundTrip(Jackson jackson) {
     for (Bytes bytes :
         List.of(
             Bytes.empty(),
@@ -139,7 +139,7 @@ class JsonTest {
 
   @ParameterizedTest
   @EnumSource
-  void codecs_value_isKeptAsJson(Jackson jackson) {
+  void codecs_value_isStoredAsJson(Jackson jackson) {
     Codec<Order> codec = jackson.codecs().of(Order.class);
     Order order = new Order("7", new HashMap<>(Map.of("tea", 2, "milk", 1)));
 

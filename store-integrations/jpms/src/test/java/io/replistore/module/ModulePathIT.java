@@ -71,7 +71,7 @@ class ModulePathIT {
     assertThat(printed).contains("1 from module app");
   }
 
-  /** The jars that this test sees, but for those of the tests. */
+  /** The jars on this test's class path, except for test libraries. */
   private static String modulePath(Predicate<String> chosen) {
     return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(path -> path.endsWith(".jar") && !path.contains("testkit"))

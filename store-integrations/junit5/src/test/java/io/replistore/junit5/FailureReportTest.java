@@ -51,7 +51,7 @@ class FailureReportTest {
   }
 
   @Test
-  void afterEach_failedTest_printsWhatWasKnown() {
+  void afterEach_failedTest_printsDiagnostics() {
     String printed = errorsOf(() -> run().assertStatistics(all -> all.failed(2).aborted(1)));
 
     assertThat(printed)

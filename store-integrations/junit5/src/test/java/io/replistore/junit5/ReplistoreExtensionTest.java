@@ -41,7 +41,7 @@ class ReplistoreExtensionTest {
   }
 
   @Test
-  void clock_advanced_endsLeases(ReplicatedStore store, ManualTicker clock) {
+  void clock_advanced_expiresLeases(ReplicatedStore store, ManualTicker clock) {
     Lease lease = store.leases().grant(Duration.ofMinutes(10));
     store.kv().put("session", "ann", o -> o.lease(lease.id()));
 
@@ -61,13 +61,13 @@ class ReplistoreExtensionTest {
   @Nested
   class Inner {
     @Test
-    void store_nestedTest_isThatOfItsSetUp(ReplicatedStore store) {
+    void store_nestedTest_isTheOneFromItsSetUp(ReplicatedStore store) {
       assertThat(store).isSameAs(atStart);
     }
   }
 }
 
-/** What {@code @BeforeAll} asks for. */
+/** A store that {@code @BeforeAll} requests is shared. */
 @ReplistoreTest
 class SharedStoreTest {
   private static ReplicatedStore shared;
@@ -85,7 +85,7 @@ class SharedStoreTest {
   }
 }
 
-/** What {@code @BeforeAll} does not ask for belongs to each test. */
+/** Anything that {@code @BeforeAll} does not request is created per test. */
 @ReplistoreTest
 class SharedClusterTest {
   private static TestCluster shared;
@@ -108,7 +108,7 @@ class SharedClusterTest {
 /** An application that only uses the store in memory has no store-raft. */
 class WithoutRaftTest {
   @Test
-  void extension_withoutStoreRaft_canBeMade() throws ReflectiveOperationException, IOException {
+  void extension_withoutStoreRaft_canBeCreated() throws ReflectiveOperationException, IOException {
     URL own = ReplistoreExtension.class.getProtectionDomain().getCodeSource().getLocation();
     try (URLClassLoader loader = new URLClassLoader(new URL[] {own}, new WithoutRaft())) {
       Class<?> extension = loader.loadClass(ReplistoreExtension.class.getName());
@@ -116,7 +116,10 @@ class WithoutRaftTest {
     }
   }
 
-  /** Leaves the classes of the extension to others, so that they do not find store-raft. */
+  /**
+   * Hides store-raft and the extension's classes, so that a child loader defines the latter without
+   * store-raft.
+   */
   private static final class WithoutRaft extends ClassLoader {
     WithoutRaft() {
       super(WithoutRaft.class.getClassLoader());

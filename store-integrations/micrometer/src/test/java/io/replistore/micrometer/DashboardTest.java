@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard asks for what there is, by the names and labels that Prometheus gets. */
+/** The dashboard queries only metric names and labels that are exported to Prometheus. */
 class DashboardTest {
   private static final Pattern METRIC = Pattern.compile("replistore_[a-z_]+");
   private static final Pattern LABEL = Pattern.compile("(?<=\\{\\{)[a-z]+");
@@ -45,7 +45,7 @@ class DashboardTest {
     assertThat(names).containsAll(wanted);
   }
 
-  /** What a leader exports that has had a request. */
+  /** The metrics of a leader that has served a request. */
   private static String exported(Path directory) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     // Only a disk is synced.

@@ -36,7 +36,7 @@ class ReplistoreMetricsTest {
   private final MeterRegistry registry = new SimpleMeterRegistry();
 
   @Test
-  void bindTo_leader_measuresWhatItDoes() {
+  void bindTo_leader_measuresItsActivity() {
     try (TestCluster cluster =
         TestCluster.open(o -> o.config(c -> c.electionTimeout(Duration.ofSeconds(10))))) {
       TestMember leader = cluster.leader();
@@ -170,7 +170,7 @@ class ReplistoreMetricsTest {
     }
   }
 
-  /** Otherwise a dashboard shows a leader that is gone beside the new one. */
+  /** Otherwise a dashboard shows the former leader beside the new one. */
   @Test
   void bindTo_closedStore_onlyCountersHaveValues() {
     try (ReplicatedStore store = InMemoryStore.create()) {
@@ -198,10 +198,10 @@ class ReplistoreMetricsTest {
   }
 
   @Test
-  void bindTo_storeInMemory_measuresAfterACollectionOfGarbage() {
+  void bindTo_storeInMemory_stillMeasuresAfterGarbageCollection() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       new ReplistoreMetrics(store).bindTo(registry);
-      // The one call to this listener comes after that to the listener of the metrics.
+      // This listener is called once, after the listener of the metrics.
       CountDownLatch reported = new CountDownLatch(1);
       store.cluster().addMembershipListener(members -> reported.countDown());
       await().until(() -> reported.getCount() == 0);
@@ -220,7 +220,7 @@ class ReplistoreMetricsTest {
   }
 
   @Test
-  void bindTo_storeThatWasOpenedAgain_showsTheNewOne() {
+  void bindTo_reopenedStore_showsTheNewOne() {
     try (ReplicatedStore first = InMemoryStore.create()) {
       new ReplistoreMetrics(first).bindTo(registry);
       assertThat(gauge("replistore.revision")).isEqualTo(1);

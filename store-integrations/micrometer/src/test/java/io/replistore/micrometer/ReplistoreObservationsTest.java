@@ -23,7 +23,7 @@ class ReplistoreObservationsTest {
   private final ObservationRegistry observations = ObservationRegistry.create();
   private final List<Observation.Context> ended = new ArrayList<>();
 
-  /** Sees what a tracer sees. */
+  /** Records what a tracer would see. */
   private final class Collector implements ObservationHandler<Observation.Context> {
     @Override
     public boolean supportsContext(Observation.Context context) {
@@ -77,7 +77,7 @@ class ReplistoreObservationsTest {
   }
 
   @Test
-  void renewal_byItself_beginsNoTrace() {
+  void backgroundRenewal_startsNoTrace() {
     try (ReplistoreObservations traces = new ReplistoreObservations(store, observations)) {
       LeaseId lease = store.leases().grant(Duration.ofMinutes(1)).id();
       store.leases().keepAlive(lease);

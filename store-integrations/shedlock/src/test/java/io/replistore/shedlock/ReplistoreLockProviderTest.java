@@ -28,9 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * What ShedLock asks of each provider, on a clock that does not go on while the machine is busy.
- */
+/** ShedLock's provider contract, on a manual clock, so that a busy machine has no effect. */
 class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrationTest {
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
@@ -61,7 +59,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
     clock.advance(duration);
   }
 
-  /** As inherited, but that sleeps by the clock of the system. */
+  /** Overridden because the inherited method sleeps in real time. */
   @Override
   protected void doTestTimeout(Duration atMost) {
     lock(LOCK_NAME1, atMost, Duration.ZERO);
@@ -70,7 +68,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
     lock(LOCK_NAME1, atMost, Duration.ZERO).unlock();
   }
 
-  /** The same. */
+  /** Overridden because the inherited method sleeps in real time. */
   @Override
   protected void doTestShouldLockAtLeastFor(int moreMillis) {
     lock(LOCK_NAME1, LOCK_AT_LEAST_FOR.multipliedBy(2), LOCK_AT_LEAST_FOR).unlock();
@@ -79,7 +77,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
     lock(LOCK_NAME1, Duration.ofMinutes(5), Duration.ZERO).unlock();
   }
 
-  /** As inherited, but the time goes on only while no job runs, however slow the machine is. */
+  /** As inherited, but time advances only while no job runs, however slow the machine is. */
   @Override
   @Test
   public void fuzzTestShouldPass() throws ExecutionException, InterruptedException {
@@ -99,7 +97,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
   }
 
   @Test
-  void unlock_clockWasSetBack_restsNoLongerThanWanted() {
+  void unlock_clockWasSetBack_holdsNoLongerThanLockAtLeastFor() {
     SimpleLock done = lock("done", Duration.ofHours(2), Duration.ZERO);
     SimpleLock rests = lock("rests", Duration.ofHours(2), Duration.ofMinutes(1));
     ClockProvider.setClock(Clock.fixed(Instant.EPOCH.minusSeconds(3600), ZoneOffset.UTC));
@@ -140,7 +138,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
   }
 
   @Test
-  void lock_outcomeIsUnknown_othersNeedNotWaitUntilItsTimeIsOver() {
+  void lock_outcomeIsUnknown_othersNeedNotWaitForExpiry() {
     assertThatThrownBy(
             () -> new ReplistoreLockProvider(losing(() -> true)).lock(lockConfig(LOCK_NAME1)))
         .isInstanceOf(IndeterminateException.class);
@@ -149,7 +147,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
   }
 
   @Test
-  void extend_outcomeIsUnknown_othersNeedNotWaitUntilItsTimeIsOver() {
+  void extend_outcomeIsUnknown_othersNeedNotWaitForExpiry() {
     extendedWithUnknownOutcome(Duration.ZERO).unlock();
     assertThat(store.leases().list().leases()).isEmpty();
 
@@ -160,7 +158,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
   }
 
   @Test
-  void extend_outcomeIsUnknown_canBeTriedAgain() {
+  void extend_outcomeIsUnknown_canBeRetried() {
     SimpleLock lock = extendedWithUnknownOutcome(Duration.ZERO);
     lock.extend(Duration.ofHours(1), Duration.ZERO).orElseThrow().unlock();
     assertUnlocked(LOCK_NAME1);
@@ -179,7 +177,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
     return lock;
   }
 
-  /** The same store, but answers to transactions are lost while {@code isLosing} says so. */
+  /** Wraps the store so that transaction responses are lost while {@code isLosing} is true. */
   private ReplicatedStore losing(BooleanSupplier isLosing) {
     return wrapped(
         ReplicatedStore.class,
@@ -192,12 +190,12 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
 
   private Object lose(String method, Object response) {
     if (method.equals("commit")) {
-      throw new IndeterminateException("the answer was lost");
+      throw new IndeterminateException("the response was lost");
     }
     return wrapped(Txn.class, (Txn) response, this::lose);
   }
 
-  /** Calls {@code target}, and gives back what {@code after} makes of its answers. */
+  /** Calls {@code target}, and applies {@code after} to its results. */
   private static <T> T wrapped(Class<T> type, T target, BiFunction<String, Object, Object> after) {
     return type.cast(
         Proxy.newProxyInstance(

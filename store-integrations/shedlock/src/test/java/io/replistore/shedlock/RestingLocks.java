@@ -11,8 +11,8 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * Lets the time go on when somebody finds a lock taken although no job runs. So a lock that rests
- * for {@code lockAtLeastFor} ends, and one that is held never does.
+ * Advances the clock when a lock is found taken although no job runs. So a lock that is kept for
+ * {@code lockAtLeastFor} expires, and one that a job holds never does.
  */
 final class RestingLocks implements LockProvider {
   private static final Duration REST = Duration.ofSeconds(1);
@@ -21,7 +21,7 @@ final class RestingLocks implements LockProvider {
   private final ManualTicker clock;
   private final AtomicInteger held = new AtomicInteger();
 
-  /** Locks are taken beside each other, but not while the time moves. */
+  /** Locks may be acquired concurrently, but not while the clock advances. */
   private final ReadWriteLock moving = new ReentrantReadWriteLock();
 
   RestingLocks(LockProvider locks, ManualTicker clock) {

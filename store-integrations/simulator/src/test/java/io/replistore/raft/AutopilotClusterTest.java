@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clusters that keep the wished number of voters by themselves. */
+/** Clusters whose autopilot maintains the configured number of voters. */
 @Simulated(seeds = 1)
 @Tag("slow")
 class AutopilotClusterTest {
@@ -74,7 +74,7 @@ class AutopilotClusterTest {
   }
 
   @Test
-  void stop_voterForGood_aLearnerTakesItsPlace() {
+  void stop_voterPermanently_aLearnerTakesItsPlace() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
       await().atMost(LONG).until(() -> arrangement(cluster).members().size() == 4);
@@ -96,7 +96,7 @@ class AutopilotClusterTest {
   }
 
   @Test
-  void restart_voterThatWasForgotten_isAdmittedAgainWithItsData() {
+  void restart_voterThatWasRemoved_isAdmittedAgainWithItsData() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
@@ -162,7 +162,7 @@ class AutopilotClusterTest {
   }
 
   @Test
-  void leave_clusterThatPeopleArrange_isGoneAtOnce() {
+  void leave_withoutAutopilot_isRemovedImmediately() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember leaving = cluster.leader();
       leaving.store().cluster().membership().leave(LONG);
@@ -191,7 +191,7 @@ class AutopilotClusterTest {
     }
   }
 
-  /** Such as a member that was forgotten, and still runs. */
+  /** For example, a member that autopilot has removed but that still runs. */
   @Test
   void addLearner_instanceOfThatNameRunsElsewhere_isRejected() {
     try (TestCluster cluster = TestCluster.open()) {
@@ -223,7 +223,7 @@ class AutopilotClusterTest {
   }
 
   @Test
-  void voters_moreThanWished_theLastBecomeLearnersAndServe() {
+  void voters_moreThanConfigured_theLastBecomeLearnersAndServe() {
     try (TestCluster cluster = open(5, 3)) {
       awaitVoters(cluster, "a", "b", "c");
 
@@ -242,7 +242,7 @@ class AutopilotClusterTest {
   }
 
   @Test
-  void restart_oneAfterTheOther_changesNothing() {
+  void restart_rolling_changesNothing() {
     try (TestCluster cluster = open(3, 3, LONG)) {
       TestMember unused = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
@@ -257,7 +257,7 @@ class AutopilotClusterTest {
   }
 
   @Test
-  void restart_forgottenFounderWithoutItsDisk_isAdmitted() {
+  void restart_removedFounderWithoutItsDisk_isAdmitted() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
@@ -282,9 +282,11 @@ class AutopilotClusterTest {
     }
   }
 
-  /** As in a rolling update of containers without volumes, which goes on when a member is ready. */
+  /**
+   * As in a rolling update of containers without volumes, which proceeds when a member is ready.
+   */
   @Test
-  void loseDisk_oneAfterTheOther_allIsKept() {
+  void loseDisk_oneAfterTheOther_losesNoData() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
@@ -301,7 +303,7 @@ class AutopilotClusterTest {
     }
   }
 
-  /** As a Deployment or an autoscaling group does it, with the default patience. */
+  /** As a Deployment or an autoscaling group does it, with the default {@code patience}. */
   @Test
   void stop_oldInstanceWheneverANewOneIsReady_keepsTheQuorum() {
     try (TestCluster cluster = open(3, 3, Duration.ofMinutes(15))) {

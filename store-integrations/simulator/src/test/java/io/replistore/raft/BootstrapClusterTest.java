@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Instances that all open their store with the same few lines found one cluster, and only one. */
+/** Instances with identical configuration bootstrap exactly one cluster. */
 @Simulated(seeds = 1)
 @Tag("heavy")
 class BootstrapClusterTest {
@@ -54,7 +54,7 @@ class BootstrapClusterTest {
   }
 
   @Test
-  void open_sameLinesEverywhere_theFirstThreeFoundAndTheRestJoins() {
+  void open_identicalConfiguration_theFirstThreeBootstrapAndTheRestJoin() {
     for (int number = 3; number >= 0; number--) {
       start(number);
     }
@@ -72,7 +72,7 @@ class BootstrapClusterTest {
   }
 
   @Test
-  void open_aFounderIsMissing_nothingIsBootstrappedUntilItComes() {
+  void open_aFounderIsMissing_nothingIsBootstrappedUntilItStarts() {
     ReplicatedStore first = start(0);
     ReplicatedStore second = start(1);
     assertThatThrownBy(() -> first.kv().put("a", "1"))

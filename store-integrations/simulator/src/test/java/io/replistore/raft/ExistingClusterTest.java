@@ -83,7 +83,7 @@ class ExistingClusterTest {
   }
 
   @Test
-  void forgottenFounder_returnsEmptyAndKnowsNoOtherMember_isFoundAndJoins() {
+  void removedFounder_returnsEmptyAndKnowsNoOtherMember_isFoundAndJoins() {
     ReplicatedStore founder = start(1, config -> config.voters(1));
     awaitPut(founder);
     ReplicatedStore survivor = start(0, config -> config.join(peer(1)).voters(1));

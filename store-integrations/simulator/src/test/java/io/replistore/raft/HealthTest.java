@@ -56,7 +56,7 @@ class HealthTest {
       ClusterHealth health =
           awaitHealth(
               cluster.get(follower),
-              // A new member only follows when it has asked the others whether there is a cluster.
+              // A new member follows only after it has probed its peers for an existing cluster.
               h ->
                   h.isHealthy()
                       && h.reportedBy().equals(id(leader))
@@ -77,14 +77,14 @@ class HealthTest {
   }
 
   @Test
-  void health_memberIsGone_isUnreachableAndListenersReceiveOfIt() {
+  void health_memberIsDown_isUnreachableAndListenersAreNotified() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String gone = cluster.others(leader).get(0);
       ReplicatedStore store = cluster.get(leader);
       awaitHealth(store, ClusterHealth::isHealthy);
       List<Condition> received = new CopyOnWriteArrayList<>();
-      // On both others: the one that leads hears of it.
+      // Listens on both other members, because only the leader notices it.
       cluster.all().stream()
           .filter(one -> !one.cluster().self().equals(id(gone)))
           .forEach(
@@ -101,7 +101,7 @@ class HealthTest {
           awaitHealth(store, h -> of(h, gone).condition() == Condition.UNREACHABLE);
       assertThat(of(health, gone).lastError())
           .hasValueSatisfying(error -> assertThat(error).doesNotContain("io.replistore"));
-      assertThat(of(health, gone).report()).as("what it said last").isPresent();
+      assertThat(of(health, gone).report()).as("its last report").isPresent();
       await().until(() -> received.contains(Condition.UNREACHABLE));
       cluster.start(gone);
       awaitHealth(store, ClusterHealth::isHealthy);
@@ -110,7 +110,7 @@ class HealthTest {
   }
 
   @Test
-  void health_quorumIsGone_reportsWhoIsMissing() {
+  void health_quorumIsLost_namesTheMissingMembers() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String first = cluster.others(leader).get(0);

@@ -55,7 +55,7 @@ class LostDiskTest {
   }
 
   @Test
-  void oneAfterTheOther_isTakenBackAndVotes_nothingIsLost() {
+  void oneAfterTheOther_isReadmittedAndVotes_nothingIsLost() {
     List<TestMember> members = cluster.members();
     for (int round = 0; round < 6; round++) {
       put(members.get(0), "round-" + round);
@@ -68,13 +68,13 @@ class LostDiskTest {
       assertThat(members.get(1).store().kv().get("round-" + round).exists()).isTrue();
     }
 
-    // Each is a quorum with any other.
+    // Any two members form a quorum.
     members.get(0).kill();
     put(members.get(1), "two are left");
   }
 
   @Test
-  void severalAtOnce_majorityIsGone_nothingIsBootstrapped() {
+  void severalAtOnce_majorityIsLost_nothingIsBootstrapped() {
     put(cluster.leader(), "old");
     cluster.awaitConverged();
     TestMember left = cluster.member("c");
@@ -98,7 +98,7 @@ class LostDiskTest {
   }
 
   @Test
-  void oneIsLostAndOneAway_exceptionReportsWhoIsMissing() {
+  void oneIsLostAndOneIsDown_exceptionNamesTheMissingMembers() {
     put(cluster.leader(), "old");
     cluster.awaitConverged();
     cluster.member("a").kill();
@@ -112,9 +112,9 @@ class LostDiskTest {
                     .hasMessageContaining("[a] unreachable, and [b] restarted with empty"));
   }
 
-  /** What it has voted and confirmed since is not there. */
+  /** The old disk lacks the votes and acknowledgments that the member has given since. */
   @Test
-  void oldDiskIsFoundAgain_selfRepairIsOff_takesPartInNothing(@TempDir Path root)
+  void oldDiskIsFoundAgain_selfRepairIsOff_doesNotParticipate(@TempDir Path root)
       throws IOException {
     try (TestCluster onDisk =
         TestCluster.open(o -> o.directory(root).config(c -> c.selfRepair(false)))) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Simulated(seeds = 1)
 @Tag("slow")
 class MovedMembersTest extends MovedMembersFixture {
-  /** How many restarts there are; 100 with {@code -Dreplistore.full=true}. */
+  /** The number of restarts; 100 with {@code -Dreplistore.full=true}. */
   private static final int ROUNDS = Boolean.getBoolean("replistore.full") ? 100 : 4;
 
   private void closeAll() {
@@ -25,7 +25,7 @@ class MovedMembersTest extends MovedMembersFixture {
     stores.clear();
   }
 
-  /** It does not know where the others believe it to be. */
+  /** It does not know which address its peers have recorded for it. */
   @Test
   void open_memberHasMovedBeforeItHadAnyData_isFound() {
     List<String> all = freeAddresses(4);
@@ -47,7 +47,7 @@ class MovedMembersTest extends MovedMembersFixture {
     Random random = new Random(7);
     for (int round = 2; round < 5; round++) {
       closeAll();
-      // Most have the address of another one before.
+      // Most get the previous address of another member.
       Collections.shuffle(addresses, random);
       List<String> moved = List.copyOf(addresses.subList(0, 3));
       openAll(moved);
@@ -75,8 +75,8 @@ class MovedMembersTest extends MovedMembersFixture {
   }
 
   /**
-   * One restart after the other, each at an address that was free or had belonged to somebody else.
-   * The others are never told by their configuration.
+   * A rolling restart, each time at an address that was free or had belonged to another member. The
+   * configuration of the peers is never updated.
    */
   @Test
   void open_rollingRestartsAtChangingAddresses_nothingIsLost() {
@@ -94,14 +94,14 @@ class MovedMembersTest extends MovedMembersFixture {
 
       ReplicatedStore requested = stores.get(random.nextInt(3));
       assertThat(requested.kv().get("k", o -> o.timeout(LONG)).utf8()).isEqualTo("" + round);
-      // A member that restarts before it has heard where the others are now cannot find them.
+      // A member that restarts before it has learned its peers' new addresses cannot find them.
       awaitTable(present);
     }
   }
 
   /** As with pods that know only themselves and the name of their service. */
   @Test
-  void open_allHaveMovedAndKnowOnlyThemselves_discoveryBringsThemTogether() {
+  void open_allHaveMovedAndKnowOnlyThemselves_discoveryReconnectsThem() {
     List<String> all = freeAddresses(6);
     openAll(all.subList(0, 3));
     write(stores.get(0), "1");

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A member goes whose consumer has an item in hand, and whose participant is in a barrier: another
- * one gets the item and leaves the barrier, and the one that comes back finds out that it is late.
+ * A member fails while its consumer holds an item and its participant is in a barrier. Another
+ * member gets the item and leaves the barrier, and the returning member learns that it has lost
+ * both.
  */
 @Simulated(seeds = 1)
 @Tag("slow")
@@ -44,12 +45,12 @@ class RaftRecipeFaultTest {
   }
 
   /**
-   * What two members hold: the one that will go with a session of its own, which ends soon.
+   * What two members hold. The victim uses its own session, with a short TTL.
    *
    * @param name of the queue and the barrier
-   * @param claim of the one that will go
-   * @param barrier its place in the barrier
-   * @param other the place of the other one
+   * @param claim the victim's claim
+   * @param barrier the victim's place in the barrier
+   * @param other the other member's place in the barrier
    */
   private record Held(String name, Claim claim, DoubleBarrier barrier, DoubleBarrier other) {
     static Held by(String name, Coordination going, Coordination staying) {
@@ -71,7 +72,9 @@ class RaftRecipeFaultTest {
     }
   }
 
-  /** Makes {@code fault} happen to {@code victim}, and sees that {@code other} goes on without. */
+  /**
+   * Applies {@code fault} to {@code victim}, and checks that {@code other} continues without it.
+   */
   private static Held lose(TestMember victim, TestMember other, Runnable fault) {
     Held held = Held.by("work", victim.store().coordination(), other.store().coordination());
 
@@ -104,7 +107,7 @@ class RaftRecipeFaultTest {
   }
 
   @Test
-  void leaderPausedBeyondItsTimeToLive_othersResume() {
+  void leaderPausedBeyondItsTtl_othersResume() {
     TestMember victim = cluster.leader();
 
     Held held = lose(victim, follower(0), victim::pause);

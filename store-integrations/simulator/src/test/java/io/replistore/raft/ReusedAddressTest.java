@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Instances that get the address of a member which is gone, as pods and containers do. */
+/** Instances that get the address of a stopped member, as pods and containers do. */
 @Simulated(seeds = 1)
 @Tag("heavy")
 class ReusedAddressTest {
@@ -35,12 +35,12 @@ class ReusedAddressTest {
     cluster = TcpCluster.open(root, 3, o -> o.voters(3).patience(timeout));
   }
 
-  /** Opens {@code name}, which knows a and b, where c was at first. */
+  /** Opens {@code name} at the original address of c, with a and b as its peers. */
   private ReplicatedStore join(String name) {
     return join(name, cluster.config("c"));
   }
 
-  /** The same for an instance that cannot replace c as a voter. */
+  /** Like {@link #join}, for an instance that cannot replace c as a voter. */
   private ReplicatedStore joinAsLearner(String name) {
     return join(name, cluster.config("c").neverVotes());
   }
@@ -67,7 +67,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  void join_whereASilentVoterWas_isAdmittedAndTheVoterKeepsItsVote() {
+  void join_atTheAddressOfAnUnreachableVoter_isAdmittedAndTheVoterKeepsItsVote() {
     open(Duration.ofMinutes(15));
     cluster.stop("c");
 
@@ -82,7 +82,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  void join_whereAVoterWasThatStaysAway_getsItsVote() {
+  void join_atTheAddressOfAVoterThatStaysDown_getsItsVote() {
     open(Duration.ofSeconds(3));
     cluster.stop("c");
 
@@ -93,7 +93,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  void join_whereASilentLearnerWas_isAdmitted() {
+  void join_atTheAddressOfAnUnreachableLearner_isAdmitted() {
     open(Duration.ofMinutes(15));
     cluster.stop("c");
     newcomer = joinAsLearner("d");
@@ -106,7 +106,7 @@ class ReusedAddressTest {
     awaitMembers("a", "b", "c", "d", "e");
   }
 
-  /** The cluster has given its address to the newcomer, which is away now. */
+  /** The cluster has given its address to the newcomer, which is now down. */
   @Test
   void start_memberThatReturnsToItsAddress_getsItBack() {
     open(Duration.ofMinutes(15));

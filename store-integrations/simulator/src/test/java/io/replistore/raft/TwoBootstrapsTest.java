@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Members that return without their data may found a second cluster. It never mixes with the first.
+ * Members that return without their data may bootstrap a second cluster, which never merges with
+ * the first.
  */
 @Simulated(seeds = 1)
 @Tag("heavy")
@@ -77,7 +78,9 @@ class TwoBootstrapsTest {
                     && expected.test(health));
   }
 
-  /** Each time, but a member that has just not heard from the others cannot say why. */
+  /**
+   * Every request is rejected, but the reason is known only after recent contact with the peers.
+   */
   private static void assertRejected(ThrowingCallable request) {
     await()
         .until(
@@ -123,7 +126,7 @@ class TwoBootstrapsTest {
   }
 
   @Test
-  void twoFound_thirdIsLateAndEmpty_joinsThem() {
+  void twoBootstrap_thirdIsLateAndEmpty_joinsThem() {
     List.of(a, b, c).forEach(TestMember::stop);
     List.of(a, b, c).forEach(TestMember::loseDisk);
     List.of(a, b).forEach(TestMember::restart);

@@ -70,7 +70,7 @@ class ThreadsTest {
   }
 
   @Test
-  void monitor_producersAndConsumer_handsOverAllItems() throws InterruptedException {
+  void monitor_producersAndConsumer_transfersAllItems() throws InterruptedException {
     IntStream.range(0, 20).forEach(item -> new Thread(() -> produce(item)).start());
 
     synchronized (this) {

@@ -85,7 +85,8 @@ class LeaderElectionsTest {
   @Test
   void onLeader_scheduledMethod_runsOnlyWhereItLeads() {
     ReplicatedStore store = InMemoryStore.create();
-    Candidacy other = store.coordination().openSession().election("billing").join("b", NOBODY);
+    Candidacy other =
+        store.coordination().openSession().election("billing").join("b", NO_OP_LISTENER);
     await().until(() -> other.leadership().isPresent());
     ReplistoreAutoConfigurationTest.RUNNER
         .withBean(ReplicatedStore.class, () -> store)
@@ -119,8 +120,8 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void guard_requestedByTheListenerOfTheGrant_isThere() {
-    // With a manual clock it is called while this instance still joins.
+  void guard_requestedByTheListenerOfTheGrant_isAvailable() {
+    // With a manual clock it is called while this instance is still joining.
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       List<Compare> guards = new ArrayList<>();
       AtomicReference<LeaderElections> elections = new AtomicReference<>();
@@ -133,7 +134,7 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void stop_listenerIsSlow_endsWhenItWasNotified() {
+  void stop_listenerIsSlow_returnsAfterItWasNotified() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       List<Object> events = new CopyOnWriteArrayList<>();
       CompletableFuture<Void> mayEnd = new CompletableFuture<>();
@@ -195,9 +196,10 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void onLeader_onTheMethodOfAnInterface_holdsForThoseThatImplementIt() {
+  void onLeader_onAnInterfaceMethod_appliesToImplementations() {
     ReplicatedStore store = InMemoryStore.create();
-    Candidacy other = store.coordination().openSession().election("reports").join("b", NOBODY);
+    Candidacy other =
+        store.coordination().openSession().election("reports").join("b", NO_OP_LISTENER);
     await().until(() -> other.leadership().isPresent());
     ReplistoreAutoConfigurationTest.RUNNER
         .withBean(ReplicatedStore.class, () -> store)
@@ -242,7 +244,7 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void onLeader_besideTheBeanOfTheStore_takesPart() {
+  void onLeader_inTheClassThatDeclaresTheStore_joinsTheElection() {
     ApplicationContextRunner runner =
         ReplistoreAutoConfigurationTest.RUNNER.withUserConfiguration(StoreWithJob.class);
     runner.run(LeaderElectionsTest::awaitReports);
@@ -255,7 +257,7 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void onLeader_beanThatComesLater_takesPart() {
+  void onLeader_beanCreatedLater_joinsTheElection() {
     ReplistoreAutoConfigurationTest.MEMORY
         .withBean(
             CountedReports.class, CountedReports::new, definition -> definition.setLazyInit(true))
@@ -288,7 +290,7 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void startOfTheApplicationFailsAtTheEnd_takesPartNoLonger() {
+  void applicationStartFailsLate_leavesTheElection() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       ReplicatedStore part = store.namespace("/app/"); // which the application cannot close
       ReplistoreAutoConfigurationTest.MEMORY
@@ -301,7 +303,7 @@ class LeaderElectionsTest {
     }
   }
 
-  private static final CandidateListener NOBODY =
+  private static final CandidateListener NO_OP_LISTENER =
       new CandidateListener() {
         @Override
         public void onElected(Leadership leadership) {}
@@ -340,7 +342,7 @@ class LeaderElectionsTest {
     final void run() {}
   }
 
-  /** No proxy could keep it from running. */
+  /** No proxy could intercept it. */
   @ParameterizedTest
   @ValueSource(classes = {PrivateJob.class, StaticJob.class, FinalJob.class})
   void onLeader_methodThatCannotBeOverridden_isRejected(Class<?> job) {

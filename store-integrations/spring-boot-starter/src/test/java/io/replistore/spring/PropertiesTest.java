@@ -25,7 +25,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
-/** Properties as people write them. */
+/** Properties in the forms that users write. */
 class PropertiesTest {
   private static final Map<MemberId, String> PEERS =
       Map.of(MemberId.of("node-a"), "127.0.0.1:7400", MemberId.of("Node_b.eu"), "127.0.0.1:7401");

@@ -55,7 +55,7 @@ class ReplistoreAutoConfigurationTest {
   @TempDir Path directory;
 
   @Test
-  void memoryMode_oneProperty_givesAllBeans() {
+  void memoryMode_oneProperty_createsAllBeans() {
     MEMORY.run(
         context -> {
           assertThat(context)
@@ -89,14 +89,14 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void enabled_false_givesNone() {
+  void enabled_false_createsNoBeans() {
     RUNNER
         .withPropertyValues("replistore.enabled=false")
         .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(ReplicatedStore.class));
   }
 
   @Test
-  void enabled_falseWithAStoreOfTheApplication_startsWithThatAlone() {
+  void enabled_falseWithAnApplicationStore_startsWithOnlyThatBean() {
     RUNNER
         .withPropertyValues("replistore.enabled=false")
         .withBean(ReplicatedStore.class, InMemoryStore::create)
@@ -114,7 +114,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void store_ofTheApplication_isTaken() {
+  void store_declaredByTheApplication_isUsed() {
     RUNNER
         .withUserConfiguration(OwnStore.class)
         .run(
@@ -129,7 +129,7 @@ class ReplistoreAutoConfigurationTest {
           assertThat(context).hasNotFailed();
           context.getBean(ReplicatedStore.class).kv().put("a", "1");
         });
-    // As DevTools does it: the directory and the port must have been given back.
+    // As in a DevTools restart: the directory and the port must have been released.
     raft.run(
         context ->
             assertThat(context.getBean(ReplicatedStore.class).kv().get("a").utf8()).isEqualTo("1"));
@@ -145,7 +145,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void raftMode_othersNotThereYet_startsAndIsAlive() {
+  void raftMode_peersNotStartedYet_startsAndIsAlive() {
     List<Integer> ports = LoopbackPorts.free(3);
     alone(ports.get(0))
         .withPropertyValues(
@@ -168,12 +168,12 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void backup_directory_getsOne() {
+  void backup_directoryIsSet_writesABackup() {
     Path backups = directory.resolve("backups");
     alone(LoopbackPorts.free())
         .withPropertyValues(
             "replistore.backup.directory=" + backups,
-            // It looks ten times as often whether this member leads by now.
+            // The leadership is checked ten times per interval.
             "replistore.backup.every=10s",
             "replistore.voters=1")
         .run(
@@ -184,7 +184,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void backup_intervalThatIsRejected_givesTheDirectoryBack() {
+  void backup_invalidInterval_releasesTheDirectory() {
     ApplicationContextRunner raft = alone(LoopbackPorts.free());
     raft.withPropertyValues(
             "replistore.backup.directory=" + directory.resolve("backups"),
@@ -213,7 +213,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void discover_withoutNameOrAddress_takesThoseOfTheMachine() {
+  void discover_withoutNameOrAddress_usesThoseOfTheHost() {
     RaftStoreConfig machine = discovering();
     assertThat(machine.selfAddress()).endsWith(":7400");
 
@@ -247,7 +247,7 @@ class ReplistoreAutoConfigurationTest {
     return seen.get();
   }
 
-  /** Otherwise nobody would know which bean has called the store. */
+  /** Otherwise the report would not show which bean has called the store. */
   @Test
   void startFailure_ofACallByTheApplication_isLeftToSpring() {
     MEMORY
@@ -309,7 +309,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void registration_service_isThereUntilTheEnd() {
+  void registration_service_lastsUntilShutdown() {
     ReplicatedStore store = InMemoryStore.create();
     RUNNER
         .withBean(ReplicatedStore.class, () -> store)
@@ -322,7 +322,8 @@ class ReplistoreAutoConfigurationTest {
               await().until(() -> registry.discover("orders").size() == 1);
               assertThat(registry.discover("orders").get(0).address()).isEqualTo("10.0.0.1:8080");
             });
-    // The context closes what it finds a method for, so the store tells nothing any more.
+    // The context closes every bean that has a close method, so the store cannot be read
+    // afterwards.
     assertThatThrownBy(store::status).isInstanceOf(StoreClosedException.class);
   }
 
@@ -333,7 +334,7 @@ class ReplistoreAutoConfigurationTest {
         .doesNotStartWith("0.0.0.0");
   }
 
-  /** The name of a machine may lead back to whoever asks for it. */
+  /** A machine's host name may resolve to the loopback address of the caller. */
   @Test
   void registration_storeWithAnAddress_isReachedByTheSameHost() {
     int port = LoopbackPorts.free();
@@ -350,7 +351,7 @@ class ReplistoreAutoConfigurationTest {
     assertThat(registeredAddress(MEMORY, "server.address=::1")).isEqualTo("[::1]:8080");
   }
 
-  /** What an instance says of itself whose web server listens as {@code property} tells. */
+  /** The address that an instance registers if its web server is configured by {@code property}. */
   private static String registeredAddress(ApplicationContextRunner runner, String property) {
     AtomicReference<String> address = new AtomicReference<>();
     runner
@@ -366,7 +367,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void registration_inATestWithoutWebServer_isLeftOut() {
+  void registration_inATestWithoutWebServer_isSkipped() {
     MEMORY
         .withPropertyValues("replistore.registration.service=orders")
         .run(
@@ -398,7 +399,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void requests_withARegistryOfObservations_areTraced() {
+  void requests_withAnObservationRegistry_areTraced() {
     List<String> traced = new CopyOnWriteArrayList<>();
     ObservationRegistry observations = ObservationRegistry.create();
     observations

@@ -61,14 +61,14 @@ class AuthenticatorTest {
     return catchThrowableOfType(reason, this::access);
   }
 
-  /** As when there is no memory for the changes that a snapshot has brought. */
+  /** Simulates a lack of memory for the changes that a snapshot has brought. */
   private void endView() {
     ((RangeView) authenticator.users().view())
         .end(new MemoryExhaustedException("the history", null));
   }
 
   @Test
-  void access_storeHasEnded_eachClientGetsAnExceptionOfItsOwn() {
+  void access_storeHasStopped_eachClientGetsItsOwnException() {
     store.close();
 
     assertThat(rejected(StoreClosedException.class))
@@ -76,7 +76,7 @@ class AuthenticatorTest {
   }
 
   @Test
-  void access_viewOfTheUsersHasEnded_isRejectedUntilTheyAreKnownAgain() {
+  void access_userViewHasEnded_isRejectedUntilTheUsersAreReloaded() {
     AtomicInteger changes = new AtomicInteger();
     Subscription unused = authenticator.onChange(changes::incrementAndGet);
     assertThat(access().isUnlimited()).isTrue();
@@ -94,7 +94,7 @@ class AuthenticatorTest {
   }
 
   @Test
-  void access_storeEndsWhileTheUsersAreNotKnown_isRejectedForGood() {
+  void access_storeStopsBeforeTheUsersAreLoaded_isRejectedPermanently() {
     endView();
     store.close();
 

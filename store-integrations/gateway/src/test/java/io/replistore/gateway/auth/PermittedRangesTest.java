@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Several ranges permit what they hold together. */
+/** Several ranges permit their union. */
 class PermittedRangesTest {
   private static KeyRange range(int from, int to) {
     return to == 9 ? KeyRange.atLeast("" + from) : KeyRange.closedOpen("" + from, "" + to);
@@ -38,7 +38,7 @@ class PermittedRangesTest {
           .as("%s in %s", range(from, to), ranges)
           .isEqualTo(IntStream.range(from, to).allMatch(key -> held[key]));
       assertThat(IntStream.range(0, 9))
-          .as("others than %s", ranges)
+          .as("complement of %s", ranges)
           .allMatch(key -> held[key] != isInOne(new PermittedRanges(ranges).others(), "" + key));
     }
   }

@@ -25,13 +25,13 @@ class StartupGateTest {
   }
 
   @Test
-  void known_allPassInTheOrderInWhichTheyCame_andNobodyOvertakes() {
+  void usersLoaded_callsPassInArrivalOrder() {
     CompletableFuture<String> known = new CompletableFuture<>();
-    AtomicInteger questions = new AtomicInteger();
+    AtomicInteger loads = new AtomicInteger();
     StartupGate readiness =
         new StartupGate(
             () -> {
-              questions.incrementAndGet();
+              loads.incrementAndGet();
               return known;
             },
             Duration.ofHours(1),
@@ -52,7 +52,7 @@ class StartupGateTest {
                   });
     }
     assertThat(passed).isEmpty();
-    assertThat(questions).hasValue(1);
+    assertThat(loads).hasValue(1);
 
     known.complete("users");
 
@@ -62,7 +62,7 @@ class StartupGateTest {
   }
 
   @Test
-  void notKnownInTime_eachFailsAtItsOwnEnd_andTheQuestionStays() {
+  void usersNotLoadedInTime_eachCallFailsAtItsDeadline_andLoadingContinues() {
     List<Runnable> ends = new ArrayList<>();
     ScheduledExecutorService manual =
         new ScheduledThreadPoolExecutor(0) {
@@ -73,11 +73,11 @@ class StartupGateTest {
           }
         };
     CompletableFuture<String> known = new CompletableFuture<>();
-    AtomicInteger questions = new AtomicInteger();
+    AtomicInteger loads = new AtomicInteger();
     StartupGate readiness =
         new StartupGate(
             () -> {
-              questions.incrementAndGet();
+              loads.incrementAndGet();
               return known;
             },
             Duration.ofHours(1),
@@ -95,17 +95,17 @@ class StartupGateTest {
     CompletableFuture<Boolean> last = readiness.await();
     known.complete("users");
     assertThat(last).isCompletedWithValue(true);
-    assertThat(questions).hasValue(1);
+    assertThat(loads).hasValue(1);
     manual.shutdownNow();
   }
 
   @Test
-  void questionFails_soDoesWhoWaits_andTheNextOneQueriesAgain() {
-    AtomicInteger questions = new AtomicInteger();
+  void loadingFails_waitingCallsFail_andTheNextCallRetries() {
+    AtomicInteger loads = new AtomicInteger();
     StartupGate readiness =
         new StartupGate(
             () -> {
-              if (questions.incrementAndGet() == 1) {
+              if (loads.incrementAndGet() == 1) {
                 throw new OutOfMemoryError("no thread");
               }
               return CompletableFuture.completedFuture("users");

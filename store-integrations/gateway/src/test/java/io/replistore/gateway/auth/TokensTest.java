@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** For how long tokens are good, and where. */
+/** How long tokens are valid, and on which gateways. */
 class TokensTest {
   private static final Bytes SECRET = Bytes.utf8("secret");
   private static final User USER = new User(Optional.of("hash"), 7, new TreeSet<String>());
@@ -22,7 +22,7 @@ class TokensTest {
   }
 
   @Test
-  void token_isGoodAsLongAsItIsUsed() {
+  void token_staysValidWhileItIsUsed() {
     String token = tokens.issue("a.b ü", USER, SECRET);
     for (int i = 0; i < 5; i++) {
       now += 299_000;
@@ -34,7 +34,7 @@ class TokensTest {
   }
 
   @Test
-  void token_ofAnotherGateway_isGood_unlessTheSecretDiffers() {
+  void token_ofAnotherGateway_isValid_unlessTheSecretDiffers() {
     String token = tokens.issue("a", USER, SECRET);
     assertThat(tokens().read(token, SECRET)).map(Tokens.Claim::since).contains(7L);
     assertThat(tokens.read(token, SECRET)).isPresent();

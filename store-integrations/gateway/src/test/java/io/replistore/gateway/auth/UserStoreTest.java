@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** How the users are read from the store. */
 class UserStoreTest {
   @Test
-  void now_nothingHasChanged_readsNothingAgain_alsoInANamespace() {
+  void now_nothingHasChanged_doesNotReread_alsoInANamespace() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       for (ReplicatedStore part : List.of(store, store.namespace("/n/"))) {
         try (UserStore users = new UserStore(part, Runnable::run)) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LastBackupTest {
   @TempDir Path folder;
 
-  /** Often, so that one that takes the lead on a busy machine soon notices. */
+  /** A short interval, so that a new leader on a busy machine soon makes a backup. */
   private ScheduledBackups schedule(ReplicatedStore store) {
     return store
         .maintenance()
@@ -31,7 +31,7 @@ class LastBackupTest {
   }
 
   @Test
-  void atLeader_afterABackup_isKnownAtAFollower() {
+  void backupOnTheLeader_isVisibleOnAFollower() {
     try (TestCluster cluster = TestCluster.open()) {
       assertThat(LastBackup.atLeader(cluster.followers().get(0).store().cluster())).isNull();
       cluster.members().forEach(member -> schedule(member.store()));

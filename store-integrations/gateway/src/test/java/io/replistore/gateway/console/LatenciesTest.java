@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LatenciesTest {
   @Test
-  void most_areWithinTheTimeThatIsNotified() {
+  void manySamples_mostAreWithinTheReportedLatency() {
     Latencies latencies = new Latencies();
     for (int i = 0; i < 995; i++) {
       latencies.add(1_000_000);
@@ -22,7 +22,7 @@ class LatenciesTest {
   }
 
   @Test
-  void few_theSlowestCounts() {
+  void fewSamples_reportsTheSlowest() {
     Latencies latencies = new Latencies();
     latencies.add(0);
     latencies.add(5_000_000);

@@ -55,8 +55,7 @@ class ExchangeTest {
   }
 
   @Test
-  void responseInParts_endedByTheThreadOfTheConnection_endsAfterThePartsOfOthers()
-      throws Exception {
+  void chunkedResponse_endedOnTheEventLoop_endsAfterChunksOfOtherThreads() throws Exception {
     withExchange(
         (channel, exchange) -> {
           channel
@@ -79,7 +78,7 @@ class ExchangeTest {
   }
 
   @Test
-  void parts_ofTheThreadOfTheConnection_goOneByOne() throws Exception {
+  void chunks_writtenOnTheEventLoop_areSentIndividually() throws Exception {
     withExchange(
         (channel, exchange) -> {
           List<Integer> writtenBefore = new CopyOnWriteArrayList<>();

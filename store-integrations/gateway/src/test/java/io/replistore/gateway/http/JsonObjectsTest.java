@@ -14,20 +14,20 @@ class JsonObjectsTest {
   }
 
   @Test
-  void objects_withSpaceOrNothingBetween_areTakenApart() {
+  void objects_withOrWithoutWhitespaceBetween_areSplit() {
     assertThat(in("{\"a\":{\"b\":1}}{}\r\n {\"c\":2}\n"))
         .containsExactly("{\"a\":{\"b\":1}}", "{}", "{\"c\":2}");
     assertThat(in(" \n")).isEmpty();
   }
 
   @Test
-  void bracesInTexts_endNothing() {
+  void bracesInStrings_doNotEndAnObject() {
     assertThat(in("{\"a\":\"}\\\"}{\"}{\"b\":\"\\\\\"}"))
         .containsExactly("{\"a\":\"}\\\"}{\"}", "{\"b\":\"\\\\\"}");
   }
 
   @Test
-  void whatIsNoObject_staysWhole() {
+  void nonObject_isNotSplit() {
     assertThat(in("{}{\"a\"")).containsExactly("{}", "{\"a\"");
     assertThat(in("1 2")).containsExactly("1 2");
     assertThat(in("}{}")).containsExactly("}", "{}");

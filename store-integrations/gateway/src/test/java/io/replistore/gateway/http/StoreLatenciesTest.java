@@ -25,7 +25,7 @@ class StoreLatenciesTest {
   }
 
   @Test
-  void roundTrips_haveTheNumberOfTheOtherMember() {
+  void roundTrips_areLabeledWithThePeerId() {
     times.onRoundTrip(OTHER, true, Duration.ofNanos(150_000).toNanos());
     times.onRoundTrip(OTHER, true, Duration.ofSeconds(2).toNanos());
     times.onRoundTrip(OTHER, false, Duration.ofSeconds(9).toNanos());
@@ -42,7 +42,7 @@ class StoreLatenciesTest {
   }
 
   @Test
-  void failedProposals_areChangesOnWhichTheMembersDidNotAgree() {
+  void failedProposals_countWritesWithoutConsensus() {
     times.onRequest(Operation.PUT, null, 1);
     times.onRequest(Operation.PUT, new NoSpaceException(2, 1), 1);
     times.onRequest(Operation.GET, new NoLeaderException(), 1);

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class GatewayThreadsTest {
-  /** As security frameworks keep it, so that the children of a request have it too. */
+  /** Inheritable, as in security frameworks, so that the child threads of a request have it too. */
   private static final InheritableThreadLocal<String> USER = new InheritableThreadLocal<>();
 
   @Test
@@ -64,7 +64,7 @@ class GatewayThreadsTest {
   }
 
   @Test
-  void threads_doNotWorkInTheNameOfWhoNeededThemFirst() {
+  void threads_doNotInheritTheContextOfTheirCreator() {
     ClassLoader ofOpener = Thread.currentThread().getContextClassLoader();
     try (GatewayThreads threads = new GatewayThreads()) {
       USER.set("ann");

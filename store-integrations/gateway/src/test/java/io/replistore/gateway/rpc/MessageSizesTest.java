@@ -30,7 +30,7 @@ class MessageSizesTest {
   }
 
   @Test
-  void messageThatGrpcRejects_takesNothing() {
+  void messageThatGrpcRejects_reservesNoMemory() {
     sizes.read(Unpooled.buffer().writeByte(0).writeInt(-1).writeZero(10));
 
     assertThat(sizes.total() + sizes.incomplete()).isZero();

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How long the requests of a client may take. */
+/** The timeouts of client requests. */
 class CallerFactoryTest {
   private static final Duration MAX = Duration.ofSeconds(7);
 
   @Test
-  void timeout_asTheClientWants_butNeverMoreThanAllowed() {
+  void timeout_followsTheClientsDeadline_upToTheMaximum() {
     assertThat(timeout(Optional.of(Duration.ofSeconds(2)))).isEqualTo(Duration.ofSeconds(2));
     assertThat(timeout(Optional.of(Duration.ofSeconds(60)))).isEqualTo(MAX);
     assertThat(timeout(Optional.empty())).isEqualTo(MAX);
@@ -24,7 +24,7 @@ class CallerFactoryTest {
   }
 
   @Test
-  void timeout_thatIsOver_isTheShortestOne() {
+  void timeout_deadlineHasPassed_isTheMinimum() {
     assertThat(timeout(Optional.of(Duration.ofSeconds(-1)))).isPositive().isLessThan(MAX);
   }
 

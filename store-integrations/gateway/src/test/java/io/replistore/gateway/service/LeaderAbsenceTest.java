@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When streams that need a leader end. The test itself runs what is due. */
+/** When streams that require a leader are ended. The test runs the due timers itself. */
 class LeaderAbsenceTest {
   private final ReplicatedStore store = InMemoryStore.create();
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
@@ -63,7 +63,7 @@ class LeaderAbsenceTest {
   }
 
   @Test
-  void onAbsence_electionsFail_theTimeCountsFromTheFirst() {
+  void onAbsence_electionsFail_timeoutCountsFromTheFirst() {
     nextTerm(Optional.empty());
     Runnable first = timer.getQueue().element();
     nextTerm(Optional.empty());

@@ -29,7 +29,7 @@ class PermitTest {
   }
 
   @Test
-  void closedBeforeItWaitsForChanges_isForgotten() {
+  void closedBeforeItWaitsForChanges_isNotRetained() {
     try (ReplicatedStore store = InMemoryStore.create();
         Authenticator authenticator =
             new Authenticator(

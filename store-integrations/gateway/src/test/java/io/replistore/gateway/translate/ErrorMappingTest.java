@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ErrorMappingTest {
-  static Stream<StoreException> whatStopsAMember() {
+  static Stream<StoreException> fatalErrors() {
     return Stream.of(
         new StoreClosedException(),
         new StorageException("the log cannot be written", null),
@@ -24,7 +24,7 @@ class ErrorMappingTest {
   }
 
   @ParameterizedTest
-  @MethodSource("whatStopsAMember")
+  @MethodSource("fatalErrors")
   void memberHasStopped_clientsResumeElsewhere(StoreException cause) {
     assertThat(ErrorMapping.known(cause)).isSameAs(EtcdStatus.STOPPED.status());
   }

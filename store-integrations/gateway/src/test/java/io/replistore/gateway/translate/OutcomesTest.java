@@ -12,7 +12,7 @@ class OutcomesTest {
   private final List<String> seen = new ArrayList<>();
 
   @Test
-  void after_responded_isSeenOnlyAfterTheAction() {
+  void after_completes_isVisibleOnlyAfterTheAction() {
     Outcomes.of(
         Outcomes.after(future, (response, failure) -> seen.add("action " + response)),
         (response, failure) -> seen.add("caller " + response));
@@ -23,7 +23,7 @@ class OutcomesTest {
   }
 
   @Test
-  void after_actionFails_getsAResponseAllTheSame() {
+  void after_actionFails_stillCompletes() {
     CompletableFuture<String> after =
         Outcomes.after(
             future,

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Raft implementation loses the task that would wake the sending to a member. */
+/** jraft loses the task that would wake the replicator of a follower. */
 @Simulated(seeds = 1)
 @Tag("slow")
 class ReplicationStallTest {
@@ -38,7 +38,7 @@ class ReplicationStallTest {
     return group.getReplicator(PeerIds.of(Incarnation.first(id(member))));
   }
 
-  /** Has the replicator wait for entries, and then never hear of any. */
+  /** Makes the replicator wait for entries, and drops its wake-up. */
   private static void loseTheWakeUp(RaftMember leader, String member) {
     LogManager manager = node(leader).logManager();
     ThreadId replicator = replicator(leader, member);
@@ -51,7 +51,7 @@ class ReplicationStallTest {
   }
 
   @Test
-  void replication_stalls_isSeenInTheHealthAndContinuesByItself() {
+  void replication_stalls_showsInTheHealthAndResumesAutomatically() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String stalled = cluster.followers().get(0);
@@ -75,15 +75,15 @@ class ReplicationStallTest {
           .until(
               () ->
                   cluster.get(stalled).kv().get("k", o -> o.serializable()).utf8().equals("after"));
-      assertThat(store.status().term().value()).as("the leader stayed").isEqualTo(term);
+      assertThat(store.status().term().value()).as("the leader is unchanged").isEqualTo(term);
       await().until(() -> received.contains(Condition.STALLED));
       await().until(() -> received.get(received.size() - 1) == Condition.HEALTHY);
     }
   }
 
-  /** So nothing can be committed, and the member is not behind with what is. */
+  /** Nothing can be committed then, so the follower does not lag behind the commit index. */
   @Test
-  void replication_stallsAndIsNeededForAMajority_continuesByItself() {
+  void replication_stallsAndIsNeededForAMajority_resumesAutomatically() {
     try (ChangingCluster cluster = new ChangingCluster(root, ChangingCluster.LONG, "a", "b")) {
       RaftMember leader = cluster.member(cluster.leader());
       leader.store().kv().put("k", "before");
@@ -96,11 +96,11 @@ class ReplicationStallTest {
   }
 
   /**
-   * A snapshot is offered while the answers to earlier probes are on their way. They make the Raft
-   * implementation close the snapshot, and wait for the end of its transfer all the same.
+   * A snapshot is offered while responses to earlier probes are in flight. They make jraft close
+   * the snapshot, but still wait for the end of its transfer.
    */
   @Test
-  void replication_waitsForASnapshotThatIsClosed_continuesByItself() throws Exception {
+  void replication_waitsForAClosedSnapshot_resumesAutomatically() throws Exception {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       RaftMember leader = cluster.member(cluster.leader());
       String stalled = cluster.followers().get(0);

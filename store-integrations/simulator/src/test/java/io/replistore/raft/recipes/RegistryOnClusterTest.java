@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Instances whose members die, stand still, or are cut off, as another member sees them. */
+/** Instances whose members are killed, paused or partitioned, as seen from another member. */
 @Simulated(seeds = 1)
 @Tag("heavy")
 class RegistryOnClusterTest {
@@ -49,7 +49,7 @@ class RegistryOnClusterTest {
     return member.store().coordination().registry("main");
   }
 
-  /** Registers on one member, and follows on another. */
+  /** Registers on one member, and watches on another. */
   private Registration register(Duration ttl) {
     ServiceView view = registry(other).follow("orders");
     view.addListener(
@@ -88,7 +88,7 @@ class RegistryOnClusterTest {
   }
 
   @Test
-  void hostKilled_instanceIsTakenOverByItsNextProcessOrGoes() {
+  void hostKilled_instanceIsTakenOverByItsNextProcessOrExpires() {
     register(LONG);
     host.kill();
     host.restart();
@@ -101,7 +101,7 @@ class RegistryOnClusterTest {
   }
 
   @Test
-  void hostPausedBeyondItsLease_comesBackByItself() {
+  void hostPausedBeyondItsLease_reregistersAutomatically() {
     Registration registration = register(SHORT);
     host.pause();
     awaitSeen("down");
@@ -111,7 +111,7 @@ class RegistryOnClusterTest {
   }
 
   @Test
-  void hostPartitioned_comesBackByItself() {
+  void hostPartitioned_reregistersAutomatically() {
     Registration registration = register(SHORT);
     cluster.network().isolate(host);
     awaitSeen("down");

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A member that is cut off: whoever waits there is told when his own time is over, not that of a
- * request, which would be longer than a test may take; and that there is no leader, not that others
+ * On a partitioned member, a waiting call ends at its own timeout, not at the request timeout,
+ * which is longer than a test may take. It reports that there is no leader, not that other callers
  * were faster.
  */
 @Simulated(seeds = 1)

@@ -7,7 +7,7 @@ import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Members that answer, but late, as on a busy machine. */
+/** Members that respond late, as on a busy machine. */
 @Simulated(seeds = 1)
 class SlowMembersTest {
   private static final Duration ELECTION = Duration.ofMillis(800);

@@ -47,7 +47,7 @@ class ReplistoreLeaderInitiatorTest {
   }
 
   @Test
-  void stop_listenerIsSlow_endsWhenItWasNotified() {
+  void stop_listenerIsSlow_returnsAfterItWasNotified() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       List<Object> events = new CopyOnWriteArrayList<>();
       CompletableFuture<Void> mayEnd = new CompletableFuture<>();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ReplistoreLockRegistryTest {
-  /** Each call has a thread of its own, however few processors there are. */
+  /** Each call has its own thread, however few CPUs there are. */
   private static final Executor THREADS = task -> new Thread(task).start();
 
   private final ReplicatedStore store = InMemoryStore.create();
@@ -67,9 +67,9 @@ class ReplistoreLockRegistryTest {
     assertThat(here.obtain("a").tryLock()).isFalse();
   }
 
-  /** The store waits for a year at most, and the registry for a day before it asks again. */
+  /** The store waits for at most a year, and the registry retries after a day. */
   @Test
-  void tryLock_forLongerThanTheStoreWaits_queriesAgain() {
+  void tryLock_longerThanTheStoresMaximumWait_retries() {
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore own = InMemoryStore.create(o -> o.ticker(clock))) {
       Lock held = new ReplistoreLockRegistry(own.coordination().openSession()).obtain("a");
@@ -105,7 +105,7 @@ class ReplistoreLockRegistryTest {
   }
 
   @Test
-  void sessionIsLost_callsThatWait_resumeWithTheNext() {
+  void sessionIsLost_waitingCalls_continueWithTheNextSession() {
     Map<String, ThrowingConsumer<Lock>> calls =
         Map.of(
             "a", Lock::lock,

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What happens to the steps behind a future that is cancelled. */
+/** Cancelling a future cancels the steps behind it. */
 class CancellableFutureTest {
   @Test
-  void each_cancelled_doesNothingMore() {
+  void each_cancelled_runsNoFurtherStep() {
     List<Integer> begun = new ArrayList<>();
     CompletableFuture<Boolean> second = new CompletableFuture<>();
     CancellableFuture<Boolean> whole =

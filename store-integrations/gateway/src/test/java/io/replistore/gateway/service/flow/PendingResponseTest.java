@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 
 class PendingResponseTest {
   @Test
-  void clientGoesAway_responseIsCancelled() {
+  void clientDisconnects_responseIsCancelled() {
     CompletableFuture<byte[]> response = new CompletableFuture<>();
     new PendingResponse(response).cancel();
     assertThat(response).isCancelled();
   }
 
   @Test
-  void responseIsThere_isNotHeldUntilTheClientHasReadIt() {
+  void completedResponse_isNotRetainedUntilTheClientReadsIt() {
     List<WeakReference<byte[]>> held = new ArrayList<>();
     PendingResponse pending = responded(held);
     pending.forget();

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** When streams are full whose client reads nothing. */
+/** Backpressure on streams whose client does not read. */
 public class ResponseQueueTest {
   public static final ResponseQueue.Sink<WatchResponse> STUCK =
       new ResponseQueue.Sink<>() {
@@ -60,7 +60,7 @@ public class ResponseQueueTest {
   }
 
   @Test
-  void manyStreams_fullWithLittle_untilTheOthersAreGone() {
+  void manyStreams_fillUpEarly_untilTheOthersClose() {
     List<ResponseQueue<WatchResponse>> others = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       others.add(stream(new ArrayList<>()));
@@ -77,7 +77,7 @@ public class ResponseQueueTest {
   }
 
   @Test
-  void whatASinkHasTaken_counts_untilItIsReadyAgain() {
+  void responsesPassedToASink_count_untilItIsReadyAgain() {
     AtomicBoolean isReady = new AtomicBoolean(true);
     ResponseQueue<WatchResponse> others = new ResponseQueue<>(takingOne(isReady), budget);
     send(others, 3 * SendBudget.STREAM_MAX);
@@ -125,7 +125,7 @@ public class ResponseQueueTest {
   }
 
   @Test
-  void othersUseUpAll_largeEventsAreNotTaken_smallOnesAre() {
+  void budgetIsExhaustedByOthers_largeEventsAreDeferred_smallOnesAreAccepted() {
     ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
     send(others, 5 * SendBudget.STREAM_MAX);
     ResponseQueue<WatchResponse> responses = stream(new ArrayList<>());
@@ -137,7 +137,7 @@ public class ResponseQueueTest {
   }
 
   @Test
-  void manyWaitForSpace_asManyGetItAsThereIs() {
+  void manyWaitForSpace_onlyThoseThatFitProceed() {
     ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
     send(others, 5 * SendBudget.STREAM_MAX);
     List<Subscription> rooms = new ArrayList<>();
@@ -154,10 +154,10 @@ public class ResponseQueueTest {
   }
 
   @Test
-  void largeOneIsBeingMade_othersWait() {
+  void largeResponseIsBeingBuilt_othersWait() {
     ResponseQueue<WatchResponse> responses = stream(new ArrayList<>());
     List<Subscription> rooms = new ArrayList<>();
-    boolean isMade =
+    boolean isBuilt =
         stream(new ArrayList<>())
             .makeLarge(
                 bytesMax -> {
@@ -165,13 +165,13 @@ public class ResponseQueueTest {
                   responses.awaitBudget(rooms::add);
                   return rooms.isEmpty();
                 });
-    assertThat(isMade).isTrue();
+    assertThat(isBuilt).isTrue();
     assertThat(rooms).hasSize(1);
     assertThat(responses.makeLarge(any -> true)).isTrue();
   }
 
   @Test
-  void nobodyReads_thoseWhoWaitAreRejected_butNotWhileSomeGetSpace() {
+  void noClientReads_waitersAreRejected_butNotWhileSomeGetSpace() {
     ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
     send(others, 5 * SendBudget.STREAM_MAX);
     List<ResponseQueue<WatchResponse>> waiting = new ArrayList<>();

@@ -68,7 +68,7 @@ class LockWaiterTest {
   }
 
   @Test
-  void placeBeforeGoes_whileItsWatcherIsOpened_noWatcherIsLeft() {
+  void predecessorLeaves_whileItsWatcherIsOpened_noWatcherIsLeaked() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       Place first = join(store);
       Place second = join(store);

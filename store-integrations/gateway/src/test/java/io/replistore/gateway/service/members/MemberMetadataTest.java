@@ -54,10 +54,10 @@ class MemberMetadataTest {
   }
 
   @Test
-  void newCluster_itsRevisionsAreThoseOfItsClients() {
+  void newCluster_onlyClientsAdvanceTheRevision() {
     try (TestCluster cluster = TestCluster.open();
         Subscription unused = follow(cluster.leader().store(), MemberMetadata.CALM)) {
-      // What was to be done at once is done, by a timer and a task; one more timer waits.
+      // The immediate work is done, by a timer and a task; one more timer is pending.
       await().until(() -> threads.getCompletedTaskCount() >= 2 && threads.getQueue().size() == 1);
 
       assertThat(cluster.leader().store().kv().put("a", "1").revision().value()).isEqualTo(2);

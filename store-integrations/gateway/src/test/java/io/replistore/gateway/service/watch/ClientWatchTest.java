@@ -32,9 +32,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Watches whose events do not fit. */
+/** Watches whose events exceed the memory budget. */
 class ClientWatchTest {
-  /** What a watch needs of it. */
+  /** The part of the store's context that a watch needs. */
   private static final GatewayContext HOME =
       new GatewayContext(
           new EtcdIds("cluster", MemberId.of("a")),
@@ -77,7 +77,7 @@ class ClientWatchTest {
             store.status().revision());
   }
 
-  /** A client that reads all it gets. */
+  /** A client that reads every response. */
   private static ResponseQueue<WatchResponse> reader(SendBudget budget, List<WatchResponse> read) {
     return new ResponseQueue<>(
         new ResponseQueue.Sink<>() {
@@ -97,7 +97,7 @@ class ClientWatchTest {
         budget);
   }
 
-  /** A watch of one revision, which deletes more than a store has on the heap. */
+  /** A watch of one revision that deletes more data than a store keeps on the heap. */
   private static WatchCreateRequest.Builder largeDelete(ReplicatedStore store) {
     for (int i = 0; i < 10; i++) {
       store.kv().put(Bytes.utf8("k" + i), Bytes.of(new byte[1 << 20]), o -> o);
@@ -107,7 +107,7 @@ class ClientWatchTest {
   }
 
   @Test
-  void largeRevision_fragmentsRequested_comesInParts() {
+  void largeRevision_fragmentsRequested_isFragmented() {
     List<WatchResponse> read = new ArrayList<>();
     SendBudget enough =
         new SendBudget(
@@ -118,7 +118,7 @@ class ClientWatchTest {
   }
 
   @Test
-  void revisionBeyondTheBudget_endsItsWatchAlone() {
+  void revisionBeyondTheBudget_endsOnlyItsWatch() {
     List<WatchResponse> read = new ArrayList<>();
     ResponseQueue<WatchResponse> responses = reader(budget, read);
     watch(responses, largeDelete(store));
