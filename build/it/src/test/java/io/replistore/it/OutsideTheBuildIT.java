@@ -60,7 +60,7 @@ class OutsideTheBuildIT {
 
   @ParameterizedTest
   @ValueSource(strings = {BUILD, "25"})
-  void consumer_threeMembers_workAndLeaveTheHostAsItWas(String jdk) throws Exception {
+  void consumer_threeMembers_workAndLeaveTheHostUnchanged(String jdk) throws Exception {
     String printed = Programs.run(jdk(jdk), "consumer", "example.Consumer", root.toString());
     assertThat(printed).endsWith("consumer: done\n").doesNotContain("sun.misc.Unsafe");
     report(jdk, printed);
@@ -73,10 +73,10 @@ class OutsideTheBuildIT {
     assertThat(printed).endsWith("inmemory: done\n");
   }
 
-  /** What is opened is for the Hessian of the others, which prints a hundred stack traces else. */
+  /** The opened packages are for the host's Hessian, which otherwise prints many stack traces. */
   @ParameterizedTest
   @CsvSource({BUILD + ",theirs-first", BUILD + ",ours-first", "25,theirs-first"})
-  void coexistence_anotherRaftInTheJvm_neitherNoticesTheOther(String jdk, String order)
+  void coexistence_anotherRaftInTheJvm_neitherAffectsTheOther(String jdk, String order)
       throws Exception {
     String printed =
         Programs.run(

@@ -30,7 +30,9 @@ final class Programs {
     return Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
   }
 
-  /** Runs it in a JVM of its own, which must end by itself and well; returns what it printed. */
+  /**
+   * Runs the program in its own JVM, which must exit by itself with status 0. Returns its output.
+   */
   static String run(Jdk jdk, String project, String mainClass, String... args)
       throws IOException, InterruptedException {
     List<String> classPath = new ArrayList<>();
@@ -43,7 +45,7 @@ final class Programs {
     return run(command, Path.of("").toAbsolutePath(), Map.of());
   }
 
-  /** The same for any command, in the environment of this process and {@code more}. */
+  /** Runs any command, with the environment of this process plus {@code more}. */
   static String run(List<String> command, Path directory, Map<String, String> more)
       throws IOException, InterruptedException {
     Path output = Files.createTempFile("program", ".log");
@@ -57,8 +59,8 @@ final class Programs {
     try {
       boolean ended = process.waitFor(RUN_MAX.toMillis(), TimeUnit.MILLISECONDS);
       String printed = Files.readString(output);
-      assertThat(ended).as("has ended by itself, having printed:%n%s", printed).isTrue();
-      assertThat(process.exitValue()).as("exit code, having printed:%n%s", printed).isZero();
+      assertThat(ended).as("has exited; output:%n%s", printed).isTrue();
+      assertThat(process.exitValue()).as("exit code; output:%n%s", printed).isZero();
       return printed;
     } finally {
       process.destroyForcibly();

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two builds, in different directories, time zones and languages, give the same bytes. Part of the
- * profile reproducible. The JDK must be the same, and so must the umask: archives hold the modes of
- * files, and no plugin takes them away.
+ * Two builds in different directories, time zones and locales produce identical bytes. Runs in the
+ * profile {@code reproducible}. The JDK must be the same, and so must the umask, because archives
+ * contain file modes and no plugin normalizes them.
  */
 @Tag("reproducible")
 class ReproducibleBuildIT {
@@ -29,7 +29,7 @@ class ReproducibleBuildIT {
       List.of("store-api", "store-core", "build/shaded-raft", "store-raft", "build/bom");
   private static final Set<String> NOT_SOURCES = Set.of(".git", "target");
 
-  private static final Map<String, String> SOMEBODY_ELSE =
+  private static final Map<String, String> OTHER_ENVIRONMENT =
       Map.of(
           "TZ", "Pacific/Auckland",
           "LC_ALL", "tr_TR.UTF-8",
@@ -52,7 +52,7 @@ class ReproducibleBuildIT {
             String.join(",", MODULES),
             "package"),
         elsewhere,
-        SOMEBODY_ELSE);
+        OTHER_ENVIRONMENT);
     for (String module : MODULES) {
       Map<String, Path> first = published(root.resolve(module));
       Map<String, Path> second = published(elsewhere.resolve(module));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three processes, as the documentation says to start them. */
+/** Three processes, started as documented. */
 @Tag("slow")
 class BillingTest {
   @TempDir Path directory;
@@ -31,7 +31,7 @@ class BillingTest {
   }
 
   @Test
-  void billing_processThatSendsTheBillsEnds_anotherContinues() throws Exception {
+  void billing_leaderProcessExits_anotherContinues() throws Exception {
     for (int number = 0; number < 3; number++) {
       processes.add(start(number));
     }

@@ -18,7 +18,7 @@ class DemoIT {
 
   @Test
   @Tag("slow")
-  void run_folderWithLinks_isImportedAndEverythingNotifiedIsSo() throws Exception {
+  void run_folderWithLinks_isImportedAndAllChecksPass() throws Exception {
     Path tree = Files.createDirectories(folder.resolve("tree/below"));
     Path outside = Files.writeString(folder.resolve("outside"), "not ours");
     Files.writeString(tree.resolve("text"), "content");
@@ -45,7 +45,7 @@ class DemoIT {
 
   @Test
   @Tag("slow")
-  void run_emptyFolder_reportsWhatIsNotSo() {
+  void run_emptyFolder_reportsTheFailedChecks() {
     AtomicInteger status = new AtomicInteger(-1);
     List<String> lines = CapturedOutput.of(out -> status.set(Demo.run(out, folder.toString())));
 
@@ -69,7 +69,7 @@ class DemoIT {
     return first.substring(first.lastIndexOf(' ') + 1);
   }
 
-  /** Threads that are about to end, as some of the transport are, get the time for it. */
+  /** Waits briefly for threads that are about to exit, such as those of the transport. */
   private static List<String> threadsThatKeepTheJvm() throws InterruptedException {
     List<String> names = new ArrayList<>();
     for (Thread thread : Thread.getAllStackTraces().keySet()) {

@@ -23,7 +23,7 @@ class DocumentedTypesTest {
   private static final String FOREIGN_NAMES =
       "store-examples/basic/src/test/resources/foreign-names.txt";
 
-  /** Also tells maintainers which tests check the records of a release. */
+  /** Also lists, for maintainers, the tests that check the records of a release. */
   private static final Path COMPATIBILITY = ROOT.resolve("docs/reference/compatibility.md");
 
   /** CamelCase, except in paths, JVM flags, chained calls, file names and settings. */

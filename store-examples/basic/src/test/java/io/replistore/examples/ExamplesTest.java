@@ -27,7 +27,7 @@ class ExamplesTest {
   }
 
   @Test
-  void gatewayExample_main_respondsAProgramInAnotherLanguage() {
+  void gatewayExample_main_servesAClientInAnotherLanguage() {
     boolean isInstalled =
         Stream.of(System.getenv("PATH").split(File.pathSeparator))
             .anyMatch(path -> Files.isExecutable(Path.of(path, "node")));
@@ -40,7 +40,7 @@ class ExamplesTest {
   }
 
   @Test
-  void namespaceExample_main_showsEachTeamItsOwn() {
+  void namespaceExample_main_isolatesTheTeams() {
     assertThat(CapturedOutput.ofMain(NamespaceExample::main))
         .containsExactly(
             "team a: [rate=100], team b: [rate=7]",
@@ -69,7 +69,7 @@ class ExamplesTest {
   }
 
   @Test
-  void configExample_main_takesWhatIsValid() {
+  void configExample_main_appliesOnlyValidValues() {
     assertThat(CapturedOutput.ofMain(ConfigExample::main))
         .containsExactly(
             "at first: Limits[rate=100, mode=fast]",
@@ -80,7 +80,7 @@ class ExamplesTest {
   }
 
   @Test
-  void registryExample_main_seesWhoComesAndGoes() {
+  void registryExample_main_reportsJoinsAndLeaves() {
     assertThat(CapturedOutput.ofMain(RegistryExample::main))
         .containsExactly(
             "up: first at 10.0.0.1:8080",
@@ -152,7 +152,7 @@ class ExamplesTest {
   }
 
   @Test
-  void workQueueExample_main_doesTheItemOfTheWorkerThatDied() {
+  void workQueueExample_main_processesTheItemOfADeadWorker() {
     assertThat(CapturedOutput.ofMain(WorkQueueExample::main))
         .containsExactly(
             "first worker has order 1",
@@ -165,20 +165,20 @@ class ExamplesTest {
   }
 
   @Test
-  void queueOrderExample_main_takesWhatIsUrgentAndDue() {
+  void queueOrderExample_main_takesItemsByPriorityAndDueTime() {
     assertThat(CapturedOutput.ofMain(QueueOrderExample::main))
         .containsExactly(
             "by priority: [call back, clean up]", "today: []", "in a week: [first reminder]");
   }
 
   @Test
-  void countersExample_main_countsOnceAndGivesNoIdTwice() {
+  void countersExample_main_countsOnceAndIssuesUniqueIds() {
     assertThat(CapturedOutput.ofMain(CountersExample::main))
         .containsExactly("sold, left: 1", "set: false", "here: 1, there: 11", "here: 2, there: 12");
   }
 
   @Test
-  void sharingExample_main_letsInAsManyAsMay() {
+  void sharingExample_main_limitsConcurrentHolders() {
     assertThat(CapturedOutput.ofMain(SharingExample::main))
         .containsExactly(
             "uploads: 2, one more: false",
@@ -196,7 +196,7 @@ class ExamplesTest {
 
   @Test
   @Tag("slow")
-  void scalingExample_main_threeVoteWhoeverComesAndGoes(@TempDir Path directory) {
+  void scalingExample_main_keepsThreeVotersWhileScaling(@TempDir Path directory) {
     try (DatagramSocket ports = NamedPorts.take(7420)) {
       assertThat(
               CapturedOutput.ofMain(

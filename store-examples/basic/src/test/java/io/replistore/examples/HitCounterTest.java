@@ -14,9 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * How an application is tested on a cluster: its parts run on several members, some of which fail.
- */
+/** Shows how to test an application that runs on several members, some of which fail. */
 @Tag("heavy")
 class HitCounterTest {
   private static final String KEY = "/hits";
@@ -73,7 +71,7 @@ class HitCounterTest {
   }
 
   @Test
-  void value_partitionedFromTheOthers_failsInsteadOfRespondingFromThePast() {
+  void value_partitioned_failsInsteadOfReturningStaleData() {
     TestMember away = cluster.followers().get(0);
     cluster.network().isolate(away);
     new HitCounter(cluster.leaderOtherThan(away).store(), KEY).increment();

@@ -9,18 +9,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ports that are written in the examples. Builds that run on one machine at the same time take
- * turns with them: a port for UDP tells the others that they are taken.
+ * The fixed ports of the examples. Concurrent builds on one machine take turns, using a UDP port as
+ * a lock.
  */
 final class NamedPorts {
-  /** So far above the first port is the one for UDP, where nobody else is expected. */
-  private static final int SIGN_ABOVE = 20_000;
+  /** The offset of the UDP port from the first port, into a range that is unlikely to be in use. */
+  private static final int LOCK_PORT_OFFSET = 20_000;
 
   private NamedPorts() {}
 
-  /** Waits for the ports from {@code first} on; they are free for others when this is closed. */
+  /** Waits for the ports from {@code first} on. Closing the result releases them. */
   static DatagramSocket take(int first) {
-    return await().until(() -> sign(first + SIGN_ABOVE), Objects::nonNull);
+    return await().until(() -> sign(first + LOCK_PORT_OFFSET), Objects::nonNull);
   }
 
   private static @Nullable DatagramSocket sign(int port) {

@@ -26,7 +26,7 @@ class RecoveryExampleTest {
 
   @Test
   @Tag("slow")
-  void restoreAndRecover_backupIsThereAndWhatIsNotLostStays() {
+  void restoreAndRecover_restoresTheBackupAndKeepsSurvivingData() {
     Path backup = root.resolve("backup");
     try (ReplicatedStore store = RaftStore.open(config("old"))) {
       store.kv().put("/config/rate", "100");

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.TypeConversionException;
 
 class ByteTextTest {
-  /** The second column is what Java makes of the first one. */
+  /** The second column is the first one as Java decodes it. */
   @ParameterizedTest
   @CsvSource({
     "/config/rate, /config/rate",

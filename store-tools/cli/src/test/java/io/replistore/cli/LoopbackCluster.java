@@ -90,7 +90,7 @@ final class LoopbackCluster implements AutoCloseable {
     }
   }
 
-  /** The member, when it serves. */
+  /** Waits until the member serves requests, and returns it. */
   ReplicatedStore serving(String name) {
     ReplicatedStore store = open.get(name);
     await(name + " serves")

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
-/** A process in which something goes wrong that its first argument names. */
+/** A process that fails in the way that its first argument names. */
 final class EndingProgram {
   private EndingProgram() {}
 
@@ -26,16 +26,16 @@ final class EndingProgram {
                   () -> Optional.of(new MemoryExhaustedException("a change", null)), () -> false);
       case "does-not-close" -> {
         Shutdown.watch(Duration.ofMillis(100));
-        Runtime.getRuntime().addShutdownHook(new Thread(EndingProgram::waitForEver));
+        Runtime.getRuntime().addShutdownHook(new Thread(EndingProgram::waitForever));
         Signals.exitGracefully();
         System.out.println("ready");
-        waitForEver();
+        waitForever();
       }
       default -> throw new IllegalArgumentException(arguments[0]);
     }
   }
 
-  private static void waitForEver() {
+  private static void waitForever() {
     try {
       new CountDownLatch(1).await();
     } catch (InterruptedException e) {

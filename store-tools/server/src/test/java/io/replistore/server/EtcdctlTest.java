@@ -20,10 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * etcd's own command line, where it is installed, against three members; with {@code -Poutside}.
- */
-@Execution(ExecutionMode.SAME_THREAD) // One test puts users in force.
+/** etcdctl, if it is installed, against three members; with {@code -Poutside}. */
+@Execution(ExecutionMode.SAME_THREAD) // One test enables authentication.
 @Tag("slow")
 class EtcdctlTest {
   @TempDir static Path directory;
@@ -89,7 +87,7 @@ class EtcdctlTest {
   }
 
   @Test
-  void member_addedByItsAddress_removed_comesAgainWithoutData() throws Exception {
+  void member_addedByItsAddress_removed_rejoinsWithoutData() throws Exception {
     List<Integer> ports = LoopbackPorts.free(2);
     String url = "http://127.0.0.1:" + ports.get(0);
     for (String data : List.of("first", "second")) {
@@ -139,7 +137,7 @@ class EtcdctlTest {
     }
   }
 
-  /** A command at one member that goes on until it is ended. */
+  /** A command against one member that runs until it is stopped. */
   private static final class Running implements AutoCloseable {
     private final Path output = Files.createTempFile(directory, "out", ".txt");
     private final Process process;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Flags, variables and files as people write them. */
+/** Flags, variables and files in the forms that users write. */
 @Tag("heavy")
 class FlagsTest {
   @TempDir Path directory;
@@ -38,7 +38,7 @@ class FlagsTest {
   }
 
   @Test
-  void commandLine_allForms_beforeTheEnvironment() {
+  void commandLine_allForms_overrideTheEnvironment() {
     Flags flags =
         Flags.of(
             List.of(
@@ -56,7 +56,7 @@ class FlagsTest {
   }
 
   @Test
-  void switches_allWordsOfGo_areTaken() {
+  void switches_allBooleanSpellingsOfGo_areAccepted() {
     for (String on : List.of("1", "t", "T", "TRUE", "true", "True")) {
       assertThat(flags("--client-cert-auth=" + on).isOn("client-cert-auth")).isTrue();
       assertThatThrownBy(() -> variable("ETCD_FORCE_NEW_CLUSTER", on))
@@ -75,14 +75,14 @@ class FlagsTest {
   }
 
   @Test
-  void environment_emptyVariable_isNone() {
+  void environment_emptyVariable_isUnset() {
     Flags flags = Flags.of(List.of("--name=a"), Map.of("ETCD_CONFIG_FILE", "", "ETCD_CORS", ""));
     assertThat(flags.text("name", "")).isEqualTo("a");
     assertThat(flags.has("cors")).isFalse();
   }
 
   @Test
-  void commandLine_misspeltRejectedOrWithoutValue_reportsWhich() {
+  void commandLine_misspeltRejectedOrWithoutValue_namesTheFlag() {
     assertThatThrownBy(() -> flags("--nmae=a")).hasMessage("unknown flag --nmae");
     assertThatThrownBy(() -> flags("--discovery=d")).hasMessageContaining("--discovery");
     assertThatThrownBy(() -> flags("--name")).hasMessage("--name needs a value");
@@ -136,7 +136,7 @@ class FlagsTest {
   }
 
   @Test
-  void file_writtenByAProgram_hasListsInLinesAndTimesAsNumbers() throws IOException {
+  void file_generated_hasBlockListsAndNumericDurations() throws IOException {
     Flags flags =
         file(
             """
@@ -156,7 +156,7 @@ class FlagsTest {
   }
 
   @Test
-  void file_wrong_namesTheLine() {
+  void file_invalid_namesTheLine() {
     assertThatThrownBy(() -> file("name: a\n- b\n")).hasMessageContaining("line 2");
     assertThatThrownBy(() -> file("name: a\n\tdata-dir: b\n")).hasMessageContaining("line 2");
     assertThatThrownBy(() -> file("name: a\nname: b\n")).hasMessageContaining("second time");
@@ -188,7 +188,7 @@ class FlagsTest {
   }
 
   @Test
-  void file_certificateIsMissing_isNotifiedBeforeAnythingIsOpened() throws IOException {
+  void file_certificateIsMissing_isReportedBeforeAnythingIsOpened() throws IOException {
     Flags flags = file("client-transport-security:\n  key-file: no.key\n  cert-file: no.pem\n");
 
     assertThatThrownBy(() -> flags.use(new GatewayOptions(flags)::config))
@@ -287,7 +287,7 @@ class FlagsTest {
   }
 
   @Test
-  void rejectedCertificates_whereNobodyShowsAny_areAMistake() {
+  void rejectedCertificates_withoutClientCertificates_isAnError() {
     assertThatThrownBy(() -> new GatewayOptions(flags("--client-crl-file=f")).config())
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("--client-cert-auth");
@@ -298,7 +298,7 @@ class FlagsTest {
 
   /** Containers have such names. */
   @Test
-  void member_hostWithAnUnderscore_isTaken() {
+  void member_hostWithAnUnderscore_isAccepted() {
     RaftStoreConfig config =
         new MemberOptions(
                 flags(
@@ -339,7 +339,7 @@ class FlagsTest {
   }
 
   @Test
-  void autoCompaction_noTime_isOff() {
+  void autoCompaction_zeroRetention_isOff() {
     for (String none : List.of("0", "0s", "0m", "0h")) {
       assertThat(autoCompaction("--auto-compaction-retention=" + none))
           .isEqualTo(AutoCompaction.off());
@@ -381,7 +381,7 @@ class FlagsTest {
   }
 
   @Test
-  void clients_pagesInABrowser_onlyThoseThatAreNamed() {
+  void clients_browserOrigins_onlyListedOnesAreAllowed() {
     GatewayConfig config = new GatewayOptions(flags("--name=a")).config();
     assertThat(config.origins()).isEmpty();
     assertThat(config.hosts()).isEmpty();
@@ -390,7 +390,7 @@ class FlagsTest {
   }
 
   @Test
-  void member_dataOfEtcd_rejected() throws IOException {
+  void member_etcdDataDirectory_isRejected() throws IOException {
     Files.createDirectories(directory.resolve("member/snap"));
     assertThatThrownBy(() -> new MemberOptions(flags("--data-dir", directory.toString())).config())
         .hasMessageContaining("contains etcd data");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is called initial founds a cluster, and counts no more when there is one. */
+/** The {@code --initial-*} flags bootstrap a cluster, and are ignored once it exists. */
 @Tag("heavy")
 class InitialFlagsTest {
   @TempDir Path directory;
@@ -49,7 +49,7 @@ class InitialFlagsTest {
   }
 
   @Test
-  void memberHasLostItsDisk_withoutTheToken_isTakenBack() throws IOException {
+  void memberHasLostItsDisk_withoutTheToken_isReadmitted() throws IOException {
     String elsewhere = "http://127.0.0.1:" + LoopbackPorts.free();
     String members = "--initial-cluster=a=" + here + ",b=" + there + ",c=" + elsewhere;
     String token = "--initial-cluster-token=shop";
@@ -69,7 +69,7 @@ class InitialFlagsTest {
   }
 
   @Test
-  void tokenIsWrong_memberHasComeToNoCluster_canBeCorrected() {
+  void tokenIsWrong_memberHasNotJoinedACluster_canBeCorrected() {
     String members = "--initial-cluster=a=" + here + ",b=" + there;
     RaftStore.open(config("a", here, members, "--initial-cluster-token=shpo")).close();
 
@@ -78,7 +78,7 @@ class InitialFlagsTest {
     RaftStore.open(corrected).close();
   }
 
-  /** {@code etcdctl member add} prints what to start a member with, but no token. */
+  /** {@code etcdctl member add} prints the flags for the new member, but no token. */
   @Test
   void memberIsAdded_withoutTheToken_learnsTheNameOfTheCluster() {
     String[] joining = {

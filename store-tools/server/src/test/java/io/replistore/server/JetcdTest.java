@@ -61,7 +61,7 @@ class JetcdTest {
   }
 
   @Test
-  void updateAsKubernetesDoesIt_elseWhatIsThere_pagesCountAll() throws Exception {
+  void updateAsKubernetesDoesIt_elseReturnsTheCurrentValue_pagesCountAllKeys() throws Exception {
     KV kv = client.getKVClient();
     long revision = kv.put(bytes("r/1"), bytes("a")).get().getHeader().getRevision();
     for (boolean isFirst : new boolean[] {true, false}) {
@@ -94,7 +94,7 @@ class JetcdTest {
   }
 
   @Test
-  void lease_keptAliveAndRevoked_takesItsKeyAlong() throws Exception {
+  void lease_keptAliveAndRevoked_deletesItsKey() throws Exception {
     Lease leases = client.getLeaseClient();
     long lease = lease();
     PutOption leased = PutOption.builder().withLeaseId(lease).build();
@@ -110,7 +110,7 @@ class JetcdTest {
   }
 
   @Test
-  void lock_held_nextOneWaits_untilUnlockOrTheEndOfTheLease() throws Exception {
+  void lock_held_nextOneWaits_untilUnlockOrLeaseExpiry() throws Exception {
     Lock locks = client.getLockClient();
     ByteSequence first = locks.lock(bytes("lock"), lease()).get().getKey();
     long lease = lease();
@@ -160,7 +160,7 @@ class JetcdTest {
                 response.getEvents().stream()
                     .map(event -> event.getKeyValue().getValue().toString())
                     .forEach(seen::add));
-    // From the beginning: the first put may be there before the watch is.
+    // From the beginning, because the first put may commit before the watch is registered.
     WatchOption all = WatchOption.builder().withRevision(1).build();
     try (Watch.Watcher watcher = client.getWatchClient().watch(bytes("w"), all, listener)) {
       client.getKVClient().put(bytes("w"), bytes("before")).get();

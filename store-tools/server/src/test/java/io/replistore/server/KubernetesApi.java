@@ -22,15 +22,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
- * The API server of Kubernetes, which keeps its objects in the members, and a client of it. All of
- * them show the same certificate to each other.
+ * The Kubernetes API server, which stores its objects in the members, and a client of it. All of
+ * them present the same certificate.
  */
 final class KubernetesApi implements AutoCloseable {
   static final String PROGRAM = "kube-apiserver";
 
   private static final Path CERTIFICATE = file("member.pem");
   private static final Path KEY = file("member.key.pem");
-  private static final Path AUTHORITY = file("ca.pem");
+  private static final Path CA = file("ca.pem");
 
   private final Process process;
   private final String url;
@@ -41,7 +41,7 @@ final class KubernetesApi implements AutoCloseable {
     this.url = "https://127.0.0.1:" + port;
     this.client =
         HttpClient.newBuilder()
-            .sslContext(TlsConfig.pemFiles(CERTIFICATE, KEY, AUTHORITY).sslContext())
+            .sslContext(TlsConfig.pemFiles(CERTIFICATE, KEY, CA).sslContext())
             .build();
   }
 
@@ -53,13 +53,15 @@ final class KubernetesApi implements AutoCloseable {
     }
   }
 
-  /** What members are told, so that it can be their client, and nobody without a certificate. */
+  /**
+   * The flags that make members accept the API server, and reject clients without a certificate.
+   */
   static String[] flagsOfMembers() {
     return new String[] {
       "--client-cert-auth",
       "--cert-file=" + CERTIFICATE,
       "--key-file=" + KEY,
-      "--trusted-ca-file=" + AUTHORITY
+      "--trusted-ca-file=" + CA
     };
   }
 
@@ -68,12 +70,12 @@ final class KubernetesApi implements AutoCloseable {
     return Map.of(
         "ETCDCTL_CERT", CERTIFICATE.toString(),
         "ETCDCTL_KEY", KEY.toString(),
-        "ETCDCTL_CACERT", AUTHORITY.toString());
+        "ETCDCTL_CACERT", CA.toString());
   }
 
   /**
-   * Starts it, and waits until it is ready. It compacts each second what is older than that, and
-   * events live for some seconds.
+   * Starts the API server, and waits until it is ready. It compacts every second, and events expire
+   * after a few seconds.
    */
   static KubernetesApi start(Path directory, List<String> members) throws IOException {
     int port = LoopbackPorts.free();
@@ -90,18 +92,18 @@ final class KubernetesApi implements AutoCloseable {
                 "--cert-dir=" + directory,
                 "--tls-cert-file=" + CERTIFICATE,
                 "--tls-private-key-file=" + KEY,
-                "--client-ca-file=" + AUTHORITY,
+                "--client-ca-file=" + CA,
                 "--service-account-issuer=https://127.0.0.1",
                 "--service-account-key-file=" + CERTIFICATE,
                 "--service-account-signing-key-file=" + KEY,
                 "--etcd-servers="
                     + members.stream().map("https://"::concat).collect(Collectors.joining(",")),
-                "--etcd-cafile=" + AUTHORITY,
+                "--etcd-cafile=" + CA,
                 "--etcd-certfile=" + CERTIFICATE,
                 "--etcd-keyfile=" + KEY,
                 "--etcd-compaction-interval=1s",
-                // Otherwise it remembers old pages by itself, and looks every 15 s what is
-                // compacted.
+                // Otherwise it serves old pages from its cache, and checks for compactions only
+                // every 15 s.
                 "--feature-gates=ListFromCacheSnapshot=false",
                 "--http2-max-streams-per-connection=1000",
                 "--event-ttl=2s")
@@ -148,13 +150,13 @@ final class KubernetesApi implements AutoCloseable {
     return client.send(request(path).DELETE().build(), BodyHandlers.ofString());
   }
 
-  /** Creates an object; the answer is its status. */
+  /** Creates an object, and returns the HTTP status. */
   CompletableFuture<Integer> create(String path, String object) {
     HttpRequest post = request(path).POST(BodyPublishers.ofString(object)).build();
     return client.sendAsync(post, BodyHandlers.ofString()).thenApply(HttpResponse::statusCode);
   }
 
-  /** The changes below {@code path} after {@code revision}, as they come. */
+  /** Streams the changes below {@code path} after {@code revision}. */
   List<String> watch(String path, long revision) {
     List<String> changes = new CopyOnWriteArrayList<>();
     HttpRequest watch = request(path + "?watch=true&resourceVersion=" + revision).build();

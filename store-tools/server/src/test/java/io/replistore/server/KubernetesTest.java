@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The API server of Kubernetes, where it is installed, with three members in the place of etcd;
- * with {@code -Poutside}.
+ * The Kubernetes API server, if it is installed, with three members instead of etcd; with {@code
+ * -Poutside}.
  */
 @Tag("slow")
 class KubernetesTest {
@@ -50,7 +50,7 @@ class KubernetesTest {
     }
   }
 
-  /** Where the objects of a new namespace are. */
+  /** Creates a namespace, and returns the path of its objects. */
   private static String namespace(String name, String kind) {
     assertThat(api.create(NAMESPACES, object(name)).join()).isEqualTo(201);
     return NAMESPACES + "/" + name + "/" + kind;
@@ -60,7 +60,7 @@ class KubernetesTest {
     return "{\"metadata\":{\"name\":\"" + name + "\"}}";
   }
 
-  /** All texts that {@code json} has under the name {@code field}. */
+  /** All string values of {@code field} in {@code json}. */
   private static List<String> texts(String field, String json) {
     return Pattern.compile("\"" + field + "\":\"([^\"]+)\"")
         .matcher(json)
@@ -79,7 +79,7 @@ class KubernetesTest {
     String next = "";
     while (true) {
       HttpResponse<String> page = api.get(path + "?limit=70&continue=" + next);
-      // If others have compacted meanwhile, the refusal says how to go on.
+      // After a concurrent compaction, the error contains a token to continue with.
       assertThat(page.statusCode()).isIn(200, 410);
       names.addAll(texts("name", page.body()));
       List<String> more = texts("continue", page.body());
@@ -100,7 +100,7 @@ class KubernetesTest {
     assertThat(created).allMatch(status -> status.join() == 201);
     assertThat(api.delete(maps + "/o100").statusCode()).isEqualTo(200);
 
-    // Not before all is done: who reads such a burst too slowly is disconnected.
+    // Only after all writes, because a client that reads such a burst too slowly is disconnected.
     List<String> changes = api.watch(maps, before);
     await().until(() -> changes.size() > 300);
     assertThat(changes.subList(0, 300)).allMatch(change -> change.contains("\"ADDED\""));
@@ -125,7 +125,7 @@ class KubernetesTest {
   }
 
   @Test
-  void pageOfACompactedRevision_isRejected_theNextOneCanBeHad() throws Exception {
+  void pageOfACompactedRevision_isRejected_andTheListCanContinue() throws Exception {
     String secrets = namespace("compacted", "secrets");
     for (String name : names(3)) {
       api.create(secrets, object(name)).join();
@@ -146,7 +146,7 @@ class KubernetesTest {
   }
 
   @Test
-  void event_endsWithItsLease() throws Exception {
+  void event_expiresWithItsLease() throws Exception {
     String events = namespace("events", "events");
     String event = "{\"metadata\":{\"name\":\"e\"},\"involvedObject\":{\"namespace\":\"events\"}}";
     assertThat(api.create(events, event).join()).isEqualTo(201);
@@ -154,17 +154,18 @@ class KubernetesTest {
   }
 
   @Test
-  void objectsCreatedWhileMembersAreAway_areThere() throws Exception {
+  void objectsCreatedWhileMembersAreDown_areKept() throws Exception {
     String maps = namespace("away", "configmaps");
     List<String> names = names(90);
     cluster.withoutEach(
-        away -> names.subList(30 * away, 30 * away + 30).forEach(name -> createSurely(maps, name)));
+        away ->
+            names.subList(30 * away, 30 * away + 30).forEach(name -> createWithRetry(maps, name)));
     assertThat(list(maps)).containsExactlyElementsOf(names);
     assertThat(api.get("/livez/etcd").statusCode()).isEqualTo(200);
   }
 
-  /** A member that goes away may have created it without an answer. */
-  private static void createSurely(String path, String name) {
+  /** Retries, because a member that stops may have created the object without responding. */
+  private static void createWithRetry(String path, String name) {
     await().until(() -> api.create(path, object(name)).join(), status -> status < 500);
   }
 }

@@ -9,12 +9,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How much the program logs. */
+/** The log level of {@code store-server}. */
 class LogLevelTest {
   @TempDir Path directory;
 
   @Test
-  void error_reportsNothingLess() throws Exception {
+  void error_suppressesLowerLevels() throws Exception {
     String[] flags = {"--log-level=ERROR", "--max-wals=5", "--initial-cluster-state=none"};
     try (ServerProcess server = ServerProcess.start(directory, "http", flags)) {
       assertThat(server.output())

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clients in other languages, where they are installed, against three members; with {@code
- * -Poutside}. What each does is a script in {@code src/test/clients}, which also passes with etcd.
+ * Clients in other languages, if they are installed, against three members; with {@code -Poutside}.
+ * Each runs a script in {@code src/test/clients}, which also passes with etcd.
  */
 @Tag("slow")
 class OtherClientsTest {
-  /** The Python of the system, which has the packages of the system. */
+  /** The system's Python, which sees the system's packages. */
   private static final String PYTHON = "/usr/bin/python3";
 
   @TempDir static Path directory;
@@ -38,7 +38,7 @@ class OtherClientsTest {
     }
   }
 
-  /** Runs the script, if {@code program} finds the client when it is told {@code probe}. */
+  /** Runs the script, if running {@code program} with {@code probe} finds the client. */
   private static void run(String client, String program, List<String> probe, String script)
       throws Exception {
     Map<String, String> environment =

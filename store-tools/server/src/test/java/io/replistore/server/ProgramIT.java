@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program as the build leaves it: a script and the jar in one file. */
+/** The packaged {@code store-server}: a launcher script and the jar in one file. */
 @DisabledOnOs(OS.WINDOWS)
 class ProgramIT {
   private static final Path BUILT = Path.of("target", "store-server").toAbsolutePath();
@@ -45,7 +45,7 @@ class ProgramIT {
   }
 
   @Test
-  void start_copiedElsewhereAsEtcd_servesAndEndsOnASignal() throws Exception {
+  void start_copiedElsewhereAsEtcd_servesAndExitsOnASignal() throws Exception {
     Path folder = Files.createDirectory(directory.resolve("my programs"));
     Path etcd = Files.copy(BUILT, folder.resolve("etcd"), COPY_ATTRIBUTES);
 
@@ -119,7 +119,7 @@ class ProgramIT {
   }
 
   @Test
-  void start_withOptionsOfTheUser_theyOverruleItsOwn() throws Exception {
+  void start_withUserOptions_theyOverrideTheDefaults() throws Exception {
     ProcessBuilder program = program(BUILT, "--version");
     program.environment().put("JAVA_OPTS", "-XX:MaxInlineLevel=9  -XX:+PrintCommandLineFlags");
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RemovalWatchTest {
   @Test
-  void memberIsRemovedByAClient_noticesThat_theOthersResume() {
+  void memberIsRemovedByAClient_detectsIt_andTheOthersContinue() {
     try (TestCluster cluster = TestCluster.open()) {
       Cluster leader = cluster.leader().store().cluster();
       Cluster other = cluster.followers().get(0).store().cluster();

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Three members as somebody would start them, and programs of others that use them. */
+/** Three members started with server flags, and third-party programs that use them. */
 final class ServerCluster implements AutoCloseable {
   private static final int SIZE = 3;
 
@@ -38,10 +38,10 @@ final class ServerCluster implements AutoCloseable {
   }
 
   /**
-   * Opens one.
+   * Opens a cluster.
    *
-   * @param scheme how clients come: http or https
-   * @param flags what else each member is told
+   * @param scheme of the client URLs: http or https
+   * @param flags additional flags for each member
    */
   static ServerCluster open(Path directory, String scheme, String... flags) throws IOException {
     ServerCluster cluster = new ServerCluster(directory, scheme, List.of(flags));
@@ -70,14 +70,14 @@ final class ServerCluster implements AutoCloseable {
     return StoreServer.open(Flags.of(all, Map.of()));
   }
 
-  /** Closes all members, and opens them again where they were. */
+  /** Closes all members, and reopens them at the same addresses. */
   void restart() {
     servers.forEach(StoreServer::close);
     servers.replaceAll(closed -> open(servers.indexOf(closed)));
     servers.forEach(StoreServer::awaitReady);
   }
 
-  /** Closes each member in turn, does something without it, and opens it again where it was. */
+  /** Closes each member in turn, runs an action without it, and reopens it at the same address. */
   void withoutEach(IntConsumer action) {
     for (int i = 0; i < SIZE; i++) {
       servers.get(i).close();
@@ -94,12 +94,12 @@ final class ServerCluster implements AutoCloseable {
         .collect(Collectors.joining(","));
   }
 
-  /** Where clients come. */
+  /** The client URLs. */
   List<String> endpoints() {
     return ports.subList(SIZE, 2 * SIZE).stream().map(port -> "127.0.0.1:" + port).toList();
   }
 
-  /** Whether there is such a program, in the path or at the place that is named. */
+  /** Whether the program exists, on the PATH or at the given location. */
   static boolean isInstalled(String program) {
     return Stream.of(System.getenv("PATH").split(":"))
         .anyMatch(path -> Files.isExecutable(Path.of(path).resolve(program)));

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The program with one member, in a process of its own. */
+/** A single-member {@code store-server} in a separate process. */
 final class ServerProcess implements AutoCloseable {
   private final Process process;
   private final Path output;
@@ -22,9 +22,9 @@ final class ServerProcess implements AutoCloseable {
   }
 
   /**
-   * Starts it, and waits until it serves.
+   * Starts the server, and waits until it serves.
    *
-   * @param scheme how clients come: http or https
+   * @param scheme of the client URL: http or https
    */
   static ServerProcess start(Path directory, String scheme, String... flags) throws IOException {
     return start(java(), directory, scheme, flags);
@@ -43,7 +43,7 @@ final class ServerProcess implements AutoCloseable {
     return java;
   }
 
-  /** The same by {@code program}, which gets the flags. */
+  /** Starts the server through {@code program}, to which the flags are appended. */
   static ServerProcess start(ProcessBuilder program, Path directory, String scheme, String... flags)
       throws IOException {
     List<Integer> ports = LoopbackPorts.free(2);
@@ -77,7 +77,7 @@ final class ServerProcess implements AutoCloseable {
     return clientPort;
   }
 
-  /** Asks it to end; returns its exit status. */
+  /** Stops the server gracefully, and returns its exit status. */
   int stop() throws InterruptedException {
     process.destroy();
     return process.waitFor();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The process ends, whatever has gone wrong in it. */
+/** The process exits after any fatal error. */
 class ShutdownTest {
   @TempDir Path directory;
 
@@ -33,20 +33,20 @@ class ShutdownTest {
   }
 
   @Test
-  void threadHasNoMemory_endsByItself_andReportsWhy() throws Exception {
+  void threadRunsOutOfMemory_exitsAndReportsTheCause() throws Exception {
     assertThat(start("thread-without-memory").waitFor()).isEqualTo(1);
     assertThat(output()).content().contains("error: out of memory; increase the heap (-Xmx)");
   }
 
   @Test
-  void memberHasStopped_endsByItself_andReportsWhy() throws Exception {
+  void memberHasStopped_exitsAndReportsTheCause() throws Exception {
     assertThat(start("member-without-memory").waitFor()).isEqualTo(1);
     assertThat(output()).content().contains("error: this member has stopped: a change: not enough");
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS) // There a process is killed, not told to end.
-  void closingTakesForEver_endsAfterASignal() throws Exception {
+  @DisabledOnOs(OS.WINDOWS) // On Windows a process is killed, not signaled.
+  void closeHangs_exitsAfterASignal() throws Exception {
     Process process = start("does-not-close");
     await().until(() -> Files.readString(output()).contains("ready"));
     process.destroy();

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How the program ends. */
+/** How {@code store-server} exits. */
 @Tag("heavy")
 class StopTest {
   @TempDir Path directory;
 
   @Test
-  @DisabledOnOs(OS.WINDOWS) // There a process is killed, not told to end.
-  void stoppedByASignal_endsWithStatusZero() throws Exception {
+  @DisabledOnOs(OS.WINDOWS) // On Windows a process is killed, not signaled.
+  void stoppedByASignal_exitsWithStatusZero() throws Exception {
     try (ServerProcess server = ServerProcess.start(directory, "http")) {
       assertThat(server.stop()).as(server.output()).isZero();
     }

@@ -24,7 +24,7 @@ class TlsVersionsTest {
   }
 
   @Test
-  void unwanted_isWhatTheFlagsLeaveOut() {
+  void unwanted_areThoseThatTheFlagsExclude() {
     assertThat(unwanted()).isEmpty();
     assertThat(unwanted("--tls-min-version=TLS1.2", "--tls-max-version=TLS1.3")).isEmpty();
     assertThat(unwanted("--tls-min-version=TLS1.3")).isEqualTo("TLSv1.2");

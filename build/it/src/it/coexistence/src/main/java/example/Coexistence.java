@@ -15,11 +15,11 @@ public final class Coexistence {
       default -> throw new IllegalArgumentException(args[1]);
     }
     System.out.println("coexistence: done");
-    // Stock classes leave threads that hold up the JVM.
+    // Stock jraft leaves threads that keep the JVM alive.
     System.exit(0);
   }
 
-  /** All of ours, from start to end, beside a group of theirs. */
+  /** Runs the whole life cycle of our cluster while the host's Raft group is running. */
   private static void theirsFirst(Path root) throws Exception {
     try (Theirs theirs = new Theirs(root.resolve("theirs"), Members.CLUSTER);
         TheirCalls calls = new TheirCalls()) {
@@ -41,7 +41,7 @@ public final class Coexistence {
     }
   }
 
-  /** All of theirs, from start to end, beside a group of ours; then ours goes on. */
+  /** Runs the whole life cycle of the host's Raft group while our cluster is running. */
   private static void oursFirst(Path root) throws Exception {
     // Long, so that a busy machine does not change the leader either.
     try (Members members = new Members(root.resolve("ours"), Duration.ofSeconds(10))) {

@@ -3,13 +3,13 @@ package example;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What stock jraft and bolt keep once per JVM, and what our relocated jraft keeps apart. */
+/** The JVM-wide state of stock jraft and bolt, which our relocated jraft must not share. */
 final class Statics {
   private static final String OURS = "io.replistore.raft.shaded.";
 
   private Statics() {}
 
-  /** Their tables; equal before and after as long as nobody touches them. */
+  /** The static registries of stock jraft and bolt, for a comparison before and after. */
   static List<Object> theirs() {
     List<Object> state = new ArrayList<>();
     state.add(com.alipay.sofa.jraft.util.RpcFactoryHelper.rpcFactory());
@@ -22,7 +22,7 @@ final class Statics {
     return state;
   }
 
-  /** Each side has its own kind of everything. */
+  /** Checks that the stock and the relocated classes share no state. */
   static void requireApart() {
     Check.same(
         nameOf(com.alipay.sofa.jraft.util.RpcFactoryHelper.rpcFactory()),

@@ -6,13 +6,13 @@ import com.alipay.remoting.rpc.RpcServer;
 import com.alipay.remoting.rpc.protocol.SyncUserProcessor;
 import java.io.Serializable;
 
-/** The host's own calls by bolt, with objects serialized by Hessian. */
+/** The host's own RPCs over bolt, with objects serialized by Hessian. */
 final class TheirCalls implements AutoCloseable {
   private final RpcServer server;
   private final RpcClient client = new RpcClient();
   private final String address;
 
-  /** What they send, and get back. */
+  /** The request and response payload. */
   static final class Message implements Serializable {
     private static final long serialVersionUID = 1L;
     int number;
@@ -31,8 +31,8 @@ final class TheirCalls implements AutoCloseable {
   void requireAlive() throws Exception {
     Message message = new Message();
     message.number = 41;
-    Message answer = (Message) client.invokeSync(address, message, 5_000);
-    Check.same(answer.number, 42, "their answer");
+    Message response = (Message) client.invokeSync(address, message, 5_000);
+    Check.same(response.number, 42, "their answer");
   }
 
   @Override

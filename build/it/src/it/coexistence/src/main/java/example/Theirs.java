@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The host's own Raft group, of stock classes over gRPC, that takes writes all the time. */
+/** The host's own Raft group: stock jraft over gRPC, under continuous writes. */
 final class Theirs implements AutoCloseable {
   private static final int LONG_MILLIS = 30_000;
 
@@ -31,7 +31,7 @@ final class Theirs implements AutoCloseable {
   private final Node leader;
   private final long electionsBefore;
 
-  /** The group of this name, though ours has the same. */
+  /** Starts a group, which may have the same name as our cluster. */
   Theirs(Path root, String group) throws Exception {
     List<Integer> ports = Members.freePorts(3);
     Configuration peers = new Configuration();
@@ -57,7 +57,10 @@ final class Theirs implements AutoCloseable {
     requireAlive();
   }
 
-  /** Has it lead on a busy machine too. From then on it sends less often, so it is told last. */
+  /**
+   * Keeps the leader stable on a busy machine. The leader is reconfigured last, because it then
+   * sends heartbeats less often.
+   */
   private void keepLeader() {
     services.stream()
         .map(RaftGroupService::getRaftNode)
@@ -70,7 +73,7 @@ final class Theirs implements AutoCloseable {
     return services.stream().map(RaftGroupService::getRaftNode).filter(Node::isLeader).findFirst();
   }
 
-  /** It still has the same leader, no write failed, and writes go on. */
+  /** Checks that the leader is unchanged, no write failed, and writes continue. */
   void requireAlive() throws Exception {
     long before = written.get();
     Check.eventually(

@@ -11,7 +11,7 @@ final class Check {
 
   static void that(boolean condition, String what) {
     if (!condition) {
-      throw new IllegalStateException("not so: " + what);
+      throw new IllegalStateException("check failed: " + what);
     }
   }
 
@@ -21,12 +21,12 @@ final class Check {
     }
   }
 
-  /** Waits until it is so. */
+  /** Waits until the condition holds. */
   static void eventually(Callable<Boolean> condition, String what) throws Exception {
     found(() -> condition.call() ? Optional.of(true) : Optional.empty(), what);
   }
 
-  /** Waits until there is one, and returns it. */
+  /** Waits until the value is present, and returns it. */
   static <T> T found(Callable<Optional<T>> look, String what) throws Exception {
     long end = System.nanoTime() + WAIT_NANOS;
     while (true) {

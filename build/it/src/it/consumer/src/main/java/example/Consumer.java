@@ -7,13 +7,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import sun.misc.Signal;
 
-/** An application whose process must be as it was once its stores are closed. */
+/** An application that checks that closed stores leave its process unchanged. */
 public final class Consumer {
   private Consumer() {}
 
   public static void main(String[] args) throws Exception {
     Path root = Path.of(args[0]);
-    Set<String> threads = Host.lastingThreads();
+    Set<String> threads = Host.nonDaemonThreads();
     Host host = Host.now();
     String handler = Host.signalHandler();
 
@@ -21,7 +21,7 @@ public final class Consumer {
 
     host.requireUnchanged();
     Check.same(Host.signalHandler(), handler, "handler of SIGUSR2");
-    Check.eventually(() -> threads.containsAll(Host.lastingThreads()), "no thread is left");
+    Check.eventually(() -> threads.containsAll(Host.nonDaemonThreads()), "no thread is left");
     System.out.println("consumer: the host is as it was");
     requireSignalIsTheHosts(root.resolve("signal"));
     System.out.println("consumer: done");

@@ -11,7 +11,7 @@ import javax.management.ObjectName;
 import sun.misc.Signal;
 import sun.misc.SignalHandler;
 
-/** What a process has only one of, and a library must leave alone. */
+/** Process-wide state that a library must not change. */
 record Host(Map<String, Object> state) {
   private static final String OUR_PROPERTIES = "io.replistore.";
 
@@ -46,7 +46,7 @@ record Host(Map<String, Object> state) {
     return names;
   }
 
-  /** What handles SIGUSR2, by its class; empty where there is no such signal. */
+  /** The class of the SIGUSR2 handler; empty on platforms without that signal. */
   static String signalHandler() {
     Signal signal;
     try {
@@ -54,14 +54,14 @@ record Host(Map<String, Object> state) {
     } catch (IllegalArgumentException e) {
       return "";
     }
-    // The only way to ask for it is to set another.
+    // The only way to read the handler is to replace it.
     SignalHandler handler = Signal.handle(signal, SignalHandler.SIG_IGN);
     Signal.handle(signal, handler);
     return handler.toString().replaceFirst("@.*", "");
   }
 
   /** The threads that keep the JVM from ending. */
-  static Set<String> lastingThreads() {
+  static Set<String> nonDaemonThreads() {
     Set<String> names = new TreeSet<>();
     for (Thread thread : Thread.getAllStackTraces().keySet()) {
       if (!thread.isDaemon() && thread != Thread.currentThread() && thread.isAlive()) {

@@ -34,7 +34,7 @@ final class Members implements AutoCloseable {
     }
   }
 
-  /** Below those that systems give to outgoing connections, so that they stay free meanwhile. */
+  /** Below the ephemeral port range, so that outgoing connections do not take them. */
   static List<Integer> freePorts(int count) {
     Set<Integer> found = new LinkedHashSet<>();
     while (found.size() < count) {
@@ -42,7 +42,7 @@ final class Members implements AutoCloseable {
       try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         found.add(socket.getLocalPort());
       } catch (IOException e) {
-        // Somebody has it.
+        // The port is in use.
       }
     }
     return List.copyOf(found);
@@ -89,8 +89,10 @@ final class Members implements AutoCloseable {
     return open.keySet().stream().filter(name -> open.get(name).status().isLeader()).toList();
   }
 
-  /** Waits until the open members have no longer all of their log, which a new one would need. */
-  void requireLogsCut() throws Exception {
+  /**
+   * Waits until the open members have truncated their logs, so that a new member needs a snapshot.
+   */
+  void requireLogsTruncated() throws Exception {
     Check.eventually(
         () ->
             open.values().stream()

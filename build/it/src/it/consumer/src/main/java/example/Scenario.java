@@ -5,7 +5,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Three members; one is restarted, one catches up by a snapshot, the leader goes away. */
+/** Of three members, one is restarted, one catches up from a snapshot, and the leader stops. */
 final class Scenario {
   private static final long OFTEN = 50;
   private static final long NEVER = 1_000_000;
@@ -16,7 +16,7 @@ final class Scenario {
     try (Members members = new Members(root, Duration.ofMillis(500))) {
       members.start("a", OFTEN);
       members.start("b", OFTEN);
-      // Takes no snapshots itself: what it has of them later, it was sent.
+      // Takes no snapshots itself, so any snapshot that it has later was received.
       members.start("c", NEVER);
       write(members.get("b"), "first-", 60);
       members.requireOnAll("first-", 60);
@@ -31,7 +31,7 @@ final class Scenario {
       for (int i = 0; i < 6; i++) {
         write(members.get("a"), "round" + i + "-", 60);
       }
-      members.requireLogsCut();
+      members.requireLogsTruncated();
       members.start("c", NEVER);
       for (int i = 0; i < 6; i++) {
         members.requireOnAll("round" + i + "-", 60);
@@ -50,7 +50,7 @@ final class Scenario {
     }
   }
 
-  /** One after the other, because writes that come together share an entry of the log. */
+  /** Writes sequentially, because concurrent writes share a log entry. */
   private static void write(ReplicatedStore store, String prefix, int count) {
     for (int i = 0; i < count; i++) {
       store.kv().put(prefix + i, "v" + i);

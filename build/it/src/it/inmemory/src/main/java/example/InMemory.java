@@ -9,7 +9,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 
-/** What an application's unit tests do, where there is neither RocksDB nor Raft to load. */
+/** Uses the store as an application's unit tests do, without RocksDB or Raft on the class path. */
 public final class InMemory {
   private InMemory() {}
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The check at the end of the demo must see what is wrong. */
+/** The check at the end of the demo must detect wrong data. */
 class FinalCheckTest {
   private static final String WRITE = Writer.PREFIX + "000001";
   private static final Bytes CONTENT = Bytes.utf8("content");
@@ -49,7 +49,7 @@ class FinalCheckTest {
   }
 
   @Test
-  void compareFiles_changedOnDiskAfterImport_isNotifiedApart() throws IOException {
+  void compareFiles_changedOnDiskAfterImport_isReportedSeparately() throws IOException {
     store.kv().put(file.key(), CONTENT);
     Files.writeString(file.path(), "changed");
 
@@ -59,36 +59,36 @@ class FinalCheckTest {
   }
 
   @Test
-  void compareFiles_missingOtherOrUnknown_isNotSo() {
-    assertNotSo(() -> check.compareFiles("/files/", List.of(file)));
+  void compareFiles_missingDifferentOrUnknown_fails() {
+    assertCheckFails(() -> check.compareFiles("/files/", List.of(file)));
 
     store.kv().put(file.key(), Bytes.utf8("c0ntent"));
-    assertNotSo(() -> check.compareFiles("/files/", List.of(file)));
-    assertNotSo(() -> check.compareFiles("/files/", List.of()));
+    assertCheckFails(() -> check.compareFiles("/files/", List.of(file)));
+    assertCheckFails(() -> check.compareFiles("/files/", List.of()));
   }
 
   @Test
-  void compareWrites_acknowledgedMissing_isNotSo() {
+  void compareWrites_acknowledgedWriteIsMissing_fails() {
     check.compareWrites(Map.of(WRITE, Fate.REFUSED));
     check.compareWrites(Map.of(WRITE, Fate.INDETERMINATE));
 
-    assertNotSo(() -> check.compareWrites(Map.of(WRITE, Fate.ACKNOWLEDGED)));
+    assertCheckFails(() -> check.compareWrites(Map.of(WRITE, Fate.ACKNOWLEDGED)));
   }
 
   @Test
-  void compareWrites_rejectedThereOrOtherValue_isNotSo() {
+  void compareWrites_rejectedWriteIsPresentOrValueDiffers_fails() {
     store.kv().put(WRITE, Writer.valueOf(WRITE));
     check.compareWrites(Map.of(WRITE, Fate.ACKNOWLEDGED));
     check.compareWrites(Map.of(WRITE, Fate.INDETERMINATE));
 
-    assertNotSo(() -> check.compareWrites(Map.of(WRITE, Fate.REFUSED)));
-    assertNotSo(() -> check.compareWrites(Map.of()));
+    assertCheckFails(() -> check.compareWrites(Map.of(WRITE, Fate.REFUSED)));
+    assertCheckFails(() -> check.compareWrites(Map.of()));
 
     store.kv().put(WRITE, "another");
-    assertNotSo(() -> check.compareWrites(Map.of(WRITE, Fate.ACKNOWLEDGED)));
+    assertCheckFails(() -> check.compareWrites(Map.of(WRITE, Fate.ACKNOWLEDGED)));
   }
 
-  private static void assertNotSo(Runnable check) {
+  private static void assertCheckFails(Runnable check) {
     assertThatThrownBy(check::run).isInstanceOf(NotSoException.class);
   }
 }

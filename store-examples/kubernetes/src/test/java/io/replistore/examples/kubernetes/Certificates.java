@@ -11,7 +11,7 @@ import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
 
-/** Makes the secret that certificate.yaml asks for; the certificate is its own authority. */
+/** Creates the secret that certificate.yaml requests, with a self-signed certificate. */
 final class Certificates {
   private static final String PASSWORD = "changeit";
   private static final Base64.Encoder LINES =

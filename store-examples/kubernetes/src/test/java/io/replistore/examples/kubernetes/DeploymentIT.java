@@ -14,8 +14,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The pods of the manifests live through what happens to pods, while a client gives orders. With
- * {@code -Dreplistore.full=true} more happens to them.
+ * The pods of the manifests survive restarts, updates and lost volumes while a client submits
+ * orders. {@code -Dreplistore.full=true} adds longer scenarios.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have one address on loopback")
 class DeploymentIT {
@@ -23,12 +23,12 @@ class DeploymentIT {
 
   @TempDir Path root;
 
-  /** What happens to running pods. */
+  /** A scenario for running pods. */
   private interface Events {
     void happen(SmallKubernetes kubernetes, Orders orders) throws Exception;
   }
 
-  /** A process with the classes of this one, see {@link SmallKubernetes.Containers}. */
+  /** A process with this JVM's class path, see {@link SmallKubernetes.Containers}. */
   private static ProcessBuilder process(
       Map<String, String> environment, Path volume, Path certificates, Path etc) {
     ProcessBuilder builder =
@@ -44,7 +44,7 @@ class DeploymentIT {
     return builder;
   }
 
-  /** Starts three voters before, and looks for all accepted orders at all pods after it. */
+  /** Starts three voters, runs the scenario, and checks that every pod has all accepted orders. */
   private void run(Events events) throws Exception {
     try (SmallKubernetes kubernetes = new SmallKubernetes(root, DeploymentIT::process)) {
       try {
@@ -74,7 +74,7 @@ class DeploymentIT {
         });
   }
 
-  /** The same for what takes longer. */
+  /** Runs a long scenario, only with {@code -Dreplistore.full=true}. */
   private void runIfFull(Events events) throws Exception {
     assumeTrue(Boolean.getBoolean("replistore.full"), "only with -Dreplistore.full=true");
     run(events);
@@ -103,7 +103,7 @@ class DeploymentIT {
         });
   }
 
-  /** Each new pod has the name, but nothing else of what the one before had. */
+  /** Each new pod keeps only the name of its predecessor. */
   @Test
   void readers_updated_haveAllOrders() throws Exception {
     runIfFull(
@@ -114,7 +114,7 @@ class DeploymentIT {
         });
   }
 
-  /** Two empty members found nothing beside the one that has the data. */
+  /** Two empty members do not bootstrap a cluster beside the one that has the data. */
   @Test
   void pods_twoWithoutTheirVolumes_waitUntilOneIsBack() throws Exception {
     runIfFull(

@@ -24,7 +24,7 @@ final class Image {
     this.root = root;
   }
 
-  /** Does what the lines of the file say, except for what the system image brings. */
+  /** Executes the Dockerfile's instructions, except for those that the base image covers. */
   static Image build(Path root) throws IOException, InterruptedException {
     Image image = new Image(root);
     for (String directory :

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The program runs with the files of its image alone, as its user, on a read-only root. Part of the
- * profile outside; only root may do what a container does.
+ * The server runs with only the files of its image, as the image's user, on a read-only root. Runs
+ * in the profile {@code outside}, and needs root to emulate a container.
  */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)

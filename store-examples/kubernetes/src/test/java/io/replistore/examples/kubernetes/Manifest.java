@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
 
-/**
- * A part of a manifest; from the whole file, whose parts are its objects, down to single values.
- */
+/** A node of a manifest: the whole file, one of its objects, or a single value. */
 record Manifest(Object yaml) {
   /** The objects in a file of this module. */
   static List<Manifest> read(String file) throws IOException {
@@ -30,7 +28,7 @@ record Manifest(Object yaml) {
         .orElseThrow();
   }
 
-  /** What is below these keys, one after the other; in lists, keys are the names of entries. */
+  /** The node at this path of keys. In lists, a key is the name of an entry. */
   Manifest at(String... keys) {
     Object found = yaml;
     for (String key : keys) {
@@ -61,7 +59,7 @@ record Manifest(Object yaml) {
     return ((List<?>) at(keys).yaml).stream().map(Manifest::new).toList();
   }
 
-  /** Such as the labels of an object. */
+  /** A map of strings, such as the labels of an object. */
   Map<String, String> texts(String... keys) {
     Map<String, String> texts = new LinkedHashMap<>();
     ((Map<?, ?>) at(keys).yaml).forEach((key, value) -> texts.put((String) key, (String) value));
@@ -73,7 +71,7 @@ record Manifest(Object yaml) {
     return at("spec", "template", "spec", "containers", "orders");
   }
 
-  /** What such a pod has in its environment. */
+  /** The environment variables of such a pod. */
   Map<String, String> environment(String podName, String podIp) {
     Map<String, String> fields =
         Map.of("metadata.name", podName, "metadata.namespace", "default", "status.podIP", podIp);

@@ -23,13 +23,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the manifests say is what Kubernetes knows, and what the program and its image do. */
+/** The manifests agree with the Kubernetes schema, the server and its image. */
 class ManifestTest {
   private static final String IP = "10.1.2.3";
 
   @ParameterizedTest
   @ValueSource(strings = {"orders.yaml", "readers.yaml", "rescue.yaml"})
-  void objects_asJson_fitTheSchemaOfKubernetes(String file) throws IOException {
+  void objects_asJson_matchTheKubernetesSchema(String file) throws IOException {
     for (Manifest object : Manifest.read(file)) {
       JsonElement json = new Gson().toJsonTree(object.yaml());
       switch (object.text("apiVersion") + " " + object.text("kind")) {
@@ -111,7 +111,7 @@ class ManifestTest {
   }
 
   @Test
-  void voters_ofTheStatefulSet_foundTheClusterWithoutReaders() throws IOException {
+  void voters_ofTheStatefulSet_bootstrapWithoutReaders() throws IOException {
     Manifest set = Manifest.read("orders.yaml", "StatefulSet");
     RaftStoreConfig voter = Pod.of(set.environment("orders-1", IP)).config();
     RaftStoreConfig reader =
@@ -168,7 +168,7 @@ class ManifestTest {
   }
 
   @Test
-  void readers_apartFromTheirRole_areAsTheVoters() throws IOException {
+  void readers_apartFromTheirRole_matchTheVoters() throws IOException {
     Manifest voter = Manifest.read("orders.yaml", "StatefulSet").container();
     Manifest reader = Manifest.read("readers.yaml", "StatefulSet").container();
     for (String same : List.of("image", "ports", "resources", "readinessProbe", "volumeMounts")) {

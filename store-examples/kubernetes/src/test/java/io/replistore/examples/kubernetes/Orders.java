@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** A client that gives orders all the time, to any pod, and remembers which were accepted. */
+/** A client that continuously submits orders to any pod, and records which were accepted. */
 final class Orders implements AutoCloseable {
-  private static final Duration RESPONSE_MAX = Duration.ofMinutes(2);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
 
-  /** The pods are to have time for other things than orders. */
+  /** Leaves the pods CPU time for other work. */
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   private final SmallKubernetes kubernetes;
@@ -50,7 +50,7 @@ final class Orders implements AutoCloseable {
   /** Waits until more orders are accepted: the cluster works. */
   void awaitMore() {
     int before = count();
-    await("more orders").atMost(RESPONSE_MAX).until(() -> count() > before + 3);
+    await("more orders").atMost(RESPONSE_TIMEOUT).until(() -> count() > before + 3);
   }
 
   /** Every pod must have every order that any pod has accepted. */

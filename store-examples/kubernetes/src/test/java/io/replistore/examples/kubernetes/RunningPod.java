@@ -12,28 +12,28 @@ import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** A process that runs the program, treated as Kubernetes treats a pod. */
+/** A server process, managed as Kubernetes manages a pod. */
 record RunningPod(String name, String ip, int httpPort, Process process, Manifest manifest) {
   private static final int UNREACHED = 0;
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-  /** What the readiness probe of the manifest says. */
+  /** The result of the manifest's readiness probe. */
   boolean isReady() {
     return get(manifest.container().text("readinessProbe", "httpGet", "path")) == 200;
   }
 
-  /** What its liveness probe says. */
+  /** The result of the manifest's liveness probe. */
   boolean isLive() {
     return get(manifest.container().text("livenessProbe", "httpGet", "path")) == 200;
   }
 
-  /** The status of a GET; 0 if nobody answers. */
+  /** The status of a GET; 0 if there is no response. */
   int get(String path) {
     return query(HttpRequest.newBuilder(uri(path)).build());
   }
 
-  /** The status of a PUT; 0 if nobody answers. */
+  /** The status of a PUT; 0 if there is no response. */
   int put(String path) {
     return query(HttpRequest.newBuilder(uri(path)).PUT(BodyPublishers.ofString(path)).build());
   }
@@ -47,7 +47,7 @@ record RunningPod(String name, String ip, int httpPort, Process process, Manifes
       HttpResponse<Void> response =
           CLIENT
               .sendAsync(request, BodyHandlers.discarding())
-              .orTimeout(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS)
+              .orTimeout(RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
               .join();
       return response.statusCode();
     } catch (CompletionException e) {
@@ -55,16 +55,16 @@ record RunningPod(String name, String ip, int httpPort, Process process, Manifes
     }
   }
 
-  /** Ends it as a node does; within the grace period it must have closed its member. */
+  /** Terminates the pod as the kubelet does. It must close its member within the grace period. */
   void stop() throws InterruptedException {
     process.destroy();
     int seconds =
         manifest.number("spec", "template", "spec", "terminationGracePeriodSeconds")
             - manifest.container().number("lifecycle", "preStop", "sleep", "seconds");
-    assertThat(process.waitFor(seconds, TimeUnit.SECONDS)).as("%s has ended", name).isTrue();
+    assertThat(process.waitFor(seconds, TimeUnit.SECONDS)).as("%s has exited", name).isTrue();
   }
 
-  /** Ends it as a node that fails. */
+  /** Kills the pod, as a node failure would. */
   void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }

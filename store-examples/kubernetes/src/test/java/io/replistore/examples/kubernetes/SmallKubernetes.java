@@ -23,20 +23,20 @@ import java.util.stream.Stream;
  * address on loopback; a hosts file is their DNS, and directories are their volumes.
  */
 final class SmallKubernetes implements AutoCloseable {
-  /** What runs the program of a pod. */
+  /** Runs the container of a pod. */
   interface Containers {
     /**
      * Prepares a process with this environment.
      *
-     * @param volume what the program has as /data
-     * @param etc has the file hosts, which changes
+     * @param volume mounted as /data
+     * @param etc contains the hosts file, which changes
      */
     ProcessBuilder prepare(
         Map<String, String> environment, Path volume, Path certificates, Path etc)
         throws IOException;
   }
 
-  /** Shorter than in production, as pods that are gone are to be forgotten within the test. */
+  /** Shorter than in production, so that dead pods are removed within the test. */
   static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration READY_MAX = Duration.ofMinutes(4);
@@ -50,7 +50,7 @@ final class SmallKubernetes implements AutoCloseable {
   private final int storePort = freePort();
   private final int httpPort = freePort();
 
-  /** Another one for each run, as several may go on at the same time. */
+  /** Differs for each run, because several may run concurrently. */
   private final String network = "127." + new Random().nextInt(1, 255) + ".";
 
   private int started;
@@ -69,13 +69,13 @@ final class SmallKubernetes implements AutoCloseable {
     }
   }
 
-  /** Starts pods of the StatefulSet that do not run, with the volumes that they had. */
+  /** Starts stopped pods of the StatefulSet with their previous volumes. */
   void startVoters(String... names) throws IOException {
     launchVoters(names);
     awaitReady(names);
   }
 
-  /** The same without waiting until they are ready. */
+  /** Like {@link #startVoters}, but does not wait for readiness. */
   void launchVoters(String... names) throws IOException {
     for (String name : names) {
       if (!pods.containsKey(name)) {
@@ -141,7 +141,7 @@ final class SmallKubernetes implements AutoCloseable {
     Files.move(next, hosts, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Ends pods in good order; the DNS forgets them. */
+  /** Stops pods gracefully, and removes their DNS records. */
   void stop(String... names) throws IOException, InterruptedException {
     for (String name : names) {
       pods.remove(name).stop();
@@ -149,7 +149,7 @@ final class SmallKubernetes implements AutoCloseable {
     }
   }
 
-  /** Restarts voters one after the other, the last first, as an update does. */
+  /** Restarts voters in reverse order, as a rolling update does. */
   void update(String... names) throws IOException, InterruptedException {
     for (int i = names.length - 1; i >= 0; i--) {
       stop(names[i]);
@@ -157,12 +157,12 @@ final class SmallKubernetes implements AutoCloseable {
     }
   }
 
-  /** Tells where it is, for {@link #restoreVolume}. */
+  /** Returns the volume's new location, for {@link #restoreVolume}. */
   Path loseVolume(String name) throws IOException {
     return Files.move(volume(name), root.resolve("lost-" + name + "-" + started));
   }
 
-  /** Has the pod start with a volume that was thought lost. */
+  /** Gives the pod back a volume that was considered lost. */
   void restoreVolume(String name, Path lost) throws IOException {
     loseVolume(name);
     Files.move(lost, volume(name));
@@ -184,7 +184,7 @@ final class SmallKubernetes implements AutoCloseable {
     return root.resolve(name + ".log");
   }
 
-  /** What the pods have written, for a test that failed. */
+  /** The output of the pods, for a failure message. */
   String logs() throws IOException {
     try (Stream<Path> files = Files.list(root)) {
       List<Path> logs = files.filter(file -> file.toString().endsWith(".log")).sorted().toList();

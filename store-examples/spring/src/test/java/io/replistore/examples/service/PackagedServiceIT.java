@@ -18,11 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The service, packed in each way that there is, on the oldest and the newest JDK. */
+/** The service in every packaging, on the oldest and the newest JDK. */
 class PackagedServiceIT {
   private static final String MODULE = "io.replistore.examples.service";
 
-  /** What it may say when it gets too little processor time. */
+  /** What the service may log when it is starved of CPU. */
   private static final String BUSY_MACHINE =
       ".*( no leader although a quorum is reachable| a call has not returned "
           + "| Creation of SecureRandom instance ).*";
@@ -49,7 +49,7 @@ class PackagedServiceIT {
               "-p",
               jar("service.jar.alone") + File.pathSeparator + libraries,
               "--add-modules",
-              "ALL-MODULE-PATH,jdk.unsupported", // Spring does not say which ones it requires
+              "ALL-MODULE-PATH,jdk.unsupported", // Spring does not declare which ones it requires
               "-m",
               MODULE + "/" + SettingsService.class.getName());
         }
@@ -71,7 +71,7 @@ class PackagedServiceIT {
 
   @ParameterizedTest
   @MethodSource("packingsAndJdks")
-  void service_packed_respondsAndEndsWithoutAComplaint(Packing packing, Jdk jdk) throws Exception {
+  void service_packaged_respondsAndExitsWithoutWarnings(Packing packing, Jdk jdk) throws Exception {
     List<Integer> ports = LoopbackPorts.free(2);
     int http = ports.get(0);
     List<String> command = jdk.java();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes of the packed service are started, killed, updated and stopped. */
+/** Real processes of the packaged service are started, killed, updated and stopped. */
 class ServiceClusterIT {
   private final ServiceClient client = new ServiceClient();
 
@@ -39,10 +39,10 @@ class ServiceClusterIT {
       }
       assertTrue(client.get(http.get(0), "/actuator/replistore").contains("\"healthy\""));
     }
-    assertEquals(List.of(), complaints(directory));
+    assertEquals(List.of(), problems(directory));
   }
 
-  private static List<String> complaints(Path directory) throws IOException {
+  private static List<String> problems(Path directory) throws IOException {
     try (Stream<Path> logs = Files.list(directory)) {
       return logs.filter(path -> path.toString().endsWith(".log"))
           .flatMap(ServiceClusterIT::lines)

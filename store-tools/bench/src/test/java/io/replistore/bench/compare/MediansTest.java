@@ -14,7 +14,7 @@ class MediansTest {
   }
 
   @Test
-  void of_severalTargets_hasAColumnForEachWithTheMiddleOfItsRounds() {
+  void of_severalTargets_hasAColumnForEachWithTheMedianOfItsRounds() {
     Medians medians =
         Medians.of(
             List.of(

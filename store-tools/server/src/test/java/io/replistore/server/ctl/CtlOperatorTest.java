@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands with which somebody looks at a store and after its members. */
+/** The operator commands for inspecting a store and managing its members. */
 @Tag("heavy")
 class CtlOperatorTest {
   private static EtcdGateway gateway(ReplicatedStore store) {
@@ -41,8 +41,8 @@ class CtlOperatorTest {
         store, GatewayConfig.builder().listen("127.0.0.1:0").limits(limits).build());
   }
 
-  /** Its members elect nobody by themselves. */
-  private static TestCluster calmCluster() {
+  /** Its members start no elections by themselves. */
+  private static TestCluster stableCluster() {
     return TestCluster.open(o -> o.config(c -> c.electionTimeout(Duration.ofMinutes(1))));
   }
 
@@ -144,7 +144,7 @@ class CtlOperatorTest {
   }
 
   @Test
-  void alarmAndEndpoint_unknownWord_isNotTakenForAnother() {
+  void alarmAndEndpoint_unknownSubcommand_isRejected() {
     try (ReplicatedStore store = InMemoryStore.create();
         EtcdGateway gateway = gateway(store)) {
       assertThat(run(gateway, 1, "alarm", "disarm"))
@@ -156,7 +156,7 @@ class CtlOperatorTest {
 
   @Test
   void moveLeader_toTheIdInTheStatus_thatMemberLeads() {
-    try (TestCluster cluster = calmCluster();
+    try (TestCluster cluster = stableCluster();
         EtcdGateway leader = gateway(cluster.leader().store());
         EtcdGateway follower = gateway(cluster.followers().get(0).store())) {
       String id = status(follower).get(1);
@@ -172,7 +172,7 @@ class CtlOperatorTest {
   }
 
   @Test
-  void member_addedAsALearner_comes_isRemoved() {
+  void member_addedAsALearner_joins_isRemoved() {
     try (TestCluster cluster = TestCluster.open();
         EtcdGateway gateway = gateway(cluster.leader().store())) {
       String known = cluster.leader().store().cluster().members().get(0).address();
@@ -185,7 +185,7 @@ class CtlOperatorTest {
 
       TestMember joined = cluster.join("d", options -> options.neverVotes());
       await().until(() -> run(gateway, 0, "member", "list").contains(id + ", started, d, "));
-      joined.stop(); // first, as it would ask to be taken in again
+      joined.stop(); // first, because it would ask to be readmitted
 
       assertThat(run(gateway, 0, "member", "remove", id)).isEqualTo("Member " + id + " removed\n");
       assertThat(run(gateway, 0, "member", "list")).hasLineCount(3).doesNotContain(id);

@@ -41,7 +41,7 @@ class CtlTest {
   private String run(int code, String... words) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream print = new PrintStream(out, true, UTF_8);
-    // The first one is not there, so the next one is asked.
+    // The first endpoint is unreachable, so the next one is tried.
     String endpoints = "127.0.0.1:1,127.0.0.1:" + gateway.addresses().get(0).getPort();
     List<String> all = Stream.concat(Stream.of(words), Stream.of("--command-timeout=60s")).toList();
     assertThat(Ctl.run(all, Map.of("ETCDCTL_ENDPOINTS", endpoints), print, print)).isEqualTo(code);
@@ -49,7 +49,7 @@ class CtlTest {
   }
 
   @Test
-  void keys_putGotAndDeleted() {
+  void keys_putGetAndDelete() {
     assertThat(run(0, "put", "a/1", "one")).isEqualTo("OK\n");
     assertThat(run(0, "put", "a/2", "two")).isEqualTo("OK\n");
     assertThat(run(0, "get", "--prefix", "a/")).isEqualTo("a/1\none\na/2\ntwo\n");
@@ -59,7 +59,7 @@ class CtlTest {
   }
 
   @Test
-  void wrongCommand_reportsWhatIsWrong() {
+  void invalidCommand_reportsTheError() {
     assertThat(run(1, "gte", "a")).isEqualTo("Error: unknown command gte; see --help\n");
     assertThat(run(1, "get")).isEqualTo("Error: the key is missing\n");
     assertThat(run(1, "get", "a", "--rev=9"))
@@ -76,7 +76,7 @@ class CtlTest {
   }
 
   @Test
-  void snapshot_thatFails_leavesTheOneBefore(@TempDir Path directory) throws Exception {
+  void snapshot_thatFails_keepsThePreviousFile(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("snapshot"), "before");
     store.close();
     assertThat(run(1, "snapshot", "save", file.toString())).contains("server stopped");
@@ -86,7 +86,7 @@ class CtlTest {
 
   @Test
   @Tag("slow")
-  void user_withPassword_isWhoCalls() {
+  void user_withPassword_authenticatesTheCall() {
     assertThat(run(0, "put", "a", "1", "--user=root:r")).isEqualTo("OK\n");
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(gateway.addresses().get(0)).usePlaintext().build();
