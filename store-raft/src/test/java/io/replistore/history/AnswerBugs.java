@@ -28,13 +28,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Stores that answer, or do, something wrong. */
+/** Stores that return wrong responses or apply requests incorrectly. */
 final class AnswerBugs {
   private static final int LAG = 5;
 
   private AnswerBugs() {}
 
-  /** What goes wrong with a request. */
+  /** Executes a request incorrectly. */
   private interface Wrong {
     Result execute(Endpoint target, Request request, Duration timeout);
   }
@@ -60,7 +60,7 @@ final class AnswerBugs {
         && kv.isSerializable() == serializable;
   }
 
-  /** The answer as it was some revisions ago, with the revision of then. */
+  /** The response as of some revisions ago, with that older revision. */
   private static Result lagging(Endpoint target, Request request, Duration timeout) {
     Revision past = Revision.of(Math.max(1, target.revision() - LAG));
     try {
@@ -94,7 +94,7 @@ final class AnswerBugs {
                 : target.execute(request, timeout));
   }
 
-  static UnaryOperator<Endpoint> pastIsNow() {
+  static UnaryOperator<Endpoint> ignoresReadRevision() {
     return bug(
         (target, request, timeout) -> {
           if (request instanceof Request.Kv kv && kv.past().isPresent()) {
@@ -123,7 +123,7 @@ final class AnswerBugs {
         });
   }
 
-  static UnaryOperator<Endpoint> retriesWhatIsUnknown() {
+  static UnaryOperator<Endpoint> retriesUnknownOutcomes() {
     return bug(
         (target, request, timeout) -> {
           Result result = target.execute(request, timeout);
@@ -135,7 +135,7 @@ final class AnswerBugs {
         });
   }
 
-  static UnaryOperator<Endpoint> rejectsWhatItHasDone() {
+  static UnaryOperator<Endpoint> rejectsAppliedWrites() {
     return bug(
         (target, request, timeout) -> {
           Result result = target.execute(request, timeout);
@@ -157,7 +157,7 @@ final class AnswerBugs {
         });
   }
 
-  static UnaryOperator<Endpoint> knowsNoPrevious() {
+  static UnaryOperator<Endpoint> omitsPrevious() {
     return bug(
         (target, request, timeout) -> {
           Result result = target.execute(request, timeout);
@@ -218,7 +218,7 @@ final class AnswerBugs {
         });
   }
 
-  static UnaryOperator<Endpoint> renewsWhatHasEnded() {
+  static UnaryOperator<Endpoint> renewsExpiredLeases() {
     return bug(
         (target, request, timeout) -> {
           try {
@@ -250,7 +250,7 @@ final class AnswerBugs {
     target.execute(new Request.Kv(delete), Duration.ofSeconds(10));
   }
 
-  /** Every put stays on the lease that the key was on. */
+  /** A put never detaches the key from its previous lease. */
   static UnaryOperator<Endpoint> neverDetaches() {
     return bug(
         (target, request, timeout) -> {

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was answered and what happened follow from the state of the revision: K4, K6, K10, T. */
+/** Responses and events follow from the state at their revision: K4, K6, K10, T. */
 final class AnswerCheck implements RevisionVisitor {
   private final Ledger ledger;
   private final Report report;
@@ -118,7 +118,7 @@ final class AnswerCheck implements RevisionVisitor {
     }
   }
 
-  /** After the whole log was gone through: nothing may have been answered at a later revision. */
+  /** After the whole log is replayed, no response may remain with a later revision. */
   void checkNothingLeft() {
     withoutEffect.forEach(
         (revision, operations) ->

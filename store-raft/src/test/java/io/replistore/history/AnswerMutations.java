@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Answers that are not what they should be. */
+/** Mutations that corrupt responses. */
 final class AnswerMutations {
   private static final Predicate<Request.Kv> READ =
       kv -> kv.isRange() && kv.past().isEmpty() && !kv.isSerializable();
@@ -35,7 +35,7 @@ final class AnswerMutations {
         of("a read has another value", Check.K4, h -> wrongEntry(h, READ)),
         of("a read misses an entry", Check.K4, h -> missingEntry(h, READ)),
         of("a read counts one too many", Check.K4, h -> wrongCount(h)),
-        of("a read says that there is more", Check.K4, h -> wrongMore(h)),
+        of("a read wrongly reports more entries", Check.K4, h -> wrongMore(h)),
         of("a read of the past is wrong", Check.K10, h -> wrongEntry(h, kv -> isPast(kv))),
         of("a stream is wrong", Check.K10, AnswerMutations::wrongStream),
         of("a read of what exists is called future", Check.K10, h -> rejected(h, Reason.FUTURE)),
@@ -150,7 +150,7 @@ final class AnswerMutations {
     return h.add(h.copy(read, h.later(), h.later() + 1));
   }
 
-  /** With the value that the key had before, but under a revision at which nobody looks. */
+  /** Returns the key's previous value, under a revision that no other check examines. */
   private static History staleRegister(Histories h) {
     List<Operation> reads =
         h.responded(READ)
@@ -170,14 +170,17 @@ final class AnswerMutations {
 
   private static Stream<Mutation> ofChanges() {
     return Stream.of(
-        of("two are told that they made a revision", Check.K1, AnswerMutations::sameRevision),
-        of("a put tells another entry before it", Check.K6, AnswerMutations::wrongPrevious),
+        of("two responses claim the same revision", Check.K1, AnswerMutations::sameRevision),
+        of("a put returns a wrong previous entry", Check.K6, AnswerMutations::wrongPrevious),
         of("a delete counts one too many", Check.K6, AnswerMutations::wrongDeleted),
         of("what was acknowledged is lost", Check.K7, AnswerMutations::lost),
-        of("what was refused was done", Check.K8, AnswerMutations::rejectedButDone),
+        of("a rejected write was applied", Check.K8, AnswerMutations::rejectedButDone),
         of("what is known to be applied is lost", Check.K9, AnswerMutations::appliedButLost),
         of("a compaction is repeated", Check.K11, AnswerMutations::compactedAgain),
-        of("a compaction is refused as future", Check.K11, AnswerMutations::compactionOfFuture));
+        of(
+            "a compaction is rejected as a future revision",
+            Check.K11,
+            AnswerMutations::compactionOfFuture));
   }
 
   private static Stream<Operation> puts(Histories h) {
@@ -247,14 +250,14 @@ final class AnswerMutations {
 
   private static Stream<Mutation> ofTxns() {
     return Stream.of(
-        of("a transaction tells the other branch", Check.T1, AnswerMutations::otherBranch),
+        of("a transaction reports the other branch", Check.T1, AnswerMutations::otherBranch),
         of(
             "a read in a transaction is wrong",
             Check.T3,
             h ->
                 wrongPart(h, RangeResult.class, r -> !r.keyValues().isEmpty(), r -> wrongFirst(r))),
         of(
-            "a put in a transaction tells another entry before it",
+            "a put in a transaction returns a wrong previous entry",
             Check.T4,
             h ->
                 wrongPart(

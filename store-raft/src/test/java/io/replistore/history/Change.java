@@ -4,9 +4,9 @@ import io.replistore.api.watch.Event;
 import java.util.List;
 
 /**
- * What happened at a revision.
+ * The events of one revision.
  *
- * @param events in their order, without the entries before
- * @param seen when somebody was told of it first
+ * @param events in order, without previous entries
+ * @param seen when a watcher first received it
  */
 record Change(long revision, List<Event> events, long seen) {}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All changes, in the order of their revisions: what every watch of all keys must tell. */
+/** All changes in revision order, as every watch of all keys must deliver them. */
 final class ChangeLog {
   private final TreeMap<Long, Change> changes = new TreeMap<>();
   private final Map<Long, WatchRecord> sources = new HashMap<>();
@@ -33,7 +33,7 @@ final class ChangeLog {
     return log;
   }
 
-  /** The events of a signal, each revision for itself, without the entries before. */
+  /** The events of a signal, grouped by revision, without previous entries. */
   static Map<Long, List<Event>> byRevision(WatchSignal signal) {
     Map<Long, List<Event>> parts = new LinkedHashMap<>();
     for (Event event : signal.events()) {
@@ -66,7 +66,7 @@ final class ChangeLog {
       report.violation(
           Check.H,
           revision,
-          "one was told " + Shown.of(known.events()) + ", another " + Shown.of(events),
+          "one watch received " + Shown.of(known.events()) + ", another " + Shown.of(events),
           sources.get(revision),
           watch);
     }
@@ -76,12 +76,12 @@ final class ChangeLog {
     for (long revision = origin.revision() + 1; revision <= newest(); revision++) {
       report.check(Check.K2);
       if (!changes.containsKey(revision)) {
-        report.violation(Check.K2, revision, "no watch was told of it");
+        report.violation(Check.K2, revision, "no watch received it");
       }
     }
   }
 
-  /** What there was before. */
+  /** The state before the first change. */
   History.Origin origin() {
     return origin;
   }
@@ -90,7 +90,7 @@ final class ChangeLog {
     return changes.isEmpty() ? origin.revision() : changes.lastKey();
   }
 
-  /** What happened at a revision, or null if nobody was told. */
+  /** The change at a revision, or null if no watcher received it. */
   Change at(long revision) {
     Change change = changes.get(revision);
     return change == null
@@ -98,7 +98,7 @@ final class ChangeLog {
         : new Change(revision, change.events(), seen.getOrDefault(revision, Operation.NEVER));
   }
 
-  /** The changes that a watch asks for, each with the events that it asks for alone. */
+  /** The changes that match a watch, each reduced to its matching events. */
   TreeMap<Long, List<Event>> wantedBy(WatchRecord watch) {
     TreeMap<Long, List<Event>> wanted = new TreeMap<>();
     for (Change change : changes.tailMap(watch.firstAllowed(), true).values()) {

@@ -4,7 +4,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.kv.Compare;
 import java.util.Collection;
 
-/** Whether a condition of a transaction holds. */
+/** Evaluates a transaction's compare. */
 final class Condition {
   private Condition() {}
 

@@ -4,7 +4,7 @@ import io.replistore.history.History.End;
 import io.replistore.history.History.MemberEnd;
 import java.util.Map;
 
-/** In the end all members hold the same, and it is what follows from the log: K7. */
+/** At the end, all members have the same state, and it follows from the log: K7. */
 final class ConvergenceCheck {
   private final History history;
   private final Neighbors neighbors;
@@ -22,7 +22,7 @@ final class ConvergenceCheck {
         report.check(Check.K7);
         MemberEnd held = end.members().get(member);
         if (held == null) {
-          report.violation(Check.K7, end.revision(), member + " never came to it, " + end.phase());
+          report.violation(Check.K7, end.revision(), member + " never reached it, " + end.phase());
         }
       }
       if (end.revision() > newest) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** In what an answer is not what was expected, apart from its header. */
+/** How a response differs from the expected one, apart from its header. */
 record Difference(Check check, String text) {
 
   static Check checkOf(Request request) {

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Who leads is told as the keys are, and what the leader proclaims is there: O7. */
+/** The reported leader matches the election's keys, and its proclamations are stored: O7. */
 final class ElectionCheck {
   private final LockHistory locks;
   private final Owners owners;
@@ -27,9 +27,10 @@ final class ElectionCheck {
     for (Sighting sighting : locks.sightings()) {
       report.check(Check.O7);
       if (owners.of(sighting.directory()).stream().noneMatch(r -> mayBe(sighting, r))) {
-        report.violation(Check.O7, sighting.token().orElse(0), "was not so at that time", sighting);
+        report.violation(
+            Check.O7, sighting.token().orElse(0), "does not match the log at that time", sighting);
       }
-      if (sighting.asked().isEmpty() && sighting.token().isPresent()) {
+      if (sighting.requested().isEmpty() && sighting.token().isPresent()) {
         Sighting before = last.put(sighting.observer() + sighting.directory(), sighting);
         if (before != null && sighting.token().getAsLong() < before.token().getAsLong()) {
           report.violation(Check.O7, sighting.token().getAsLong(), "went back", before, sighting);
@@ -47,10 +48,10 @@ final class ElectionCheck {
                 && reign.value().equals(sighting.value())
             : reign.key() == null;
     return same
-        && timeline.latestCallBelow(reign.from()) <= sighting.told()
-        && (sighting.asked().isEmpty()
+        && timeline.latestCallBelow(reign.from()) <= sighting.received()
+        && (sighting.requested().isEmpty()
             || reign.untilExclusive() == Long.MAX_VALUE
-            || timeline.knownAt(reign.untilExclusive()) >= sighting.asked().getAsLong());
+            || timeline.knownAt(reign.untilExclusive()) >= sighting.requested().getAsLong());
   }
 
   private void checkProclamation(Proclamation proclamation) {
@@ -67,7 +68,7 @@ final class ElectionCheck {
     boolean holds =
         switch (proclamation.how()) {
           case DONE -> found == 1 && right == 1;
-          case REFUSED -> found == 0;
+          case REJECTED -> found == 0;
           case UNKNOWN -> found <= 1 && found == right;
         };
     if (!holds) {

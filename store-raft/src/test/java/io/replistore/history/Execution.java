@@ -24,9 +24,11 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Carries out a request on a state without changing it: what should be answered, and happen. */
+/**
+ * Evaluates a request against a state without changing it, to get the expected response and events.
+ */
 final class Execution {
-  private static final MemberId NOBODY = MemberId.of("expected");
+  private static final MemberId PLACEHOLDER_MEMBER = MemberId.of("expected");
 
   private final State base;
   private final long revision;
@@ -34,13 +36,12 @@ final class Execution {
   private final TreeMap<Bytes, Boolean> touched = new TreeMap<>();
   private final List<Event> events = new ArrayList<>();
 
-  /** On {@code base}; changes get {@code revision}. */
+  /** Evaluates against {@code base}; writes get {@code revision}. */
   Execution(State base, long revision) {
     this.base = base;
     this.revision = revision;
   }
 
-  /** What happened. */
   List<Event> events() {
     return events;
   }
@@ -59,7 +60,7 @@ final class Execution {
   }
 
   private Header header() {
-    return new Header(NOBODY, Revision.of(revision), new Term(0));
+    return new Header(PLACEHOLDER_MEMBER, Revision.of(revision), new Term(0));
   }
 
   private List<KeyValue> select(KeyRange range) {
@@ -131,7 +132,7 @@ final class Execution {
         header(), found.size(), delete.options().previous() ? found : List.of());
   }
 
-  /** Conditions are about the state before the whole of it, also those of nested ones. */
+  /** Compares, including nested ones, see the state before the whole transaction. */
   private TxnResult txn(TxnRequest request) {
     boolean succeeded =
         request.compares().stream().allMatch(compare -> Condition.holds(compare, base));

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Finds something in a history, and makes another one of it in which that is different. */
+/** Finds an element of a history, and creates a copy of the history with that element changed. */
 final class Histories {
   private final History history;
   private final Random random;
@@ -30,7 +30,7 @@ final class Histories {
   <T> T oneOf(Stream<T> found) {
     List<T> all = found.toList();
     if (all.isEmpty()) {
-      throw new NoSuchElementException("the history has nothing of that kind");
+      throw new NoSuchElementException("the history has no matching element");
     }
     return all.get(random.nextInt(all.size()));
   }
@@ -60,7 +60,7 @@ final class Histories {
     return history.withOperations(operations);
   }
 
-  /** A copy of an operation that is another one. */
+  /** A copy of an operation with a new ID. */
   Operation copy(Operation operation, long call, long returned) {
     return new Operation(
         Long.MAX_VALUE - operation.id(),
@@ -73,14 +73,14 @@ final class Histories {
         operation.outcome());
   }
 
-  /** After everything. */
+  /** A time after all operations. */
   long later() {
     return history.ends().get(0).time() + 1000;
   }
 
   // Watches.
 
-  /** Watches of the clients, not those that make the log. */
+  /** The watches of clients, excluding those that record the log. */
   Stream<WatchRecord> watches(Predicate<WatchRecord> which) {
     return history.watches().stream().filter(each -> !each.isWhole()).filter(which);
   }
@@ -119,7 +119,7 @@ final class Histories {
   }
 
   /**
-   * What all watches were told of a revision is something else; nothing, if there are no events.
+   * Replaces the events of a revision in all watches; removes the revision if there are no events.
    */
   History withEvents(long revision, UnaryOperator<List<Event>> change) {
     return mapSignals(

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All that is known of a run.
+ * Everything recorded about a run.
  *
- * @param origin what the store had in the beginning
- * @param disturbances when something was done to the members
- * @param ends what the members held when clients had stopped; perhaps several times
- * @param surprises what should not have happened to clients
+ * @param origin the initial state of the store
+ * @param disturbances when faults were injected
+ * @param ends the state of the members after the clients had stopped; possibly several times
+ * @param surprises unexpected errors of clients
  * @param locks what the users of locks and elections saw
  */
 public record History(
@@ -27,7 +27,6 @@ public record History(
     List<String> surprises,
     LockHistory locks) {
 
-  /** Makes a history; everything is copied. */
   public History {
     operations = List.copyOf(operations);
     watches = List.copyOf(watches);
@@ -37,15 +36,14 @@ public record History(
   }
 
   /**
-   * What a store begins with.
+   * The initial state of a store.
    *
-   * @param revision at which it begins; everything before counts as compacted
+   * @param revision the initial revision; all earlier ones count as compacted
    */
   public record Origin(long revision, List<KeyValue> entries) {
     /** A store that was never used. */
     public static final Origin EMPTY = new Origin(1, List.of());
 
-    /** Makes it; {@code entries} is copied. */
     public Origin {
       entries = List.copyOf(entries);
     }
@@ -59,14 +57,14 @@ public record History(
     }
   }
 
-  /** Something that was done to members, in nanoseconds since the beginning. */
+  /** A fault, with its times in nanoseconds since the start of the run. */
   public record Disturbance(String what, long from, long to) {}
 
   /**
-   * What the members held at the end of a phase.
+   * The state of the members at the end of a phase.
    *
-   * @param revision the newest one, read linearizably
-   * @param members those that came to it, and what they held
+   * @param revision the newest revision, read linearizably
+   * @param members the members that reached it, with their states
    * @param expected the names of all members
    */
   public record End(
@@ -76,30 +74,26 @@ public record History(
       Map<String, MemberEnd> members,
       List<String> expected) {}
 
-  /** What a member held, and its hash. */
+  /** The state of a member, and its hash. */
   public record MemberEnd(List<KeyValue> entries, StoreHash hash) {}
 
-  /** Whether nothing was done to the members in this time. */
-  boolean isCalm(long from, long to) {
+  /** Whether no fault was active in this interval. */
+  boolean isFaultFree(long from, long to) {
     return disturbances.stream().noneMatch(each -> each.from() < to && each.to() > from);
   }
 
-  /** The same run with other operations. */
   public History withOperations(List<Operation> changed) {
     return new History(origin, changed, watches, disturbances, ends, surprises, locks);
   }
 
-  /** The same run with other watches. */
   public History withWatches(List<WatchRecord> changed) {
     return new History(origin, operations, changed, disturbances, ends, surprises, locks);
   }
 
-  /** The same run with other ends. */
   public History withEnds(List<End> changed) {
     return new History(origin, operations, watches, disturbances, changed, surprises, locks);
   }
 
-  /** The same run with other users of locks. */
   public History withLocks(LockHistory changed) {
     return new History(origin, operations, watches, disturbances, ends, surprises, changed);
   }

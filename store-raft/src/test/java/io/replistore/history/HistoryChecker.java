@@ -3,9 +3,9 @@ package io.replistore.history;
 import java.time.Duration;
 import java.util.List;
 
-/** Checks all of a history. */
+/** Runs all checks on a history. */
 public final class HistoryChecker {
-  /** The workload whose operations are about one key each. */
+  /** The workload whose operations each access one key. */
   public static final String REGISTER = "register";
 
   private static final long SEARCH_STEPS_MAX = 2_000_000;
@@ -14,7 +14,7 @@ public final class HistoryChecker {
   private final Neighbors neighbors;
 
   /**
-   * @param leaseSlack how late a lease may end where nothing was done to the members
+   * @param leaseSlack how late a lease may expire in the absence of faults
    */
   public HistoryChecker(Duration leaseSlack) {
     this(leaseSlack, Neighbors.NONE);
@@ -26,7 +26,6 @@ public final class HistoryChecker {
     this.neighbors = neighbors;
   }
 
-  /** What holds, and what does not. */
   public Report check(History history) {
     Report report = new Report();
     ChangeLog log = ChangeLog.of(history, report);

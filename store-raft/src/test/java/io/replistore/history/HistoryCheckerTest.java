@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A store that does what it should has a history without a violation, and whatever is changed in
- * that history, the check that is there for it notices.
+ * The history of a correct store has no violation, and each mutation of that history is detected by
+ * the responsible check.
  */
 @Tag("slow")
 class HistoryCheckerTest {
@@ -38,18 +38,21 @@ class HistoryCheckerTest {
     recordOneMore();
   }
 
-  /** Longer than the one before. */
+  /** Records a history that is longer than the previous one. */
   private static void recordOneMore() {
     int operations = OPERATIONS * (1 + GOOD.size());
     GOOD.add(RecordedHistory.of(SEED + GOOD.size(), operations));
   }
 
   @Test
-  void check_storeInMemory_allHolds() {
+  void check_storeInMemory_findsNoViolation() {
     GOOD.forEach(history -> CHECKER.check(history).requireNoViolation());
   }
 
-  /** A watch from now on may begin anywhere between the revisions around its registration. */
+  /**
+   * A watch without a start revision may start at any revision that was current during its
+   * registration.
+   */
   @ParameterizedTest
   @CsvSource({"-3,false", "0,true"})
   void check_newWatchIsOvertakenByACompaction_violatesW10IfItNeededNothing(
@@ -96,7 +99,7 @@ class HistoryCheckerTest {
 
   @ParameterizedTest
   @MethodSource("mutations")
-  void check_changedHistory_isNoticedByItsCheck(Mutation mutation) {
+  void check_mutatedHistory_isDetectedByItsCheck(Mutation mutation) {
     Report report = CHECKER.check(changed(mutation, 0));
 
     Set<Check> allowed = new TreeSet<>(mutation.also());
@@ -107,7 +110,7 @@ class HistoryCheckerTest {
         .isSubsetOf(allowed);
   }
 
-  /** What is to be changed may not have happened; then it is looked for in a longer history. */
+  /** If the history has nothing that the mutation applies to, a longer history is tried. */
   private static History changed(Mutation mutation, int attempt) {
     try {
       return mutation.change().apply(new Histories(GOOD.get(attempt), SEED));

@@ -6,15 +6,15 @@ import io.replistore.api.watch.Event;
 import java.util.Collection;
 import java.util.OptionalLong;
 
-/** What the transactions of a workload preserve holds in every state: T5. */
+/** The invariants that the transactions of a workload preserve hold in every state: T5. */
 public final class InvariantCheck implements RevisionVisitor {
-  /** Below this, the numbers of all keys have always the same sum. */
+  /** The values under this prefix have a constant sum. */
   public static final String ACCOUNTS = "bank/";
 
-  /** Below this, each value is the one before it and the tag of its own writer. */
+  /** Each value under this prefix is the previous value plus the tag of its writer. */
   public static final String LISTS = "append/";
 
-  /** What stands between the parts of a list. */
+  /** Separates the elements of a list. */
   public static final String SEPARATOR = ",";
 
   private final Report report;
@@ -64,7 +64,7 @@ public final class InvariantCheck implements RevisionVisitor {
     sum = now;
   }
 
-  /** Empty if what is in one of the accounts is no number. */
+  /** Empty if an account's value is not a number. */
   private static OptionalLong sum(Collection<KeyValue> accounts) {
     long sum = 0;
     for (KeyValue account : accounts) {

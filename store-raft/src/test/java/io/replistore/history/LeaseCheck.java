@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Leases live as long as was promised and not much longer: L1, L2, L4. A change of leader may not
- * shorten them, nor may a clock on the wall: that is L1 too, in a run with such faults.
+ * Leases live for their TTL and not much longer: L1, L2, L4. Neither a leader change nor a
+ * wall-clock jump may shorten them, which L1 covers in runs with such faults.
  */
 final class LeaseCheck {
   private final History history;
@@ -23,7 +23,7 @@ final class LeaseCheck {
   private final Map<LeaseId, List<Operation>> revocations = new HashMap<>();
 
   /**
-   * @param slack how late a lease may end where nothing was done to the members
+   * @param slack how late a lease may expire in the absence of faults
    */
   LeaseCheck(History history, LeaseEnds ends, Timeline timeline, Duration slack, Report report) {
     this.history = history;
@@ -75,7 +75,7 @@ final class LeaseCheck {
     }
   }
 
-  /** It must live its time from the beginning of the last call that gave it its time. */
+  /** A lease must live for its TTL from the start of the last grant or renewal. */
   private void checkNotEarly(LeaseId lease, long gone, long revision, Object shown) {
     report.check(Check.L1);
     for (Operation renewal : list(renewals, lease)) {
@@ -99,7 +99,7 @@ final class LeaseCheck {
     return Duration.ofNanos(nanos).toMillis();
   }
 
-  /** Until when it may live at most; {@link Operation#NEVER} if nobody knows. */
+  /** The latest allowed expiry; {@link Operation#NEVER} if it is unknown. */
   private long latestEnd(LeaseId lease) {
     long latest = Long.MIN_VALUE;
     for (Operation renewal : list(renewals, lease)) {
@@ -114,7 +114,7 @@ final class LeaseCheck {
 
   private void checkNotLate(LeaseId lease, long seen, long revision) {
     long latest = latestEnd(lease);
-    if (latest != Operation.NEVER && isCalm(latest, seen)) {
+    if (latest != Operation.NEVER && isFaultFree(latest, seen)) {
       report.check(Check.L2);
       if (seen > latest + slack.toNanos()) {
         report.violation(
@@ -123,9 +123,9 @@ final class LeaseCheck {
     }
   }
 
-  /** Whether nothing was done to the members that could delay an end until {@code to}. */
-  private boolean isCalm(long due, long to) {
-    return history.isCalm(due - slack.toNanos(), to);
+  /** Whether no fault could have delayed an expiry until {@code to}. */
+  private boolean isFaultFree(long due, long to) {
+    return history.isFaultFree(due - slack.toNanos(), to);
   }
 
   private void checkNotFound(Operation operation) {
@@ -143,7 +143,7 @@ final class LeaseCheck {
     report.check(Check.L4);
     if (change != null && !ends.isAmbiguous(lease) && change.revision() > revocation.revision()) {
       report.violation(
-          Check.L4, change.revision(), "its keys went after it was revoked", revocation);
+          Check.L4, change.revision(), "its keys were deleted after it was revoked", revocation);
     }
     if (!end.keysOn(lease).isEmpty()) {
       report.violation(
@@ -151,11 +151,11 @@ final class LeaseCheck {
     }
   }
 
-  /** At the end, no key is left on a lease that should have ended long ago. */
+  /** At the end, no key is left on a lease that should have expired long ago. */
   private void checkGone(LeaseId lease, State end) {
     long latest = latestEnd(lease);
     long now = history.ends().isEmpty() ? 0 : history.ends().get(0).time();
-    if (latest != Operation.NEVER && latest + slack.toNanos() < now && isCalm(latest, now)) {
+    if (latest != Operation.NEVER && latest + slack.toNanos() < now && isFaultFree(latest, now)) {
       report.check(Check.L2);
       if (!end.keysOn(lease).isEmpty()) {
         report.violation(

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The revisions in which leases ended, as far as keys went with them. */
+/** The revisions at which leases ended, for leases that had keys. */
 final class LeaseEnds {
   private final Report report;
   private final Map<LeaseId, Operation> grants = new HashMap<>();
@@ -30,16 +30,16 @@ final class LeaseEnds {
     }
   }
 
-  /** Notes that a key was put on a lease. */
+  /** Records that a key was attached to a lease. */
   void attached(LeaseId lease, Bytes key) {
     everOn.computeIfAbsent(lease, id -> new HashSet<>()).add(key);
   }
 
   /**
-   * Whether deletes are the end of a lease, and if so, whether it ended as it should.
+   * Returns whether deletes are the end of a lease, and if so, checks that it ended correctly.
    *
-   * @param requested whether somebody may have asked for these deletes; then it may be either, and
-   *     nothing more is said of the lease
+   * @param requested whether a client may have requested these deletes; then the cause is
+   *     ambiguous, and the lease is not checked further
    */
   boolean isEnd(Change change, List<Bytes> keys, State before, boolean requested) {
     Set<LeaseId> leases = new TreeSet<>();
@@ -60,7 +60,10 @@ final class LeaseEnds {
     return true;
   }
 
-  /** The one lease; of several, the one that all keys were on at some time. */
+  /**
+   * The lease of the keys; if there are several, the one that all keys were attached to at some
+   * time.
+   */
   private LeaseId leaseOf(List<Bytes> keys, Set<LeaseId> leases) {
     return leases.stream()
         .filter(
@@ -76,10 +79,13 @@ final class LeaseEnds {
     List<Bytes> detached = new ArrayList<>(gone);
     detached.removeAll(attached);
     if (!detached.isEmpty()) {
-      report.violation(Check.L5, revision, "keys not on lease " + lease + " went too: " + detached);
+      report.violation(
+          Check.L5, revision, "keys not on lease " + lease + " were deleted too: " + detached);
     } else if (!gone.equals(attached)) {
       report.violation(
-          Check.L3, revision, gone + " went with lease " + lease + ", on it were " + attached);
+          Check.L3,
+          revision,
+          gone + " were deleted with lease " + lease + ", on it were " + attached);
     }
     Change other = ends.putIfAbsent(lease, change);
     if (other != null) {
@@ -92,12 +98,12 @@ final class LeaseEnds {
     return ambiguous.contains(lease);
   }
 
-  /** The end of a lease, or null if no key went with it. */
+  /** The end of a lease, or null if it deleted no key. */
   Change endOf(LeaseId lease) {
     return ends.get(lease);
   }
 
-  /** All that are known to have ended. */
+  /** All leases that are known to have ended. */
   Map<LeaseId, Change> all() {
     return ends;
   }

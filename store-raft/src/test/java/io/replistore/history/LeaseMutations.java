@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Leases that end when they should not, or do not end as they should. */
+/** Mutations that make leases end at the wrong time or with the wrong keys. */
 final class LeaseMutations {
   private static final Duration FAR = Duration.ofMinutes(10);
 
@@ -29,12 +29,13 @@ final class LeaseMutations {
         of("a lease is renewed after its end", Check.L4, LeaseMutations::renewedAfterEnd),
         of("a key is put on a lease that has ended", Check.L4, LeaseMutations::putAfterEnd)
             .inTheLog(),
-        of("a key that was taken off goes too", Check.L5, LeaseMutations::detachedGoes).inTheLog());
+        of("a detached key is deleted too", Check.L5, LeaseMutations::detachedKeyIsDeleted)
+            .inTheLog());
   }
 
   private record Ended(LeaseId lease, long revision, List<Event> events) {}
 
-  /** Leases that ended by themselves, with at least so many keys. */
+  /** Leases that expired with at least this many keys. */
   private static Stream<Ended> ended(Histories h, int keys) {
     Set<LeaseId> revoked =
         h.history().operations().stream()
@@ -64,7 +65,7 @@ final class LeaseMutations {
         .orElseThrow();
   }
 
-  /** All that gave the lease its time gave it another. */
+  /** Changes the TTL in every grant and renewal of the lease. */
   private static History withTtl(Histories h, Duration more) {
     LeaseId lease = h.oneOf(ended(h, 1)).lease();
     return h.history()
@@ -152,8 +153,8 @@ final class LeaseMutations {
     return onLease(h, put, ended.lease());
   }
 
-  /** The last put of one of its keys took it off. */
-  private static History detachedGoes(Histories h) {
+  /** The last put of one of the lease's keys detached it. */
+  private static History detachedKeyIsDeleted(Histories h) {
     Ended ended = h.oneOf(ended(h, 2));
     Operation put =
         puts(h)

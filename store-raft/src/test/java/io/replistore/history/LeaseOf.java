@@ -3,7 +3,7 @@ package io.replistore.history;
 import io.replistore.api.kv.Op;
 import io.replistore.api.lease.LeaseId;
 
-/** The lease that a request is about. */
+/** The lease that a request refers to. */
 final class LeaseOf {
   private LeaseOf() {}
 

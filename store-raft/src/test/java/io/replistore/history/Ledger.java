@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Which operation made which revision. Of those that were answered it is known; of the others it is
- * found out from the log, if they were carried out.
+ * Maps revisions to the operations that created them. For an operation with a response, the
+ * response has the revision. The others are looked up in the log, in case they were applied.
  */
 final class Ledger implements RevisionVisitor {
   private static final Bytes LOCKS = Bytes.utf8(LockHistory.ROOT);
@@ -68,7 +68,7 @@ final class Ledger implements RevisionVisitor {
     report.check(Check.K7);
     Operation other = owners.put(revision, operation);
     if (other != null) {
-      report.violation(Check.K1, revision, "two were told that they made it", other, operation);
+      report.violation(Check.K1, revision, "two responses claim this revision", other, operation);
     }
     if (log.at(revision) == null) {
       report.violation(Check.K7, revision, "was acknowledged, but is not in the log", operation);
@@ -93,7 +93,7 @@ final class Ledger implements RevisionVisitor {
     }
   }
 
-  /** Written by the recipes, not by clients; {@link LockCheck} looks at it. */
+  /** Written by the recipes, not by clients; {@link LockCheck} checks these. */
   private static boolean isOfLocks(Bytes key) {
     return key.startsWith(LOCKS);
   }
@@ -103,11 +103,11 @@ final class Ledger implements RevisionVisitor {
     Operation writer = tags.writerOf(put.keyValue().value());
     Operation owner = owners.get(revision);
     if (writer == null) {
-      report.violation(Check.K8, revision, "nobody asked for " + Shown.of(put.keyValue()));
+      report.violation(Check.K8, revision, "no client requested " + Shown.of(put.keyValue()));
     } else if (owner != null && owner.id() != writer.id()) {
       report.violation(Check.K8, revision, "belongs to one, but is of the other", owner, writer);
     } else if (owner == null && writer.outcome() instanceof Outcome.Rejected) {
-      report.violation(Check.K8, revision, "failed for certain, but was applied", writer);
+      report.violation(Check.K8, revision, "definitely failed, but was applied", writer);
     } else if (owner == null && (writer.isOk() || found.containsKey(writer.id()))) {
       report.violation(
           Check.K8, revision, "was applied twice, also at " + revisionOf(writer), writer);
@@ -122,7 +122,10 @@ final class Ledger implements RevisionVisitor {
     owners.put(revision, writer);
   }
 
-  /** Deletes that nobody was told of: the end of a lease, or a delete without an answer. */
+  /**
+   * Attributes deletes that no response reported: to the end of a lease, or to a delete with an
+   * unknown outcome.
+   */
   private void attributeDeletes(Change change, State before) {
     List<Bytes> keys = change.events().stream().map(Event::key).toList();
     List<Operation> candidates =
@@ -134,7 +137,7 @@ final class Ledger implements RevisionVisitor {
       return;
     }
     if (candidates.isEmpty()) {
-      report.violation(Check.K8, change.revision(), "nobody asked to delete " + keys);
+      report.violation(Check.K8, change.revision(), "no client requested the deletion of " + keys);
       return;
     }
     claim(change.revision(), earliest(candidates));
@@ -144,7 +147,7 @@ final class Ledger implements RevisionVisitor {
     return operations.stream().min((a, b) -> Long.compare(a.call(), b.call())).orElseThrow();
   }
 
-  /** After the whole log was gone through: what was known to be applied must have been found. */
+  /** After the whole log is replayed, every operation known to be applied must have been found. */
   void checkKnownToBeApplied() {
     for (Operation operation : history.operations()) {
       if (operation.outcome() instanceof Outcome.Unknown unknown
@@ -157,12 +160,14 @@ final class Ledger implements RevisionVisitor {
     }
   }
 
-  /** Who made a revision, or null. */
+  /** The operation that created a revision, or null. */
   Operation ownerOf(long revision) {
     return owners.get(revision);
   }
 
-  /** The revision that an operation made or read; empty if it did neither, or nobody knows. */
+  /**
+   * The revision that an operation created or read; empty if it did neither, or if it is unknown.
+   */
   OptionalLong revisionOf(Operation operation) {
     Long claimed = found.get(operation.id());
     if (claimed != null) {
@@ -173,7 +178,7 @@ final class Ledger implements RevisionVisitor {
         : OptionalLong.empty();
   }
 
-  /** Whether an operation made a revision. */
+  /** Whether an operation created a revision. */
   boolean isChange(Operation operation) {
     return found.containsKey(operation.id()) || isKnownChange(operation);
   }

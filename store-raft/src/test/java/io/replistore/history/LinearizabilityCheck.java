@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Each key of the register workload for itself is linearizable, by its values alone. */
+/** Each key of the register workload is linearizable, judged by its values alone. */
 final class LinearizabilityCheck {
   private final History history;
   private final Ledger ledger;
@@ -18,8 +18,8 @@ final class LinearizabilityCheck {
   private final Report report;
 
   /**
-   * @param stepsMax how many steps a search may take for a key; more is a violation, as nobody
-   *     knows then
+   * @param stepsMax the step limit of the search for one key; exceeding it is a violation, because
+   *     the result is then unknown
    */
   LinearizabilityCheck(
       History history, Ledger ledger, Timeline timeline, long stepsMax, Report report) {
@@ -33,7 +33,7 @@ final class LinearizabilityCheck {
   void run(String workload) {
     Map<Bytes, List<Timed<Operation>>> byKey = new TreeMap<>();
     for (Operation operation : history.operations()) {
-      // What has no revision either failed, or was not found in the log: it did not happen.
+      // An operation without a revision either failed or is not in the log, so it had no effect.
       if (operation.workload().equals(workload) && ledger.revisionOf(operation).isPresent()) {
         byKey
             .computeIfAbsent(RegisterModel.key(operation), key -> new ArrayList<>())
@@ -43,7 +43,7 @@ final class LinearizabilityCheck {
     byKey.forEach(this::check);
   }
 
-  /** An operation without an answer was over when a later revision was told of. */
+  /** An operation without a response had completed by the time a later revision was observed. */
   private long returned(Operation operation) {
     return Math.min(
         operation.returned(), timeline.knownAfter(ledger.revisionOf(operation).getAsLong()));

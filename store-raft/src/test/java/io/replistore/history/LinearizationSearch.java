@@ -10,26 +10,26 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Looks for an order of concurrent operations that a sequential model allows, as Wing and Gong
- * (Testing and Verifying Concurrent Objects, 1993) do it, with Lowe's cache of what was tried
- * (Testing for Linearizability, 2017). Calls and returns are a list in time. The first call that
- * the model allows is taken out of it together with its return, and so on; a return that is come to
- * means that one of the choices before it was wrong.
+ * Searches for an order of concurrent operations that a sequential model allows, following Wing and
+ * Gong (Testing and Verifying Concurrent Objects, 1993), with Lowe's cache of visited
+ * configurations (Testing for Linearizability, 2017). Calls and returns form a list ordered by
+ * time. The search removes the first call that the model allows, together with its return, and
+ * repeats. Reaching a return means that an earlier choice was wrong, and the search backtracks.
  *
  * @param <O> operations
- * @param <S> states of the model; equal ones behave alike
+ * @param <S> states of the model; equal states behave alike
  */
 final class LinearizationSearch<O, S> {
-  /** What a search came to. */
+  /** The result of a search. */
   enum Verdict {
     LINEARIZABLE,
     NOT_LINEARIZABLE,
     GAVE_UP
   }
 
-  /** What an operation may do to a state. */
+  /** The sequential specification. */
   interface Model<O, S> {
-    /** The next state, or null if the operation could not have had its answer in this one. */
+    /** The next state, or null if the operation's response is impossible in this state. */
     S step(O operation, S state);
   }
 
@@ -89,7 +89,9 @@ final class LinearizationSearch<O, S> {
     link();
   }
 
-  /** The operation that could not be placed when the most others were; null before a search. */
+  /**
+   * The operation that could not be placed after the longest valid prefix; null before a search.
+   */
   O stuck() {
     return stuck;
   }
@@ -123,7 +125,7 @@ final class LinearizationSearch<O, S> {
       if (entry.isCall) {
         entry = take(entry) ? head.next : entry.next;
       } else if (entry.time == Operation.NEVER) {
-        // What is left got no answer: it need not have happened.
+        // The remaining operations got no response, so they need not have taken effect.
         return Verdict.LINEARIZABLE;
       } else {
         noteStuck(entry);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** On a register of a number: writes, and reads of what was written. */
+/** Uses an integer register with reads and writes. */
 class LinearizationSearchTest {
   private static final long STEPS_MAX = 200_000;
 
@@ -40,7 +40,7 @@ class LinearizationSearchTest {
   }
 
   @Test
-  void search_nothing_linearizable() {
+  void search_emptyHistory_isLinearizable() {
     assertThat(verdict(List.of())).isEqualTo(Verdict.LINEARIZABLE);
   }
 
@@ -96,7 +96,7 @@ class LinearizationSearchTest {
     assertThat(search(operations, 10_000).search()).isEqualTo(Verdict.GAVE_UP);
   }
 
-  /** Operations that do take effect at some moment between call and return. */
+  /** Generates operations that take effect at some moment between call and return. */
   @Test
   void search_realHistories_linearizable_untilOneReadIsStale() {
     for (int seed = 1; seed <= 200; seed++) {

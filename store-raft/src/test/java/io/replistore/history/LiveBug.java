@@ -3,22 +3,22 @@ package io.replistore.history;
 import io.replistore.history.traffic.Endpoint;
 import java.util.function.UnaryOperator;
 
-/** Something that a store does wrong, and the check that must notice. */
+/** A bug that is injected into a store, and the check that must detect it. */
 enum LiveBug {
   READS_ARE_STALE(Check.K3, AnswerBugs.staleReads()),
   SERIALIZABLE_READS_GO_BACK(Check.K12, AnswerBugs.serializableGoesBack()),
-  THE_PAST_IS_NOW(Check.K10, AnswerBugs.pastIsNow()),
+  IGNORES_READ_REVISION(Check.K10, AnswerBugs.ignoresReadRevision()),
   COUNTS_ENTRIES_TWICE(Check.K4, AnswerBugs.countsEntriesTwice()),
   APPLIES_TWICE(Check.K8, AnswerBugs.appliesTwice()),
-  RETRIES_WHAT_IS_UNKNOWN(Check.K8, AnswerBugs.retriesWhatIsUnknown()),
-  REFUSES_WHAT_IT_HAS_DONE(Check.K8, AnswerBugs.rejectsWhatItHasDone()),
+  RETRIES_UNKNOWN_OUTCOMES(Check.K8, AnswerBugs.retriesUnknownOutcomes()),
+  REJECTS_APPLIED_WRITES(Check.K8, AnswerBugs.rejectsAppliedWrites()),
   LOSES_PUTS(Check.K7, AnswerBugs.losesPuts()),
-  KNOWS_NO_PREVIOUS_ENTRY(Check.K6, AnswerBugs.knowsNoPrevious()),
+  OMITS_PREVIOUS_ENTRY(Check.K6, AnswerBugs.omitsPrevious()),
   LOSES_THE_END_OF_TRANSACTIONS(Check.T2, AnswerBugs.losesTheEndOfTransactions()),
   IGNORES_CONDITIONS(Check.T1, AnswerBugs.ignoresConditions()),
   COMPACTS_NOTHING(Check.K11, AnswerBugs.compactsNothing()),
   ENDS_LEASES_EARLY(Check.L1, AnswerBugs.endsLeasesEarly()),
-  RENEWS_LEASES_THAT_HAVE_ENDED(Check.L4, AnswerBugs.renewsWhatHasEnded()),
+  RENEWS_EXPIRED_LEASES(Check.L4, AnswerBugs.renewsExpiredLeases()),
   ENDS_LEASES_KEY_BY_KEY(Check.L3, AnswerBugs.endsLeasesKeyByKey()),
   NEVER_DETACHES(Check.K7, AnswerBugs.neverDetaches()),
   DROPS_SIGNALS(Check.W6, WatchBugs.dropsSignals()),
@@ -26,13 +26,13 @@ enum LiveBug {
   DIVIDES_REVISIONS(Check.W4, WatchBugs.dividesRevisions()),
   REVERSES_EVENTS(Check.T2, WatchBugs.reversesEvents()),
   PROMISES_PROGRESS(Check.W5, WatchBugs.promisesProgress()),
-  TELLS_WRONG_PREVIOUS_ENTRIES(Check.W8, WatchBugs.reportsWrongPrevious()),
+  REPORTS_WRONG_PREVIOUS_ENTRIES(Check.W8, WatchBugs.reportsWrongPrevious()),
   IGNORES_FILTERS(Check.W1, WatchBugs.ignoresFilters()),
   BEGINS_EARLY(Check.W7, WatchBugs.beginsEarly()),
   BEGINS_LATE(Check.W7, WatchBugs.beginsLate()),
-  CALLS_ALL_COMPACTED(Check.W10, WatchBugs.isCompactedAtOnce()),
+  ENDS_WATCHES_AS_COMPACTED(Check.W10, WatchBugs.isCompactedAtOnce()),
   FALLS_SILENT(Check.W12, WatchBugs.fallsSilent()),
-  USES_A_TOKEN_AGAIN(Check.O3, RecipeBugs.usesATokenAgain()),
+  REUSES_A_TOKEN(Check.O3, RecipeBugs.reusesAToken()),
   LETS_MANY_HOLD_A_LOCK(Check.O5, RecipeBugs.isHeldByMany()),
   STM_OVERWRITES(Check.T5, RecipeBugs.stmOverwrites()),
   KEY_SPACE_OVERWRITES(Check.T5, RecipeBugs.keySpaceOverwrites());

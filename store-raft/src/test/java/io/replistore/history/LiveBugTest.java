@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A store that does something wrong is found out by what its clients see. */
+/** A store with a bug is detected from the history of its clients. */
 @Tag("slow")
 class LiveBugTest {
   private static final long SEED = Long.getLong("replistore.seed", 1);
@@ -15,12 +15,12 @@ class LiveBugTest {
   private static final int LONGER = 7;
 
   /**
-   * What a short run did not show, a longer one should. Which check sees it first depends on how
-   * the threads of the clients meet, so in the end any will do.
+   * If a short run misses the bug, a longer one follows. Which check detects it first depends on
+   * thread scheduling, so the last run accepts any check.
    */
   @ParameterizedTest
   @EnumSource
-  void check_storeWithBug_isNoticed(LiveBug bug) {
+  void check_storeWithBug_isDetected(LiveBug bug) {
     Report report = new Report();
     for (int i = 1; i <= LONGER && !report.violated().contains(bug.expected()); i++) {
       History history = RecordedHistory.withBug(SEED, OPERATIONS * i * i, bug.bug());

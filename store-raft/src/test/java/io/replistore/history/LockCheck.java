@@ -13,7 +13,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Whoever was told that it holds something did, and nobody else at that time: O1 to O5. */
+/**
+ * A client that acquired a lock or leadership really held it, and held it exclusively: O1 to O5.
+ */
 final class LockCheck implements RevisionVisitor {
   private final LockHistory locks;
   private final Owners owners;
@@ -57,14 +59,14 @@ final class LockCheck implements RevisionVisitor {
     }
   }
 
-  /** After the whole log was gone through. */
+  /** Runs after the whole log is replayed. */
   void run(Timeline timeline) {
     locks.holdings().forEach(holding -> checkOwned(holding, timeline));
     for (Directory directory : directories(locks)) {
       List<Holding> holdings =
           locks.holdings().stream().filter(each -> each.directory().equals(directory)).toList();
       checkTokens(holdings);
-      checkApart(holdings);
+      checkExclusive(holdings);
     }
   }
 
@@ -82,23 +84,23 @@ final class LockCheck implements RevisionVisitor {
     long from = reigns.get(0).from();
     long until = reigns.get(reigns.size() - 1).untilExclusive();
     if (timeline.latestCallBelow(from) > holding.from()) {
-      report.violation(Check.O2, from, "was told so before it was", holding);
+      report.violation(Check.O2, from, "was acquired before it was owned", holding);
     }
-    if (until != Long.MAX_VALUE && timeline.knownAt(until) < holding.asked()) {
-      report.violation(Check.O2, until, "had lost it before it asked", holding);
+    if (until != Long.MAX_VALUE && timeline.knownAt(until) < holding.requested()) {
+      report.violation(Check.O2, until, "was lost before it was requested", holding);
     }
   }
 
-  /** Who asks after another was told gets a larger token. */
+  /** An acquisition that starts after another has completed gets a larger token. */
   private void checkTokens(List<Holding> holdings) {
     List<Holding> byRequested =
-        holdings.stream().sorted(Comparator.comparing(Holding::asked)).toList();
+        holdings.stream().sorted(Comparator.comparing(Holding::requested)).toList();
     List<Holding> byNotified =
         holdings.stream().sorted(Comparator.comparing(Holding::from)).toList();
     Holding largest = null;
     int reported = 0;
     for (Holding holding : byRequested) {
-      while (byNotified.get(reported).from() < holding.asked()) {
+      while (byNotified.get(reported).from() < holding.requested()) {
         Holding other = byNotified.get(reported++);
         largest = largest == null || other.token() > largest.token() ? other : largest;
       }
@@ -110,7 +112,7 @@ final class LockCheck implements RevisionVisitor {
     }
   }
 
-  private void checkApart(List<Holding> holdings) {
+  private void checkExclusive(List<Holding> holdings) {
     List<Holding> byFrom = holdings.stream().sorted(Comparator.comparing(Holding::from)).toList();
     Holding longest = null;
     for (Holding holding : byFrom) {

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Locks and elections of which something else was told. */
+/** Mutations that corrupt the history of locks and elections. */
 final class LockMutations {
   private static final Duration FAR = Duration.ofMinutes(10);
 
@@ -26,16 +26,16 @@ final class LockMutations {
     return Stream.of(
         of("a holder has another token", Check.O1, h -> holding(h, x -> x.withToken(x.token() - 1)))
             .alsoNoticedBy(Check.O3),
-        of("a holder was told before it was one", Check.O2, LockMutations::early)
+        of("a lock is acquired before it is owned", Check.O2, LockMutations::early)
             .alsoNoticedBy(Check.O3, Check.O5),
-        of("a holder had lost it before it asked", Check.O2, LockMutations::late)
+        of("a lock is lost before it is requested", Check.O2, LockMutations::late)
             .alsoNoticedBy(Check.O3),
         of("a token is used again", Check.O3, LockMutations::tokenAgain).alsoNoticedBy(Check.O2),
         of("a guarded write has an old token", Check.O4, h -> guarded(h, "1")).inTheLog(),
         of("a guarded write has no token", Check.O4, h -> guarded(h, "other")).inTheLog(),
         of("two hold a lock at once", Check.O5, LockMutations::overlap),
         of("an owner that has gone is not followed", Check.O6, LockMutations::notFollowed),
-        of("an owner is told late that it is one", Check.O6, LockMutations::notifiedLate),
+        of("an owner is notified late", Check.O6, LockMutations::notifiedLate),
         of("another one leads", Check.O7, LockMutations::otherLeader),
         of("a proclamation is lost", Check.O7, LockMutations::lostProclamation));
   }
@@ -73,24 +73,24 @@ final class LockMutations {
 
   private static History tokenAgain(Histories h) {
     Holding first = h.oneOf(locks(h).stream().limit(1));
-    // Only who asked after the first one was told must have a larger token.
-    Holding later = h.oneOf(locks(h).stream().filter(each -> each.asked() > first.from()));
-    return replace(h, first, later.at(first.asked(), first.from(), first.from()));
+    // Only an acquisition that started after the first had completed needs a larger token.
+    Holding later = h.oneOf(locks(h).stream().filter(each -> each.requested() > first.from()));
+    return replace(h, first, later.at(first.requested(), first.from(), first.from()));
   }
 
   private static History overlap(Histories h) {
     List<Holding> locks = locks(h);
     Holding second = h.oneOf(locks.stream().skip(1).filter(each -> each.from() < each.until()));
     Holding before = locks.get(locks.indexOf(second) - 1);
-    return replace(h, before, before.at(before.asked(), before.from(), second.until()));
+    return replace(h, before, before.at(before.requested(), before.from(), second.until()));
   }
 
-  /** All leases should have ended long ago, and nobody had to wait. */
+  /** Makes all leases overdue, and removes all waits. */
   private static History notFollowed(Histories h) {
     return stays(h, s -> new Stay(s.directory(), s.lease(), FAR.negated(), List.of(), s.left()));
   }
 
-  /** All should have been told long ago, and nobody left. */
+  /** Makes all notifications overdue, and removes all departures. */
   private static History notifiedLate(Histories h) {
     long never = h.later() + 2 * FAR.toNanos();
     return stays(h, s -> new Stay(s.directory(), s.lease(), FAR.negated(), s.waits(), never));
@@ -132,13 +132,13 @@ final class LockMutations {
 
   private static History otherLeader(Histories h) {
     LockHistory locks = h.history().locks();
-    Sighting seen = h.oneOf(locks.sightings().stream().filter(s -> s.asked().isPresent()));
+    Sighting seen = h.oneOf(locks.sightings().stream().filter(s -> s.requested().isPresent()));
     Sighting other =
         new Sighting(
             seen.observer(),
             seen.directory(),
-            seen.asked(),
-            seen.told(),
+            seen.requested(),
+            seen.received(),
             OptionalLong.of(1_000_000),
             seen.value());
     List<Sighting> sightings =

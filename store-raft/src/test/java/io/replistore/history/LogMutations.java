@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Logs and members that are not what they should be. */
+/** Mutations that corrupt the log or the final state of members. */
 final class LogMutations {
   private LogMutations() {}
 
@@ -58,7 +58,7 @@ final class LogMutations {
     return with(event, with(entry, value, entry.version(), entry.lease()));
   }
 
-  /** A revision of which a change is as asked for. */
+  /** A random event that matches the predicate. */
   private static Event anyEvent(Histories h, Predicate<Event> which) {
     WatchRecord whole =
         h.history().watches().stream().filter(WatchRecord::isWhole).findFirst().orElseThrow();
@@ -137,7 +137,7 @@ final class LogMutations {
         put.revision(), events -> events.stream().map(e -> withValue(e, "phantom")).toList());
   }
 
-  /** The first of two puts is found a second time, where nobody says that it put something. */
+  /** The first of two puts appears a second time, at a revision that no response claims. */
   private static History doneTwice(Histories h) {
     List<Operation> puts =
         h.responded(kv -> kv.op() instanceof io.replistore.api.kv.Op.Put)

@@ -7,7 +7,7 @@ import io.replistore.api.watch.Event;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What a change says of itself follows from what was there before: K1, K5, L4. */
+/** The metadata of an event follows from the previous state: K1, K5, L4. */
 final class MetadataCheck implements RevisionVisitor {
   private final LeaseEnds leaseEnds;
   private final Report report;
@@ -60,7 +60,7 @@ final class MetadataCheck implements RevisionVisitor {
         || entry.createRevision().value() != 0
         || entry.version() != 0
         || !entry.lease().isNone()) {
-      report.violation(Check.K5, revision, "the delete says more than its key: " + entry);
+      report.violation(Check.K5, revision, "the delete event has more than its key: " + entry);
     }
   }
 }

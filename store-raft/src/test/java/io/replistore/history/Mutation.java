@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Something wrong that is put into a good history.
+ * An error that is injected into a valid history.
  *
- * @param expected the check that must notice
- * @param also checks that may notice as well, because one thing cannot be wrong without the other
+ * @param expected the check that must detect it
+ * @param also checks that may fail as well, because the error implies their violation
  */
 record Mutation(String name, Check expected, Set<Check> also, Function<Histories, History> change) {
 
@@ -16,7 +16,7 @@ record Mutation(String name, Check expected, Set<Check> also, Function<Histories
     return new Mutation(name, expected, Set.of(), change);
   }
 
-  /** The log is different: who reads what follows from it notices as well. */
+  /** A mutation of the log, which the checks that depend on the log detect as well. */
   Mutation inTheLog() {
     return new Mutation(name, expected, EnumSet.allOf(Check.class), change);
   }

@@ -4,18 +4,20 @@ import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import java.util.Optional;
 
-/** What a client knows of its request in the end. */
+/** The outcome of a request, as its client knows it. */
 public sealed interface Outcome {
-  /** It was carried out, and this is the answer. */
+  /** It was executed, with this response. */
   record Ok(Result result) implements Outcome {}
 
-  /** It was not carried out and never will be. */
+  /** It was not executed, and never will be. */
   record Rejected(Reason reason, String text) implements Outcome {}
 
-  /** It may have been carried out, or may be later; {@code appliedAt} if it certainly was. */
+  /**
+   * It may have been executed, or may be later; {@code appliedAt} is present if it certainly was.
+   */
   record Unknown(Optional<Revision> appliedAt, String text) implements Outcome {}
 
-  /** Why a request was refused, as far as checks care. */
+  /** Why a request was rejected, as far as the checks distinguish. */
   enum Reason {
     /** The revision is below the compact revision. */
     COMPACTED,

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Who held what, by the log: the key that was created first. */
+/** The holders of locks and elections according to the log: the oldest key of each directory. */
 final class Owners implements RevisionVisitor {
   /**
-   * An owner, with what it says of itself.
+   * A period with one owner and one proclaimed value.
    *
-   * @param key null if there was none
-   * @param lease on which the key lives
-   * @param untilExclusive the revision from which on that was different
+   * @param key null if there was no owner
+   * @param lease the lease of the key
+   * @param untilExclusive the revision at which the period ended
    */
   record Reign(Bytes key, long token, LeaseId lease, Bytes value, long from, long untilExclusive) {
     Reign until(long revision) {

@@ -6,7 +6,7 @@ import io.replistore.api.watch.Event;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What each changed key was before. */
+/** The previous entry of each changed key. */
 final class PreviousEntries implements RevisionVisitor {
   private final Map<Long, Map<Bytes, KeyValue>> entries = new HashMap<>();
 

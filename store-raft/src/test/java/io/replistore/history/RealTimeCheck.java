@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The order of the log agrees with real time, and no member goes back: K3, K12. */
+/** The log order agrees with real time, and no member's revision decreases: K3, K12. */
 final class RealTimeCheck {
   private final History history;
   private final Ledger ledger;
@@ -24,7 +24,7 @@ final class RealTimeCheck {
     for (Operation operation : history.operations()) {
       if (operation.isOk() && !(operation.request() instanceof Request.Stream)) {
         byMember.computeIfAbsent(operation.incarnation(), m -> new ArrayList<>()).add(operation);
-        checkNotOfTheFuture(operation);
+        checkNoFutureRevision(operation);
       }
     }
     byMember.values().forEach(this::checkMonotonic);
@@ -49,15 +49,15 @@ final class RealTimeCheck {
     }
   }
 
-  private void checkNotOfTheFuture(Operation operation) {
+  private void checkNoFutureRevision(Operation operation) {
     Operation writer = ledger.ownerOf(operation.revision());
     if (writer != null && writer.call() > operation.returned()) {
       report.violation(
-          Check.K12, operation.revision(), "was answered before it was written", operation, writer);
+          Check.K12, operation.revision(), "was returned before it was written", operation, writer);
     }
   }
 
-  /** What a member answered, no later answer of its may fall behind. */
+  /** No response of a member may have a lower revision than one of its earlier responses. */
   private void checkMonotonic(List<Operation> operations) {
     List<Operation> byReturn = new ArrayList<>(operations);
     byReturn.sort(Comparator.comparingLong(Operation::returned));
@@ -75,7 +75,7 @@ final class RealTimeCheck {
         report.violation(
             Timeline.isLocal(operation) ? Check.K12 : Check.K3,
             operation.revision(),
-            "the member had answered revision " + newest.revision() + " before",
+            "the member had returned revision " + newest.revision() + " before",
             newest,
             operation);
       }

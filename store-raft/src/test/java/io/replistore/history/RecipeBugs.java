@@ -18,30 +18,30 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
-/** Stores whose recipes do not keep what they promise. */
+/** Stores whose recipes violate their guarantees. */
 final class RecipeBugs {
-  /** What recipes are used through. */
+  /** The interfaces of the recipes. */
   private static final List<Class<?>> TYPES =
       List.of(Session.class, FencedLock.class, HeldLock.class, KeySpace.class, Stm.class);
 
-  /** Says that a method is as it was. */
-  private static final Object AS_IT_IS = new Object();
+  /** Marks a method as not intercepted. */
+  private static final Object NOT_INTERCEPTED = new Object();
 
   private RecipeBugs() {}
 
-  /** Does something else in place of some methods of some objects. */
+  /** Intercepts some methods of some objects. */
   private interface Wrong {
     Object instead(Object target, String method, Object[] arguments);
   }
 
-  /** A {@code target} that does wrong, and so does what it answers. */
+  /** A faulty proxy of {@code target}, which also wraps the objects that it returns. */
   private static <T> T proxy(Class<T> type, Object target, Wrong wrong) {
     return Proxies.of(
         type,
         type.cast(target),
         (method, arguments) -> {
           Object instead = wrong.instead(target, method.getName(), arguments);
-          return instead == AS_IT_IS
+          return instead == NOT_INTERCEPTED
               ? wrapped(Proxies.call(target, method, arguments), wrong)
               : instead;
         });
@@ -69,38 +69,38 @@ final class RecipeBugs {
         };
   }
 
-  /** Everybody gets the first token that there was. */
-  static UnaryOperator<Endpoint> usesATokenAgain() {
+  /** Every holder gets the first token that was issued. */
+  static UnaryOperator<Endpoint> reusesAToken() {
     AtomicReference<FencingToken> first = new AtomicReference<>();
     AtomicReference<Compare> guard = new AtomicReference<>();
     return bug(
         (target, method, arguments) -> {
           if (!(target instanceof HeldLock held)) {
-            return AS_IT_IS;
+            return NOT_INTERCEPTED;
           }
           first.compareAndSet(null, held.token());
           guard.compareAndSet(null, held.guard());
           return switch (method) {
             case "token" -> first.get();
             case "guard" -> guard.get();
-            default -> AS_IT_IS;
+            default -> NOT_INTERCEPTED;
           };
         });
   }
 
-  /** The lock is given back as soon as it is used, but said to be held. */
+  /** The lock is released as soon as it is used, but still reported as held. */
   static UnaryOperator<Endpoint> isHeldByMany() {
     return bug(
         (target, method, arguments) -> {
           if (!(target instanceof HeldLock held)) {
-            return AS_IT_IS;
+            return NOT_INTERCEPTED;
           }
           held.close();
-          return method.equals("isHeld") ? true : AS_IT_IS;
+          return method.equals("isHeld") ? true : NOT_INTERCEPTED;
         });
   }
 
-  /** Transactional memory writes, whatever others have written since it read. */
+  /** Transactional memory commits without checking for conflicts. */
   @SuppressWarnings("unchecked")
   static UnaryOperator<Endpoint> stmOverwrites() {
     return bug(
@@ -109,7 +109,7 @@ final class RecipeBugs {
                 ? stm.run(
                     o -> o.isolation(Isolation.READ_COMMITTED),
                     (StmAction<RuntimeException>) arguments[0])
-                : AS_IT_IS);
+                : NOT_INTERCEPTED);
   }
 
   /** A compare-and-set of a key space sets without comparing. */
@@ -118,7 +118,7 @@ final class RecipeBugs {
         (target, method, arguments) ->
             target instanceof KeySpace<?, ?> space && method.equals("compareAndSet")
                 ? Optional.of(put(space, arguments[0], arguments[2]))
-                : AS_IT_IS);
+                : NOT_INTERCEPTED);
   }
 
   @SuppressWarnings("unchecked")

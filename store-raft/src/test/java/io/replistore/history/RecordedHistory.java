@@ -22,17 +22,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** A history of clients of a store in memory. */
+/** Records the history of clients of an in-memory store. */
 final class RecordedHistory {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  // Watchers that fall silent are not waited for in vain for long.
+  // Limits the wait for watchers that have stalled.
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
   private static final Duration LEASE_TTL = Duration.ofMillis(40);
 
   private RecordedHistory() {}
 
   /**
-   * @param operations about how many of them, and more until a lock was held
+   * @param operations the approximate number; recording continues until a lock was held
    */
   static History of(long seed, int operations) {
     try (ReplicatedStore store = InMemoryStore.create()) {
@@ -40,7 +40,7 @@ final class RecordedHistory {
     }
   }
 
-  /** The same with a store that was never used, and stays open. */
+  /** Uses the given empty store, and leaves it open. */
   static History of(ReplicatedStore store, long seed, int operations) {
     return record(store, new Recorder(), seed, operations, TIMEOUT, endpoint -> endpoint);
   }
@@ -55,9 +55,9 @@ final class RecordedHistory {
   }
 
   /**
-   * What becomes of a backup that is restored.
+   * The history of a store that was restored from a backup.
    *
-   * @param before watches of this one are resumed
+   * @param before the history whose watches are resumed
    */
   static History afterRestore(Backup backup, History before, long seed, int operations) {
     Recorder recorder = new Recorder();
@@ -100,7 +100,7 @@ final class RecordedHistory {
     }
   }
 
-  /** One store that passes for two members. */
+  /** One store that acts as two members. */
   private static final class TwoNames implements Members {
     final Map<String, Endpoint> endpoints = new TreeMap<>();
 

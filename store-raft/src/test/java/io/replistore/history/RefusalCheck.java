@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Reads of the past and compactions are refused where they must be, and only there: K10, K11. */
+/** Historical reads and compactions are rejected exactly when they must be: K10, K11. */
 final class RefusalCheck {
   private final History history;
   private final Neighbors neighbors;
@@ -63,12 +63,13 @@ final class RefusalCheck {
     report.check(Check.K10);
     if (operation.isRejectedFor(Reason.FUTURE)) {
       if (!local && revision <= newestAcknowledgedBefore(operation.call())) {
-        report.violation(Check.K10, revision, "exists, but was called future", operation);
+        report.violation(
+            Check.K10, revision, "exists, but was rejected as a future revision", operation);
       }
     } else if (operation.isRejectedFor(Reason.COMPACTED)) {
       if (!mayBeCompacted(
           each -> revisionOf(each) > revision && each.call() < operation.returned())) {
-        report.violation(Check.K10, revision, "nobody compacted it", operation);
+        report.violation(Check.K10, revision, "no client compacted it", operation);
       }
     } else if (operation.isOk()
         && !local
@@ -95,14 +96,15 @@ final class RefusalCheck {
       }
     } else if (operation.isRejectedFor(Reason.FUTURE)
         && revision <= newestAcknowledgedBefore(operation.call())) {
-      report.violation(Check.K11, revision, "exists, but was called future", operation);
+      report.violation(
+          Check.K11, revision, "exists, but was rejected as a future revision", operation);
     } else if (operation.isRejectedFor(Reason.COMPACTED)
         && !mayBeCompacted(
             each ->
                 each.id() != operation.id()
                     && revisionOf(each) >= revision
                     && each.call() < operation.returned())) {
-      report.violation(Check.K11, revision, "nobody compacted it", operation);
+      report.violation(Check.K11, revision, "no client compacted it", operation);
     }
   }
 

@@ -9,13 +9,13 @@ import io.replistore.api.kv.TxnResult;
 import java.util.Objects;
 import java.util.Optional;
 
-/** A single key, by its value alone: get, put, delete, and put if it has a certain value. */
+/** A model of a single key's value, with get, put, delete and compare-and-set. */
 final class RegisterModel {
   private RegisterModel() {}
 
   /**
-   * The value after an operation on a key that had {@code value}; null if that could not be
-   * answered so. The answer of an operation that got none is any.
+   * The value after an operation on a key that had {@code value}; null if the response is
+   * impossible. An operation without a response matches any state.
    */
   static Optional<Bytes> step(Operation operation, Optional<Bytes> value) {
     Op op = ((Request.Kv) operation.request()).op();
@@ -48,7 +48,7 @@ final class RegisterModel {
     return Optional.ofNullable(((RangeResult) result).first()).map(KeyValue::value);
   }
 
-  /** The key that an operation is about. */
+  /** The key that an operation accesses. */
   static Bytes key(Operation operation) {
     Op op = ((Request.Kv) operation.request()).op();
     if (op instanceof Op.Put put) {

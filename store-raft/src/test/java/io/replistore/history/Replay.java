@@ -2,7 +2,7 @@ package io.replistore.history;
 
 import java.util.List;
 
-/** Carries out the log, from the origin on. */
+/** Replays the log from the origin. */
 final class Replay {
   private Replay() {}
 

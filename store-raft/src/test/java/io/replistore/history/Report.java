@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the checks found, and how much they looked at. */
+/** The violations that the checks found, and how many items each examined. */
 public final class Report {
   private static final int SHOWN_PER_CHECK = 5;
 
   private final Map<Check, List<String>> violations = new EnumMap<>(Check.class);
   private final Map<Check, Long> checks = new EnumMap<>(Check.class);
 
-  /** A check looked at something. */
+  /** Counts an item that a check has examined. */
   void check(Check check) {
     checks.merge(check, 1L, Long::sum);
   }
 
-  /** A check does not hold; {@code where} are operations, changes or watches that show it. */
+  /** Records a violation; {@code where} are the operations, changes or watches that show it. */
   void violation(Check check, long revision, String what, Object... where) {
     StringBuilder text = new StringBuilder(check + " at revision " + revision + ": " + what);
     for (Object each : where) {
@@ -28,17 +28,16 @@ public final class Report {
     violations.computeIfAbsent(check, c -> new ArrayList<>()).add(text.toString());
   }
 
-  /** The checks that do not hold. */
   public Set<Check> violated() {
     return new TreeSet<>(violations.keySet());
   }
 
-  /** How often a check looked at something. */
+  /** How many items a check has examined. */
   public long checks(Check check) {
     return checks.getOrDefault(check, 0L);
   }
 
-  /** Throws with all of it if a check does not hold. */
+  /** Throws with the whole report if there is a violation. */
   public void requireNoViolation() {
     if (!violations.isEmpty()) {
       throw new AssertionError(toString());

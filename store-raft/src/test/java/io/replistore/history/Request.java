@@ -9,11 +9,11 @@ import io.replistore.api.lease.LeaseId;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a client can ask for, apart from watches. */
+/** A client request other than a watch. */
 public sealed interface Request {
   /** A put, a read, a delete or a transaction. */
   record Kv(Op op) implements Request {
-    /** The revision of the past that is read; empty for the newest, and if it is no read. */
+    /** The historical revision that is read; empty for the newest revision, and for writes. */
     Optional<Revision> past() {
       return op instanceof Op.Range range ? range.options().read().atRevision() : Optional.empty();
     }
@@ -36,25 +36,20 @@ public sealed interface Request {
     }
   }
 
-  /** A range of the past, read page by page; the answer has all of it. */
+  /** A historical range that is read page by page; the response contains all pages. */
   record Stream(Op.Range range) implements Request {}
 
-  /** A compaction. */
   record Compact(Revision revision, boolean physically) implements Request {}
 
-  /** A new lease. */
   record Grant(Duration ttl) implements Request {}
 
-  /** The full time to live again. */
   record KeepAlive(LeaseId lease) implements Request {}
 
-  /** What a lease has left. */
   record TimeToLive(LeaseId lease) implements Request {}
 
-  /** The end of a lease. */
   record Revoke(LeaseId lease) implements Request {}
 
-  /** What the request writes in the end, if it is a put. */
+  /** The key that the request writes, if it is a put. */
   default Optional<Bytes> putKey() {
     return this instanceof Kv kv && kv.op() instanceof Op.Put put
         ? Optional.of(put.key())

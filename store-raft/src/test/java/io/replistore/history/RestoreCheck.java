@@ -3,15 +3,15 @@ package io.replistore.history;
 import io.replistore.history.LockHistory.Holding;
 import io.replistore.history.WatchRecord.Delivery;
 
-/** What a store does after it was restored agrees with what it did before: R1, R2. */
+/** The history of a restored store is consistent with that of the original: R1, R2. */
 public final class RestoreCheck {
   private RestoreCheck() {}
 
   /**
    * Compares two histories of a cluster.
    *
-   * @param before until it was lost, perhaps long after the backup was made
-   * @param after from the restored store on
+   * @param before until the cluster was lost, possibly long after the backup
+   * @param after of the restored store
    */
   public static void check(History before, History after, Report report) {
     long newest = newest(before);
@@ -32,7 +32,7 @@ public final class RestoreCheck {
     }
   }
 
-  /** The newest revision that anybody was told of. */
+  /** The newest revision that any client has seen. */
   private static long newest(History history) {
     long responded =
         history.operations().stream()

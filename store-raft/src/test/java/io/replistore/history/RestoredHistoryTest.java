@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A store is used, backed up and lost. What clients saw of it and of the restored one agrees, and
- * the checks notice where it does not.
+ * A store is used, backed up and lost. Its history is consistent with that of the restored store,
+ * and the checks detect inconsistencies.
  */
 class RestoredHistoryTest {
   private static final long SEED = Long.getLong("replistore.seed", 1);
@@ -46,11 +46,13 @@ class RestoredHistoryTest {
     Report reversed = new Report();
     RestoreCheck.check(after, before, reversed);
     assertThat(reversed.violated()).containsExactly(Check.R1, Check.R2);
-    assertThat(CHECKER.check(withDeafWatch(after)).violated()).contains(Check.R3);
+    assertThat(CHECKER.check(withUnnotifiedWatch(after)).violated()).contains(Check.R3);
   }
 
-  /** One that goes on in the restored store is not told that it has missed something. */
-  private static History withDeafWatch(History after) {
+  /**
+   * A watch that resumes on the restored store is not notified of the events that it has missed.
+   */
+  private static History withUnnotifiedWatch(History after) {
     Histories histories = new Histories(after, SEED);
     WatchRecord watch =
         histories.oneOf(

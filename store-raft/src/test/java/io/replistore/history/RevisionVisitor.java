@@ -1,10 +1,10 @@
 package io.replistore.history;
 
-/** Is led through the log, one revision after the other. */
+/** Visits the log in revision order. */
 interface RevisionVisitor {
-  /** The state before a change is {@code before}. */
+  /** Called with the state before each change. */
   default void beforeChange(Change change, State before) {}
 
-  /** The state after {@code revision} is {@code after}. */
+  /** Called with the state after each revision. */
   default void afterRevision(long revision, State after) {}
 }

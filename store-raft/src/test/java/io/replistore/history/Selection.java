@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Which entries of a range are asked for, and in which order. */
+/** Filters and sorts the entries of a range as a read requests it. */
 final class Selection {
   private Selection() {}
 
@@ -34,7 +34,7 @@ final class Selection {
         && highest.map(bound -> !revision.isAfter(bound)).orElse(true);
   }
 
-  /** Equal ones stay in the order of their keys. */
+  /** Ties stay in key order. */
   private static Comparator<KeyValue> order(Sort sort) {
     Comparator<KeyValue> order =
         switch (sort.target()) {

@@ -3,7 +3,7 @@ package io.replistore.history;
 import io.replistore.api.KeyValue;
 import java.util.concurrent.TimeUnit;
 
-/** How things are written in a report: short, with the time that they took. */
+/** Short descriptions for reports, with durations. */
 final class Shown {
   private static final int CHARACTERS_MAX = 700;
 

@@ -43,7 +43,7 @@ final class State {
     return List.copyOf(entries.values());
   }
 
-  /** The keys that live on a lease, in order. */
+  /** The keys that are attached to a lease, in order. */
   List<Bytes> keysOn(LeaseId lease) {
     return entries.values().stream()
         .filter(entry -> entry.lease().equals(lease))

@@ -6,9 +6,9 @@ import io.replistore.history.Owners.Reign;
 import java.time.Duration;
 
 /**
- * Nobody keeps others waiting for long: O6. The owner is always the one that came first. One that
- * has gone is followed when its lease ends, at the latest, and one that waits is told soon that it
- * is its turn; so the next one holds within both.
+ * Waiters acquire within a bounded time: O6. The owner is always the oldest waiter. A failed owner
+ * is replaced when its lease expires at the latest, and its successor is notified promptly, so the
+ * sum of both delays is the bound.
  */
 final class SuccessionCheck {
   private final History history;
@@ -19,8 +19,7 @@ final class SuccessionCheck {
   private final Report report;
 
   /**
-   * @param slack how much longer than a time to live something may take where nothing was done to
-   *     the members
+   * @param slack the delay that is allowed beyond the TTL in the absence of faults
    */
   SuccessionCheck(
       History history,
@@ -48,14 +47,14 @@ final class SuccessionCheck {
   private void check(Stay stay, Reign reign) {
     long from = timeline.knownAt(reign.from());
     long to = endOf(reign);
-    checkInTime("has gone, and nobody follows", stay, reign, Math.max(from, stay.left()), to);
+    checkInTime("is gone, and has no successor", stay, reign, Math.max(from, stay.left()), to);
     for (Wait wait : stay.waits()) {
       long begun = Math.max(from, wait.from());
-      checkInTime("is not told of its turn", stay, reign, begun, Math.min(to, wait.to()));
+      checkInTime("is not notified of its turn", stay, reign, begun, Math.min(to, wait.to()));
     }
   }
 
-  /** When others knew that it was over: where nothing hinders them, soon after it was. */
+  /** When the end was first observed, which without faults is soon after it happened. */
   private long endOf(Reign reign) {
     long until = reign.untilExclusive();
     return until == Long.MAX_VALUE
@@ -69,7 +68,7 @@ final class SuccessionCheck {
     }
     report.check(Check.O6);
     long due = from + stay.ttl().plus(slack).toNanos();
-    if (to > due && history.isCalm(from, to)) {
+    if (to > due && history.isFaultFree(from, to)) {
       report.violation(
           Check.O6,
           reign.from(),

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Who wrote a value. Each value begins with a text that no other operation writes; what comes after
- * a bar belongs to the workload.
+ * Identifies the writer of a value. Each value begins with a tag that is unique to its operation;
+ * the part after the bar belongs to the workload.
  */
 public final class Tags {
   private static final String BAR = "|";
@@ -30,13 +30,13 @@ public final class Tags {
     return tag + BAR + content;
   }
 
-  /** What a value says beside its tag. */
+  /** The content of a value, without its tag. */
   public static String content(Bytes value) {
     String text = value.utf8();
     return text.substring(text.indexOf(BAR) + 1);
   }
 
-  /** The number that a value says beside its tag; empty if that is none. */
+  /** The content of a value as a number; empty if it is not a number. */
   static OptionalLong number(Bytes value) {
     try {
       return OptionalLong.of(Long.parseLong(content(value)));
@@ -63,7 +63,7 @@ public final class Tags {
     return puts;
   }
 
-  /** Who asked for a value, or null. */
+  /** The operation that wrote a value, or null. */
   Operation writerOf(Bytes value) {
     return writers.get(tag(value));
   }

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The operations with a known revision that take part in real time, in the order of the log: all
- * but serializable reads, a write before what read its revision.
+ * The operations that have a known revision and are subject to real-time order, which excludes
+ * serializable reads. They are in log order, with each write before the reads of its revision.
  */
 final class Timeline {
   private final List<Operation> order = new ArrayList<>();
@@ -39,7 +39,7 @@ final class Timeline {
     }
   }
 
-  /** Answered by one member alone, so perhaps of the past. */
+  /** Served by one member alone, and so possibly stale. */
   static boolean isLocal(Operation operation) {
     return operation.request() instanceof Request.Stream
         || (operation.request() instanceof Request.Kv kv && kv.isSerializable());
@@ -53,12 +53,12 @@ final class Timeline {
     return revisions.get(index);
   }
 
-  /** When the first call returned that shows that a revision above {@code revision} existed. */
+  /** The earliest return of a call which proves that a revision above {@code revision} existed. */
   long knownAfter(long revision) {
     return earliestReturn(revision + 1);
   }
 
-  /** When the first call returned that shows that {@code revision} existed. */
+  /** The earliest return of a call which proves that {@code revision} existed. */
   long knownAt(long revision) {
     return earliestReturn(revision);
   }

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
-/** Stores that tell their watchers something wrong. */
+/** Stores that deliver wrong signals to their watchers. */
 final class WatchBugs {
   private static final int EVERY = 4;
 
   private WatchBugs() {}
 
-  /** What a watcher is told instead of a signal. */
+  /** What a watcher receives instead of a signal. */
   private interface Wrong {
     List<WatchSignal> instead(WatchSignal signal, int number);
   }

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What one watcher was told is what the log says, and nothing else: the checks W. */
+/** A watcher received exactly what the log contains: the W checks. */
 final class WatchCheck {
   private record RevisionOfKey(long revision, Bytes key) {}
 
@@ -47,7 +47,7 @@ final class WatchCheck {
     checkOrigin();
     for (Delivery delivery : watch.deliveries()) {
       if (ended) {
-        violation(Check.W6, covered, "was told something after its end");
+        violation(Check.W6, covered, "received a signal after its end");
         return;
       }
       WatchSignal signal = delivery.signal();
@@ -66,8 +66,8 @@ final class WatchCheck {
   }
 
   /**
-   * Nobody can tell what was between the place where a watch goes on and the origin. Only a new
-   * store has nothing before it, wherever a watch begins.
+   * The events between a watch's resume point and the origin are unknown. Only a new store has no
+   * events before its origin, wherever a watch starts.
    */
   private void checkOrigin() {
     boolean isRestored = origin.revision() > History.Origin.EMPTY.revision();
@@ -75,7 +75,7 @@ final class WatchCheck {
       report.check(Check.R3);
       WatchSignal first = watch.deliveries().get(0).signal();
       if (first instanceof WatchSignal.Events || first instanceof WatchSignal.Progress) {
-        violation(Check.R3, origin.revision(), "was told " + Shown.of(first));
+        violation(Check.R3, origin.revision(), "received " + Shown.of(first));
       }
     }
   }
@@ -94,7 +94,7 @@ final class WatchCheck {
     }
     signal.events().forEach(event -> checkPrevious(event, time));
     if (signal.revision().value() < lastEvent) {
-      violation(Check.W5, lastEvent, "the signal says to cover " + signal.revision() + " alone");
+      violation(Check.W5, lastEvent, "the signal claims to cover " + signal.revision() + " alone");
     }
     cover(signal.revision().value(), Check.W5);
     lastProgress = Math.max(lastProgress, signal.revision().value());
@@ -103,11 +103,11 @@ final class WatchCheck {
   private void checkFilter(long revision, List<Event> events) {
     report.check(Check.W1);
     if (!events.stream().allMatch(watch::wants)) {
-      violation(Check.W1, revision, "did not ask for all of " + Shown.of(events));
+      violation(Check.W1, revision, "did not request all of " + Shown.of(events));
     }
   }
 
-  /** Whether the revision comes where it should. */
+  /** Whether the revision is in order. */
   private boolean checkPlace(long revision, List<Event> events) {
     report.check(Check.W2);
     report.check(Check.W3);
@@ -139,7 +139,8 @@ final class WatchCheck {
     report.check(Check.W7);
     boolean first = lastEvent == 0 && lastProgress == 0;
     if (lastEvent == 0 && revision <= covered) {
-      // A watch from now on may begin with any revision that was the newest while it was made.
+      // A watch without a start revision may start at any revision that was current during its
+      // registration.
       covered = revision - 1;
     }
     cover(revision - 1, first ? Check.W7 : Check.W6);
@@ -147,14 +148,14 @@ final class WatchCheck {
     lastEvent = revision;
   }
 
-  /** All up to {@code revision} should have been told; {@code check} is violated if it is not. */
+  /** Everything up to {@code revision} must have been delivered, or {@code check} is violated. */
   private void cover(long revision, Check check) {
     if (revision <= covered) {
       return;
     }
     Long missed = wanted.higherKey(covered);
     if (missed != null && missed <= revision) {
-      violation(check, missed, "was never told, and should have been before " + revision);
+      violation(check, missed, "was never delivered, and was due before " + revision);
     }
     covered = revision;
   }
@@ -213,13 +214,13 @@ final class WatchCheck {
   private void checkCompacted(long compactRevision, long time) {
     report.check(Check.W10);
     if (!compactions.mayBe(compactRevision, time)) {
-      violation(Check.W10, compactRevision, "nobody compacted there");
+      violation(Check.W10, compactRevision, "no client compacted at that revision");
     }
-    // What a watch from now on begins with is known only once it has told something.
+    // Without a start revision, the start is known only after the first signal.
     boolean notifiedNothing = lastEvent == 0 && lastProgress == 0;
     long next = notifiedNothing ? watch.firstAllowed() : covered + 1;
     if (next >= compactRevision) {
-      violation(Check.W10, compactRevision, "had been told all before " + next);
+      violation(Check.W10, compactRevision, "had received everything before " + next);
     }
   }
 
@@ -227,7 +228,7 @@ final class WatchCheck {
     if (watch.open() && watch.firstRequired() <= newest) {
       report.check(Check.W12);
       if (covered < newest) {
-        violation(Check.W12, newest, "came to " + covered + " alone");
+        violation(Check.W12, newest, "reached " + covered + " alone");
       }
     }
   }

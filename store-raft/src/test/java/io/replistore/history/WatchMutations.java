@@ -18,7 +18,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Watchers that are told something else. */
+/** Mutations that corrupt the signals of watchers. */
 final class WatchMutations {
   private record Place(WatchRecord watch, int index) {
     List<Delivery> deliveries() {
@@ -34,13 +34,13 @@ final class WatchMutations {
 
   static Stream<Mutation> all() {
     return Stream.of(
-        of("a watcher is told of another key", Check.W1, WatchMutations::otherKey),
+        of("a watcher receives an event of another key", Check.W1, WatchMutations::otherKey),
         of("two signals are exchanged", Check.W2, WatchMutations::exchanged)
             .alsoNoticedBy(Check.W5, Check.W6, Check.W7),
         of("two events of a revision are exchanged", Check.W2, WatchMutations::reordered),
-        of("a signal comes twice", Check.W3, WatchMutations::twice),
+        of("a signal is delivered twice", Check.W3, WatchMutations::twice),
         of("a revision is divided", Check.W4, WatchMutations::divided),
-        of("a revision is told in part", Check.W4, WatchMutations::inPart),
+        of("a revision is delivered in part", Check.W4, WatchMutations::inPart),
         of("progress comes before its events", Check.W5, WatchMutations::earlyProgress),
         of("progress goes back", Check.W5, WatchMutations::progressBack),
         of("a signal is lost", Check.W6, WatchMutations::lost),
@@ -50,8 +50,11 @@ final class WatchMutations {
         of("an event has another entry before it", Check.W8, WatchMutations::otherPrevious),
         of("an event has another value", Check.W9, WatchMutations::otherValue),
         of("a watcher is called compacted", Check.W10, WatchMutations::compacted),
-        of("a watcher of the future is told of the past", Check.W11, WatchMutations::notOfFuture),
-        of("a watcher is told no more", Check.W12, WatchMutations::stuck));
+        of(
+            "a watcher of a future revision receives an older event",
+            Check.W11,
+            WatchMutations::notOfFuture),
+        of("a watcher stalls", Check.W12, WatchMutations::stuck));
   }
 
   private static Place place(Histories h, BiPredicate<WatchRecord, Integer> which) {
@@ -215,7 +218,7 @@ final class WatchMutations {
     return later(h, place(h, (watch, i) -> i == 0 && isSingle(watch, i) && watch.isOfFuture()));
   }
 
-  /** The watch was to begin after its first signal. */
+  /** Moves the start revision of the watch beyond its first signal. */
   private static History later(Histories h, Place place) {
     WatchRecord old = place.watch();
     return h.replace(

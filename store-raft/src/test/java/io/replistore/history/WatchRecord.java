@@ -8,7 +8,7 @@ import io.replistore.api.watch.WatchSignal;
 import java.util.List;
 
 /**
- * A watch, and what its listener was told.
+ * A watch, and what its listener received.
  *
  * @param before the revision of the member just before the watch was registered
  * @param after the revision of the member just after that
@@ -24,20 +24,18 @@ public record WatchRecord(
     List<Delivery> deliveries,
     boolean open) {
 
-  /** A signal, and when it came. */
+  /** A signal, and when it arrived. */
   public record Delivery(long time, WatchSignal signal) {}
 
-  /** Makes a record; {@code deliveries} is copied. */
   public WatchRecord {
     deliveries = List.copyOf(deliveries);
   }
 
-  /** The same watch, told something else. */
   public WatchRecord with(List<Delivery> changed) {
     return new WatchRecord(id, incarnation, range, options, before, after, changed, open);
   }
 
-  /** Whether it tells all there is, from the beginning or where it was resumed. */
+  /** Whether it delivers all events, from the beginning or from its resume point. */
   public boolean isWhole() {
     return range.equals(KeyRange.all())
         && options.puts()
@@ -46,7 +44,7 @@ public record WatchRecord(
         && options.start().isPresent();
   }
 
-  /** Where a watch goes on that takes over from this one. */
+  /** The start revision of a watch that resumes this one. */
   public Revision next() {
     long covered = firstRequired() - 1;
     for (Delivery delivery : deliveries) {
@@ -64,17 +62,17 @@ public record WatchRecord(
         && (event.type() == Event.Type.PUT ? options.puts() : options.deletes());
   }
 
-  /** Nothing below this revision may be told. */
+  /** Nothing below this revision may be delivered. */
   long firstAllowed() {
     return options.start().map(revision -> revision.value()).orElse(before + 1);
   }
 
-  /** Everything from this revision on must be told. */
+  /** Everything from this revision on must be delivered. */
   long firstRequired() {
     return options.start().map(revision -> revision.value()).orElse(after + 1);
   }
 
-  /** Whether it was to begin with a revision that did not exist yet. */
+  /** Whether its start revision did not exist yet. */
   boolean isOfFuture() {
     return options.start().isPresent() && firstAllowed() > after + 1;
   }

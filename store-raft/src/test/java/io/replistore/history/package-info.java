@@ -1,10 +1,9 @@
 /**
- * Histories, and what must hold of them: what clients asked for and were told, what watchers saw,
- * and checks that the one follows from the other. Knows the public interfaces alone, so that any
- * store can be checked.
+ * Histories and their checks. A history has the requests and responses of clients and the signals
+ * of watchers. This package uses only the public interfaces, so it can check any store.
  *
- * <p>The truth that everything is compared with is the log of changes, as watches on all keys of
- * all members tell it. Replaying it gives the state after each revision. What clients were told
- * must agree with that state, in an order that agrees with real time.
+ * <p>The reference is the log of changes, as delivered by watches of all keys on all members.
+ * Replaying it gives the state after each revision. Responses must agree with that state, in an
+ * order that agrees with real time.
  */
 package io.replistore.history;

@@ -10,7 +10,7 @@ import io.replistore.history.Tags;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds to lists, if they have not changed since they were read. */
+/** Appends to lists, if they have not changed since they were read. */
 final class AppendClient extends Client {
   private final GrowingLists lists;
 

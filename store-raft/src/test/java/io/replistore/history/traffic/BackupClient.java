@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Makes backups, always into the same file, and restores them. A backup is noted down as what it
- * is: a linearizable read of all keys. So every check of reads is one of backups.
+ * Writes backups, always to the same file, and restores them. A backup is recorded as a
+ * linearizable read of all keys, so every check of reads also checks backups.
  */
 final class BackupClient extends Client {
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -60,11 +60,13 @@ final class BackupClient extends Client {
     Operation made = note(endpoint, all, () -> restored(endpoint, endpoint.backup(file)));
     if (Files.exists(file)) {
       Backup backup = read();
-      assertThat(backup.verify().revision()).as("that of the file").isGreaterThanOrEqualTo(last);
+      assertThat(backup.verify().revision())
+          .as("the revision of the file")
+          .isGreaterThanOrEqualTo(last);
       // A power failure may still undo a backup that was not acknowledged.
       last = made.isOk() ? backup.header().revision() : last;
     } else {
-      assertThat(last).as("the backup that was there").isEqualTo(Revision.ZERO);
+      assertThat(last).as("the previous backup").isEqualTo(Revision.ZERO);
     }
     if (made.isOk()) {
       readPast(endpoint, read());
@@ -77,7 +79,7 @@ final class BackupClient extends Client {
         .note(name(), workload(), endpoint.incarnation(), action, () -> request);
   }
 
-  /** All of it at once, so that it is one file, whatever takes its place meanwhile. */
+  /** Reads the whole file at once, because it may be replaced at any time. */
   private Backup read() {
     try {
       byte[] bytes = Files.readAllBytes(file);
@@ -92,13 +94,13 @@ final class BackupClient extends Client {
         InMemoryStore.restore(
             read(), RestoreOptions::everything, o -> o.ticker(new ManualTicker()))) {
       assertThat(store.status().revision().value())
-          .as("where the restored store goes on")
+          .as("the revision of the restored store")
           .isGreaterThan(traffic().recorder().newestRevision());
       return response(endpoint, made, store.kv().range(KeyRange.all()).keyValues().stream());
     }
   }
 
-  /** A revision of the history that is in it. */
+  /** Reads a historical revision that the backup contains. */
   private void readPast(Endpoint endpoint, Backup backup) {
     BackupHeader header = backup.header();
     long oldest = header.compactRevision().map(Revision::value).orElse(1L);

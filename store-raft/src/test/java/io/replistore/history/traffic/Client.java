@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Asks for one thing after the other, always waiting for the answer. */
+/** Sends one request at a time, and waits for each response. */
 abstract class Client implements Runnable {
   private static final Duration PAUSE_WITHOUT_MEMBER = Duration.ofMillis(20);
   private static final double MOVES_AFTER_FAILURE = 0.3;
@@ -36,10 +36,10 @@ abstract class Client implements Runnable {
     this.context = number;
   }
 
-  /** Tidies up; called when the client has stopped. */
+  /** Cleans up after the client has stopped. */
   void leave() throws IOException {}
 
-  /** One round of what the client does; it may ask several times. */
+  /** One round of the workload, which may send several requests. */
   abstract void step();
 
   final String name() {
@@ -71,7 +71,7 @@ abstract class Client implements Runnable {
     return choices[random.nextInt(choices.length)];
   }
 
-  /** A text that nobody else writes. */
+  /** A unique tag for a value. */
   final String tag() {
     return name() + "-" + ++tags;
   }
@@ -91,7 +91,7 @@ abstract class Client implements Runnable {
       try {
         step();
       } catch (StoreException e) {
-        // What is not asked through the recorder: watches, sessions, locks. The member may be gone.
+        // From calls that bypass the recorder: watches, sessions, locks. The member may be down.
         pause(PAUSE_WITHOUT_MEMBER);
       } catch (RuntimeException | Error e) {
         traffic.recorder().surprise(name(), e);
@@ -108,12 +108,12 @@ abstract class Client implements Runnable {
     burstSteps.set(steps);
   }
 
-  /** Waits, for {@code average} on average. */
+  /** Sleeps for a random time with the mean {@code average}. */
   final void pause(Duration average) {
     LockSupport.parkNanos((long) (random.nextDouble() * 2 * average.toNanos()));
   }
 
-  /** The member that the client asks at present, if it runs. */
+  /** The member that the client currently uses, if it is running. */
   final Optional<Endpoint> endpoint() {
     List<String> names = traffic.members().names();
     return traffic.members().find(names.get(context % names.size()));
@@ -123,7 +123,7 @@ abstract class Client implements Runnable {
     context++;
   }
 
-  /** What came of a request; empty if the member does not run, so that nobody was asked. */
+  /** The recorded operation; empty if the member is down, so that nothing was sent. */
   final Optional<Operation> query(Request request) {
     Optional<Endpoint> endpoint = endpoint();
     if (endpoint.isEmpty()) {
@@ -149,7 +149,7 @@ abstract class Client implements Runnable {
     return query(Op.nested(txn));
   }
 
-  /** The entries that a read answered; empty if it did not. */
+  /** The entries that a read returned; empty if it failed. */
   final Optional<List<KeyValue>> read(Op.Range range) {
     return query(range)
         .filter(Operation::isOk)

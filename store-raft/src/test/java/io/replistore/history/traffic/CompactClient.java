@@ -5,7 +5,9 @@ import io.replistore.history.Outcome;
 import io.replistore.history.Request;
 import java.time.Duration;
 
-/** Compacts what has been noted down already; now and then where it must not. */
+/**
+ * Compacts revisions that are already recorded, and occasionally requests an invalid compaction.
+ */
 final class CompactClient extends Client {
   private static final Duration PAUSE = Duration.ofMillis(40);
   private static final int FUTURE = 1_000_000;

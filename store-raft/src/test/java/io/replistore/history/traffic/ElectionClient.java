@@ -29,20 +29,23 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Stands for election; as leader it proclaims something, then resigns, withdraws or goes on. */
+/**
+ * Campaigns in an election. As the leader it proclaims a value, then resigns, withdraws or
+ * continues.
+ */
 final class ElectionClient extends RecipeClient {
   private static final Directory ELECTION = new Directory("election", "one");
   private static final int ROUNDS = 8;
 
-  /** So long that one who is not told of its turn is noticed. */
+  /** Long enough to detect a waiter that is never notified. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
   ElectionClient(Traffic traffic, String workload, int number) {
     super(traffic, workload, number);
   }
 
-  /** The candidate was told that it leads. */
-  private record Elected(Leadership leadership, long told) {}
+  /** The candidate was notified that it leads. */
+  private record Elected(Leadership leadership, long received) {}
 
   private final class Candidate implements CandidateListener {
     final BlockingQueue<Elected> elected = new LinkedBlockingQueue<>();
@@ -54,7 +57,7 @@ final class ElectionClient extends RecipeClient {
 
     @Override
     public void onRevoked(LossReason reason) {
-      // The leadership says itself that it is not held any more.
+      // The leadership itself reports that it is no longer held.
     }
   }
 
@@ -105,7 +108,7 @@ final class ElectionClient extends RecipeClient {
         query(election);
         Elected elected = await(candidate);
         if (elected != null) {
-          waits.add(new Wait(requested, elected.told()));
+          waits.add(new Wait(requested, elected.received()));
           lead(elected, incarnation, requested);
           requested = now();
           if (chance(0.5) && !traffic().isOver()) {
@@ -119,7 +122,7 @@ final class ElectionClient extends RecipeClient {
     }
   }
 
-  /** One that is patient waits for its turn also in the end, when the others leave. */
+  /** A patient candidate also waits for its turn at the end, when the others leave. */
   private boolean continues(int round, boolean patient, long requested) {
     return patient ? now() - requested < WAIT_MAX.toNanos() : round < ROUNDS && !traffic().isOver();
   }
@@ -139,13 +142,13 @@ final class ElectionClient extends RecipeClient {
       Optional<Leader> leader = election.leader();
       traffic().recorder().sighting(sighting(name(), OptionalLong.of(requested), now(), leader));
     } catch (StoreException e) {
-      // Then nobody knows.
+      // The outcome is unknown.
     }
   }
 
   private void lead(Elected elected, Incarnation incarnation, long requested) {
     Leadership leadership = elected.leadership();
-    long until = elected.told();
+    long until = elected.received();
     for (int i = random().nextInt(3); i >= 0; i--) {
       long now = now();
       until = leadership.isHeld() ? now : until;
@@ -159,7 +162,7 @@ final class ElectionClient extends RecipeClient {
                   key(leadership),
                   leadership.token().value(),
                   requested,
-                  elected.told(),
+                  elected.received(),
                   until));
       proclaim(leadership);
       pause(traffic().options().pause());
@@ -180,7 +183,7 @@ final class ElectionClient extends RecipeClient {
     } catch (IndeterminateException e) {
       how = How.UNKNOWN;
     } catch (StoreException e) {
-      how = How.REFUSED;
+      how = How.REJECTED;
     }
     traffic()
         .recorder()

@@ -18,8 +18,8 @@ import java.util.concurrent.Callable;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * The end of a run, when clients have stopped and members are left alone: all keys on leases go,
- * every member and every watch comes to the newest revision.
+ * The end of a run, after clients and faults have stopped: all leases expire, and every member and
+ * watch reaches the newest revision.
  */
 public final class Ending {
   private static final Duration POLL = Duration.ofMillis(100);
@@ -30,8 +30,7 @@ public final class Ending {
   private final Duration timeout;
 
   /**
-   * @param timeout how long to wait for each thing; what has not come then is left to the checks,
-   *     which will not accept it
+   * @param timeout the limit of each wait; whatever is still missing then fails the checks
    */
   public Ending(Members members, Recorder recorder, WholeWatches wholeWatches, Duration timeout) {
     this.members = members;
@@ -40,12 +39,12 @@ public final class Ending {
     this.timeout = timeout;
   }
 
-  /** Waits, then notes down what the members hold. */
+  /** Waits, then records the state of the members. */
   public void conclude(String phase) {
     conclude(phase, Neighbors.NONE);
   }
 
-  /** The same, while other clients may still hold leases. */
+  /** Concludes a run in which other clients may still hold leases. */
   public void conclude(String phase, Neighbors neighbors) {
     awaitOrResume("no key on a lease", () -> !hasKeysOnLeases(neighbors));
     long newest = newestRevision();
@@ -57,7 +56,7 @@ public final class Ending {
           .filter(endpoint -> endpoint.revision() >= newest)
           .ifPresent(endpoint -> ends.put(name, endpoint.end()));
     }
-    awaitOrResume("all watches at " + newest, () -> watchesHaveComeTo(newest));
+    awaitOrResume("all watches at " + newest, () -> watchesHaveReached(newest));
     recorder.end(new End(phase, recorder.now(), newest, ends, members.names()));
   }
 
@@ -65,13 +64,13 @@ public final class Ending {
     try {
       await(what).atMost(timeout).pollDelay(Duration.ZERO).pollInterval(POLL).until(condition);
     } catch (ConditionTimeoutException e) {
-      recorder.surprise("did not come to pass: " + what, e);
+      recorder.surprise("timed out waiting for: " + what, e);
     }
   }
 
   private RangeResult readAll() {
     Operation[] last = new Operation[1];
-    // Without it there is nothing to check, so it may take as long as a busy machine needs.
+    // Nothing can be checked without this read, so it may take as long as a busy machine needs.
     await("a read of everything")
         .pollDelay(Duration.ZERO)
         .pollInterval(POLL)
@@ -114,7 +113,7 @@ public final class Ending {
     }
   }
 
-  private boolean watchesHaveComeTo(long revision) {
+  private boolean watchesHaveReached(long revision) {
     wholeWatches.refresh();
     boolean all = true;
     for (OpenWatch watch : recorder.openWatches()) {

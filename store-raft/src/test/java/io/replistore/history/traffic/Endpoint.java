@@ -16,19 +16,18 @@ import java.util.Optional;
 
 /** One member, from when it was opened until it is closed or killed. */
 public interface Endpoint {
-  /** Which one. */
   Incarnation incarnation();
 
-  /** Carries out a request; throws what the store throws. */
+  /** Executes a request, and throws what the store throws. */
   Result execute(Request request, Duration timeout);
 
-  /** Its newest revision, by its own local knowledge. */
+  /** The newest revision that this member has applied. */
   long revision();
 
-  /** Watches. The listener may be called before this returns. */
+  /** Opens a watch. The listener may be called before this returns. */
   Watching watch(KeyRange range, WatchOptions options, WatchListener listener);
 
-  /** Its locks and elections; empty if they cannot be used through this. */
+  /** The member's recipes; empty if this endpoint does not support them. */
   default Optional<Coordination> coordination() {
     return Optional.empty();
   }
@@ -41,20 +40,19 @@ public interface Endpoint {
     client.run();
   }
 
-  /** Makes a backup of it. */
   Header backup(Path file);
 
-  /** What a client wrote, for the value that a backup has. */
+  /** Converts a value in a backup to the value that the client wrote. */
   default Bytes written(Bytes stored) {
     return stored;
   }
 
-  /** What it holds at its newest revision, by its own local knowledge. */
+  /** The member's local state at its newest revision. */
   MemberEnd end();
 
   /** A watch that is running. */
   interface Watching extends AutoCloseable {
-    /** Asks for a sign that everything until now has been told. */
+    /** Requests a progress notification. */
     void requestProgress();
 
     @Override

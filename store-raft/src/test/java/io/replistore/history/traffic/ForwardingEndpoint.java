@@ -13,11 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Passes everything on, but for what is overridden. */
+/** Delegates every method that a subclass does not override. */
 public class ForwardingEndpoint implements Endpoint {
   private final Endpoint target;
 
-  /** Passes everything on to {@code target}. */
   public ForwardingEndpoint(Endpoint target) {
     this.target = target;
   }

@@ -13,7 +13,7 @@ import io.replistore.history.Tags;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds to the lists of {@link AppendClient}, by compare-and-set in a key space. */
+/** Appends to the lists of {@link AppendClient}, by compare-and-set in a key space. */
 final class KeySpaceClient extends RecipeClient {
   private final GrowingLists lists;
 

@@ -75,7 +75,7 @@ final class LeaseClient extends Client {
     }
   }
 
-  /** Looks at the keys until they are gone, or for no longer. */
+  /** Polls the keys until they are deleted, up to a limit. */
   private void awaitEnd(Lease lease) {
     Duration between = lease.ttl().dividedBy(10);
     for (int i = 0; i < CHECKS_MAX && !traffic().isOver(); i++) {

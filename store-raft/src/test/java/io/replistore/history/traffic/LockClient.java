@@ -21,14 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes a lock, writes under its guard while it holds it, gives it back or loses it. */
+/** Acquires a lock, writes under its guard, and then releases or loses it. */
 final class LockClient extends RecipeClient {
   private static final Directory LOCK = new Directory("lock", "one");
   private static final String GUARDED_KEY = LockHistory.GUARDED + LOCK.name();
   private static final int LOCKS_PER_SESSION = 3;
   private static final int WRITES_MAX = 4;
 
-  /** So long that one who is not told of its turn is noticed. */
+  /** Long enough to detect a waiter that is never notified. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
   LockClient(Traffic traffic, String workload, int number) {
@@ -73,7 +73,7 @@ final class LockClient extends RecipeClient {
           .recorder()
           .holding(
               new Holding(name(), incarnation, LOCK, key(held), token, requested, reported, until));
-      // Also if it is not held any more: then it is refused.
+      // Also if the lock is no longer held, in which case the write is rejected.
       String value = Tags.value(tag(), String.valueOf(token));
       query(TxnRequest.when(held.guard()).then(Op.put(GUARDED_KEY, value)));
       pause(traffic().options().pause());

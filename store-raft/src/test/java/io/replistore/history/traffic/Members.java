@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** The members of a cluster, as clients see them. */
 public interface Members {
-  /** All names, whether they run or not. */
+  /** The names of all members, running or not. */
   List<String> names();
 
   /** The member of that name, if it runs. */

@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 
-/** A watch whose signals are noted down. */
+/** A watch whose signals are recorded. */
 public final class OpenWatch {
   private final String id;
   private final Endpoint endpoint;
@@ -61,54 +61,49 @@ public final class OpenWatch {
     return watching != null;
   }
 
-  /** Who is watched. */
   public Endpoint endpoint() {
     return endpoint;
   }
 
-  /** What is watched. */
   public KeyRange range() {
     return range;
   }
 
-  /** How it is watched. */
   public WatchOptions options() {
     return options;
   }
 
-  /** Up to which revision all was told; zero if nothing was told yet. */
+  /** The revision up to which everything was delivered; zero before the first signal. */
   public long covered() {
     return covered;
   }
 
-  /** Where a watch goes on that takes over from this one. */
+  /** The start revision of a watch that resumes this one. */
   public Revision resumeFrom() {
     long first = options.start().map(Revision::value).orElse(before + 1);
     return Revision.of(Math.max(first, covered + 1));
   }
 
-  /** Whether it has ended, by itself or otherwise. */
+  /** Whether the watch has ended, for any reason. */
   public boolean isEnded() {
     return ended;
   }
 
-  /** Whether what it needed was compacted, and the oldest revision that is left then. */
+  /** The oldest remaining revision, if the watch has ended as compacted. */
   public Optional<Revision> compacted() {
     return compacted;
   }
 
-  /** Asks for a sign that everything until now has been told. */
   public void requestProgress() {
     watching.requestProgress();
   }
 
-  /** Ends it. */
   public void close() {
     ended = true;
     watching.close();
   }
 
-  /** Says that the member is gone, and with it the watch. */
+  /** Marks the watch as ended because its member is down. */
   public void lost() {
     ended = true;
   }

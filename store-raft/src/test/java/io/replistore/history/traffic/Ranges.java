@@ -6,7 +6,7 @@ import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.Sort;
 import java.util.Random;
 
-/** Ranges of keys, and ways to read them, by chance. */
+/** Random key ranges and read options. */
 final class Ranges {
   static final RangeOptions DEFAULT = RangeOptions.DEFAULT;
 
@@ -33,7 +33,7 @@ final class Ranges {
     return KeyRange.single(TxnClient.PUTS + random.nextInt(TxnClient.KEYS));
   }
 
-  /** How much of a range, in which order. */
+  /** Random limit and sort options. */
   static RangeOptions shape(Random random, long newest) {
     RangeOptions options = DEFAULT;
     if (random.nextDouble() < 0.3) {

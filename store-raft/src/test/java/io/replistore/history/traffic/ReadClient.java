@@ -12,7 +12,7 @@ import io.replistore.history.Request;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads: now, locally, of the past, of the future, page by page. */
+/** Linearizable, serializable, historical, future and paginated reads. */
 final class ReadClient extends Client {
   private static final int PAST_MAX = 60;
   private static final int FUTURE = 1_000_000;

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Uses a recipe, each time at another member. */
+/** Uses a recipe, each time on another member. */
 abstract class RecipeClient extends Client {
   private static final Duration PAUSE_WITHOUT_RECIPES = Duration.ofMillis(100);
 
@@ -43,10 +43,10 @@ abstract class RecipeClient extends Client {
   abstract void use(Incarnation incarnation, Coordination recipes);
 
   /**
-   * Changes something by a recipe, and notes it down as the transaction that it comes to.
+   * Writes through a recipe, and records the equivalent transaction.
    *
-   * @param change gives the revision
-   * @param puts all that it writes, in order; complete when {@code change} has ended
+   * @param change returns the revision
+   * @param puts all of its puts, in order; complete when {@code change} has returned
    */
   final void change(Incarnation incarnation, Supplier<Revision> change, List<Op> puts) {
     traffic()

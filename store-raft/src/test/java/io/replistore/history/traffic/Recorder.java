@@ -43,7 +43,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Notes down what happens, by one clock. For use by many threads. */
+/** Records a history with a single clock. Thread-safe. */
 public final class Recorder {
   private static final Outcome KILLED =
       new Outcome.Unknown(Optional.empty(), "the client was killed during the request");
@@ -65,7 +65,7 @@ public final class Recorder {
   private final Collection<Proclamation> proclamations = new ConcurrentLinkedQueue<>();
   private final Collection<String> surprises = new ConcurrentLinkedQueue<>();
 
-  /** Records by this JVM's monotonic clock. */
+  /** Uses this JVM's monotonic clock. */
   public Recorder() {
     this(System::nanoTime);
   }
@@ -76,7 +76,7 @@ public final class Recorder {
     began = clock.getAsLong();
   }
 
-  /** Begins with {@code entries}, the state of a store that is compacted at {@code at}. */
+  /** Sets the origin to {@code entries}, the state of a store that is compacted at {@code at}. */
   public void beginAt(Endpoint endpoint, Header at, List<KeyValue> entries) {
     origin = new Origin(at.revision().value(), entries);
     newestRevision.set(origin.revision());
@@ -84,8 +84,8 @@ public final class Recorder {
   }
 
   /**
-   * Begins with what a store has that was just restored, and was opened after this was made: it
-   * counts as compacted at its revision, and its leases have begun anew.
+   * Sets the origin to the state of a restored store that was opened after this recorder was
+   * created. It counts as compacted at its revision, and the TTLs of its leases have restarted.
    */
   public void beginWith(StoreEndpoint restored) {
     RangeResult all = restored.store().kv().range(KeyRange.all());
@@ -117,22 +117,21 @@ public final class Recorder {
             new Outcome.Ok(result)));
   }
 
-  /** What the store begins with. */
   Origin origin() {
     return origin;
   }
 
-  /** Nanoseconds since the beginning. */
+  /** Nanoseconds since the start of the run. */
   public long now() {
     return clock.getAsLong() - began;
   }
 
-  /** The newest revision that anybody was told of. */
+  /** The newest revision that any client has seen. */
   public long newestRevision() {
     return newestRevision.get();
   }
 
-  /** How many operations were carried out and answered. */
+  /** The number of successful operations. */
   public int responded() {
     return responded.get();
   }
@@ -142,7 +141,7 @@ public final class Recorder {
     return !holdings.isEmpty();
   }
 
-  /** Asks a member for something, and notes down what came of it. */
+  /** Sends a request to a member, and records the outcome. */
   public Operation query(
       String client, String workload, Endpoint endpoint, Request request, Duration timeout) {
     return note(
@@ -154,9 +153,9 @@ public final class Recorder {
   }
 
   /**
-   * Does something that asks a member, and notes down what came of it.
+   * Runs an action that calls a member, and records the outcome.
    *
-   * @param request what it comes to, which is known when it is over
+   * @param request the equivalent request, which is known once the action has ended
    */
   Operation note(
       String client,
@@ -192,7 +191,7 @@ public final class Recorder {
     } catch (StoreException e) {
       return new Outcome.Rejected(reason(e), e.toString());
     } catch (RuntimeException e) {
-      surprise(client + " asked for " + request.get(), e);
+      surprise(client + " requested " + request.get(), e);
       return new Outcome.Unknown(Optional.empty(), e.toString());
     }
   }
@@ -207,7 +206,7 @@ public final class Recorder {
     return e instanceof LeaseNotFoundException ? Reason.LEASE_NOT_FOUND : Reason.OTHER;
   }
 
-  /** Watches, and notes down what is told. */
+  /** Opens a watch, and records its signals. */
   public OpenWatch watch(Endpoint endpoint, KeyRange range, WatchOptions options) {
     OpenWatch watch =
         new OpenWatch("w" + ids.incrementAndGet(), endpoint, range, options, this::now);
@@ -216,17 +215,17 @@ public final class Recorder {
     return watch;
   }
 
-  /** Watches what {@code before} has watched, from where it was on. */
+  /** Resumes the watch {@code before} where it stopped. */
   public OpenWatch resume(Endpoint endpoint, WatchRecord before) {
     return watch(endpoint, before.range(), before.options().from(before.next()));
   }
 
-  /** Says that a member is gone, and its watches with it. */
+  /** Marks the watches of a member as ended because it is down. */
   public void lost(Endpoint endpoint) {
     watches.stream().filter(watch -> watch.endpoint() == endpoint).forEach(OpenWatch::lost);
   }
 
-  /** Does something to the members that may hinder them. */
+  /** Injects a fault, and records its duration. */
   public void disturb(String what, Runnable action) {
     long from = now();
     try {
@@ -236,7 +235,7 @@ public final class Recorder {
     }
   }
 
-  /** Notes down something that should not happen. */
+  /** Records an unexpected error. */
   public void surprise(String what, Throwable thrown) {
     java.io.StringWriter trace = new java.io.StringWriter();
     thrown.printStackTrace(new java.io.PrintWriter(trace));
@@ -260,7 +259,7 @@ public final class Recorder {
     proclamations.add(proclamation);
   }
 
-  /** Notes down what the members hold. */
+  /** Records the state of the members. */
   public void end(End end) {
     ends.add(end);
   }

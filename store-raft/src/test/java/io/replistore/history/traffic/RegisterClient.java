@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Reads and writes single keys, each only so often that all orders can be tried. */
+/**
+ * Reads and writes single keys, with few enough operations per key for the linearizability search.
+ */
 final class RegisterClient extends Client {
   private final Registers registers;
 
@@ -25,7 +27,7 @@ final class RegisterClient extends Client {
     this.registers = traffic.shared(Registers.class, Registers::new);
   }
 
-  /** The keys in use, and what was seen in them last. */
+  /** The keys in use, and their last observed values. */
   static final class Registers {
     static final String PREFIX = "reg/";
 

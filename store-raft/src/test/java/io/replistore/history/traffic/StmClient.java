@@ -34,7 +34,7 @@ final class StmClient extends RecipeClient {
                 .stm()
                 .run(
                     tx -> {
-                      written.clear(); // of a run that was in vain
+                      written.clear(); // of an attempt that conflicted
                       written.addAll(add(tx, accounts, String.valueOf(from), tag, -amount));
                       written.addAll(add(tx, accounts, String.valueOf(to), tag, amount));
                     })
@@ -42,7 +42,7 @@ final class StmClient extends RecipeClient {
         written);
   }
 
-  /** Changes an account, unless it has not been opened; what was written. */
+  /** Changes an account if it exists, and returns what was written. */
   private static List<Op> add(
       StmContext tx, KeySpace<String, String> accounts, String account, String tag, int amount) {
     Optional<String> before = tx.get(accounts, account);

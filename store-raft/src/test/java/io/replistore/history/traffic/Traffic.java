@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Clients at work, and what they share. */
+/** The running clients, and their shared state. */
 public final class Traffic {
   private final Members members;
   private final Recorder recorder;
@@ -19,7 +19,7 @@ public final class Traffic {
   private final AtomicLong compacted = new AtomicLong();
   private final WholeWatches wholeWatches;
 
-  /** Clients of these members; none works yet. */
+  /** Starts no client yet. */
   public Traffic(
       Members members, Recorder recorder, WholeWatches wholeWatches, TrafficOptions options) {
     this.members = members;
@@ -28,7 +28,7 @@ public final class Traffic {
     this.options = options;
   }
 
-  /** Lets the clients of a workload begin; all that they choose follows from the seed. */
+  /** Starts the clients of a workload. The seed determines all their choices. */
   public void start(Workload workload, int clients) {
     for (int i = 0; i < clients; i++) {
       Client client = workload.client(this, i);
@@ -47,7 +47,7 @@ public final class Traffic {
         });
   }
 
-  /** Lets every client finish what it is about, and waits for that. */
+  /** Lets every client finish its current step, and waits for that. */
   public void stop() throws InterruptedException {
     over.set(true);
     for (Thread thread : threads.values()) {
@@ -75,18 +75,18 @@ public final class Traffic {
     return options.leaseTtl();
   }
 
-  /** What clients of a workload share, made by the first that asks. */
+  /** The state that the clients of a workload share, created on first use. */
   @SuppressWarnings("unchecked")
   <T> T shared(Class<T> type, java.util.function.Supplier<T> made) {
     return (T) shared.computeIfAbsent(type.getName(), name -> made.get());
   }
 
-  /** Up to which revision the log has been noted down, by one member at least. */
+  /** The revision up to which at least one member's watch has recorded the log. */
   long logged() {
     return wholeWatches.covered();
   }
 
-  /** The highest revision that somebody tried to compact at. */
+  /** The highest revision at which a compaction was requested. */
   AtomicLong compacted() {
     return compacted;
   }

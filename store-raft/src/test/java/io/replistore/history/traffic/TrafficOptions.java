@@ -3,11 +3,11 @@ package io.replistore.history.traffic;
 import java.time.Duration;
 
 /**
- * How clients work.
+ * Options of the clients.
  *
- * @param seed what they choose follows from it
- * @param timeout how long a request may take
- * @param pause how long a client waits between two requests, on average
- * @param leaseTtl the shortest time to live of leases
+ * @param seed determines their random choices
+ * @param timeout of each request
+ * @param pause the mean time between two requests of a client
+ * @param leaseTtl the minimum TTL of leases
  */
 public record TrafficOptions(long seed, Duration timeout, Duration pause, Duration leaseTtl) {}

@@ -21,14 +21,14 @@ final class TxnClient extends Client {
   /** Keys that transactions put. */
   static final String PUTS = "txn/";
 
-  /** Keys that transactions delete. No transaction does both to one key: that is refused. */
+  /** Keys that transactions delete. Putting and deleting the same key would be rejected. */
   static final String DELETES = "del/";
 
   static final int KEYS = 8;
 
   private final Seen seen;
 
-  /** What was read last. */
+  /** The most recently read entries. */
   static final class Seen {
     final Map<String, KeyValue> entries = new ConcurrentHashMap<>();
   }
@@ -93,7 +93,7 @@ final class TxnClient extends Client {
     };
   }
 
-  /** Operations that put none of the keys in {@code used}, and note down there what they put. */
+  /** Operations that put none of the keys in {@code used}, and add the keys that they put to it. */
   private List<Op> ops(String tag, boolean outermost, Set<String> used) {
     List<Op> ops = new ArrayList<>();
     boolean deletes = false;
@@ -114,7 +114,7 @@ final class TxnClient extends Client {
       }
     }
     if (deletes) {
-      // So that the log tells whose deletes these are.
+      // Lets the checks attribute these deletes to this transaction.
       String own = PUTS + "of-" + name() + (outermost ? "" : "-nested-" + used.size());
       used.add(own);
       ops.add(put(own, tag));

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Watches from now, from the past and from the future on, and where others have stopped. */
+/** Watches from current, past and future revisions, and resumes ended watches. */
 final class WatchClient extends Client {
   private static final int OPEN_MAX = 8;
   private static final int FUTURE_MAX = 60;
@@ -73,7 +73,7 @@ final class WatchClient extends Client {
     return options.from(Revision.of(newest + 1 + random().nextInt(FUTURE_MAX)));
   }
 
-  /** Perhaps at another member. */
+  /** Possibly on another member. */
   private void resume(Endpoint endpoint, OpenWatch watch) {
     KeyRange range = watch.range();
     open.add(traffic().recorder().watch(endpoint, range, watch.options().from(watch.resumeFrom())));

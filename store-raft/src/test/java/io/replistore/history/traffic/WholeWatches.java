@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A watch of all keys at each member, from the first revision on. It goes on where it was when a
- * member is opened again; where that is compacted, it begins with what is left.
+ * A watch of all keys on each member, from the first revision. It resumes when a member is
+ * reopened, or restarts at the oldest remaining revision if its position was compacted.
  */
 public final class WholeWatches {
   private static final Duration PROGRESS = Duration.ofMillis(100);
@@ -19,7 +19,6 @@ public final class WholeWatches {
   private final Duration progress;
   private final Map<String, OpenWatch> watches = new ConcurrentHashMap<>();
 
-  /** Without a watch yet. */
   public WholeWatches(Recorder recorder) {
     this(recorder, PROGRESS);
   }
@@ -30,7 +29,7 @@ public final class WholeWatches {
     this.progress = progress;
   }
 
-  /** A member was opened. */
+  /** Starts or resumes the watch of a member that was opened. */
   public void opened(Endpoint endpoint) {
     OpenWatch before = watches.get(endpoint.incarnation().member());
     open(
@@ -42,18 +41,18 @@ public final class WholeWatches {
     watches.put(endpoint.incarnation().member(), recorder.watch(endpoint, KeyRange.all(), options));
   }
 
-  /** Begins anew where a watch was told that it had come too late. */
+  /** Restarts the watches that have ended as compacted. */
   public void refresh() {
     for (OpenWatch watch : watches.values()) {
       try {
         watch.compacted().ifPresent(revision -> open(watch.endpoint(), revision));
       } catch (StoreException e) {
-        // The member is gone, and gets a new watch when it is opened again.
+        // The member is down, and gets a new watch when it is reopened.
       }
     }
   }
 
-  /** Up to which revision the log has been noted down, by one member at least. */
+  /** The revision up to which at least one member's watch has recorded the log. */
   long covered() {
     return watches.values().stream().mapToLong(OpenWatch::covered).max().orElse(0);
   }

@@ -8,7 +8,7 @@ public enum Workload {
   TXN(TxnClient::new),
   /** Lists that only grow. */
   APPEND(AppendClient::new),
-  /** Accounts, between which money goes back and forth. */
+  /** Transfers between accounts. */
   BANK(BankClient::new),
   /** The same accounts, by transactional memory. */
   STM(StmClient::new),
@@ -18,15 +18,12 @@ public enum Workload {
   READS(ReadClient::new),
   /** Watches of all kinds. */
   WATCH(WatchClient::new),
-  /** Compactions. */
   COMPACT(CompactClient::new),
-  /** Leases. */
   LEASE(LeaseClient::new),
   /** Backups, which are restored. */
   BACKUP(BackupClient::new),
-  /** Locks, and writes that need them. */
+  /** Locks, and writes that they guard. */
   LOCK(LockClient::new),
-  /** Elections. */
   ELECTION(ElectionClient::new);
 
   private interface Factory {

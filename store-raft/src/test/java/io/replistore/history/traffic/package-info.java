@@ -1,5 +1,5 @@
 /**
- * Clients that ask a store for all that it can do, and note down what they asked for and were told.
- * Everything that they choose follows from a seed; when it happens does not.
+ * Clients that exercise all features of a store, and record their requests and responses. A seed
+ * determines their choices, but not their timing.
  */
 package io.replistore.history.traffic;

@@ -32,7 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers and signals as {@link FaultDriver} gives them. */
+/** Parses the responses and signals that {@link FaultDriver} prints. */
 final class AnswerLine {
   private final MemberId member;
 
@@ -40,7 +40,7 @@ final class AnswerLine {
     this.member = MemberId.of(member);
   }
 
-  /** The answer, or an exception of the class that the store threw. */
+  /** Returns the result, or throws an exception of the class that the store threw. */
   Result result(Request request, JsonNode line) {
     if (line.has("error")) {
       throw exception(line);

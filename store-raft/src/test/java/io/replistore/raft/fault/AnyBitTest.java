@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One bit, anywhere in the directory of a member that is closed: when it is opened again, it either
- * says that something is damaged, or has all the right data. A few by default, {@code
- * -Dreplistore.full=true} tries thousands; a failure tells its seed, and {@code
- * -Dreplistore.seed=42} tries just that one.
+ * Flips one bit anywhere in the directory of a closed member. When it is reopened, it either
+ * reports corruption or has the correct data. Runs a few seeds by default, and thousands with
+ * {@code -Dreplistore.full=true}. A failure prints its seed, which {@code -Dreplistore.seed=42}
+ * repeats.
  */
 class AnyBitTest {
   private static final int SEEDS = Boolean.getBoolean("replistore.full") ? 5_000 : 20;
@@ -36,7 +36,7 @@ class AnyBitTest {
 
   @Test
   @Tag("slow")
-  void open_anyBitIsFlipped_isNoticedOrDoesNotMatter() throws IOException {
+  void open_anyBitIsFlipped_isDetectedOrHarmless() throws IOException {
     Long one = Long.getLong("replistore.seed");
     try (TestCluster cluster =
         TestCluster.open(
@@ -66,7 +66,7 @@ class AnyBitTest {
     }
   }
 
-  /** A member that is closed, with a bit of everything in its directory. */
+  /** Leaves a closed member with every kind of file in its directory. */
   private static TestMember fill(TestCluster cluster) {
     for (int i = 0; i < 60; i++) {
       cluster.leader().store().kv().put("/key-" + i % 7, "value " + i);

@@ -24,11 +24,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The recipes of the store, on the leases of the clients. Clients know a recipe by a name under
- * which its keys lie, so each has a namespace of its own.
+ * The store's recipes, on leases that clients own. Clients identify a recipe by the prefix of its
+ * keys, so each recipe has its own namespace.
  */
 final class ClientRecipes {
-  /** The recipe in its namespace. */
+  /** The name of the only recipe in a namespace. */
   static final String ONLY = "only";
 
   private final ReplicatedStore store;
@@ -78,14 +78,15 @@ final class ClientRecipes {
     };
   }
 
-  /** What the keys of the recipes of that name begin with. */
+  /** The key prefix of the recipes with that name. */
   static String directory(String name) {
     return name + "/";
   }
 
   /**
-   * How clients see a key. They take all keys in the directory of a recipe for those who hold or
-   * wait. A session has one more, which is shown right behind that directory, in the same order.
+   * A key as clients see it. They treat every key in a recipe's directory as a holder or waiter. A
+   * session has one additional key, which is shown directly after that directory to preserve the
+   * order.
    */
   static String shown(String key) {
     return key.replace("//coordination/session/", "0session/");

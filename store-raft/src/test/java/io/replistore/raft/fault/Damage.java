@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** What disks do to files: in place, so that whoever has them open sees it too. */
+/** Corrupts files in place, so that processes which have them open see the damage too. */
 final class Damage {
   private Damage() {}
 
-  /** Content that is not compressed, and so lies in the files as it is. */
+  /** Content that does not compress, and so appears verbatim in the files. */
   static byte[] incompressible(int length) {
     byte[] bytes = new byte[length];
     new Random(length).nextBytes(bytes);
@@ -34,7 +34,7 @@ final class Damage {
     throw new AssertionError("no file below " + root + " holds it");
   }
 
-  /** Flips any bit of any file below {@code root}, small or large; says which. */
+  /** Flips a random bit of a random file below {@code root}, and returns a description. */
   static String flipAnyBit(Path root, Random random) {
     List<Path> files =
         filesBelow(root).stream().filter(file -> file.toFile().length() > 0).toList();
@@ -56,7 +56,7 @@ final class Damage {
     }
   }
 
-  /** Cuts the last {@code bytes} off the newest file below {@code root} that ends so. */
+  /** Truncates by {@code bytes} the newest file below {@code root} that has the given suffix. */
   static void cutTail(Path root, String suffix, int bytes) {
     Path newest =
         filesBelow(root).stream()

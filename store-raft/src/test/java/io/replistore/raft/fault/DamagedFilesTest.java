@@ -29,15 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Files of one member that are not as it wrote them. It must notice, and stop itself rather than
- * answer wrongly; the others go on.
+ * The files of one member are corrupted. It must detect that and stop rather than return wrong
+ * data, while the others continue.
  */
 @Tag("slow")
 class DamagedFilesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Bytes KEY = Bytes.utf8("/damaged");
 
-  /** Longer than what is kept beside the index, so it is there once. */
+  /** Too long to be stored inline with the index, so it is stored once. */
   private static final byte[] VALUE = Damage.incompressible(3_000);
 
   @TempDir Path directory;
@@ -64,7 +64,7 @@ class DamagedFilesTest {
     return directory.resolve(member.name()).resolve(name);
   }
 
-  /** One that has just been opened may not be ready for it yet. */
+  /** A member that was just opened may not be ready to lead yet. */
   private void lead(TestMember member) {
     MemberId id = MemberId.of(member.name());
     await()
@@ -128,7 +128,7 @@ class DamagedFilesTest {
   }
 
   @Test
-  void snapshot_dataIsDamaged_stopsTheMemberBeforeOthersGetIt() {
+  void snapshot_dataIsDamaged_stopsTheMemberBeforeItIsSent() {
     open(30);
     putMany(cluster.leader(), 40);
     TestMember damaged = cluster.leader();
@@ -153,7 +153,7 @@ class DamagedFilesTest {
     }
   }
 
-  /** In the write-ahead file of the log, or in a table, to which that becomes with a start. */
+  /** The damage is in the log's write-ahead file, or in the table that a restart flushes it to. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void open_logIsDamaged_isRejected(boolean inTable) {
@@ -172,9 +172,9 @@ class DamagedFilesTest {
     assertOthersServe(damaged);
   }
 
-  /** A member that was away needs the entry that the leader cannot read any more. */
+  /** A lagging follower needs the entry that the leader can no longer read. */
   @Test
-  void send_logIsDamaged_anotherOneLeads() {
+  void send_logIsDamaged_anotherMemberLeads() {
     open(100_000);
     TestMember away = follower();
     away.stop();
@@ -195,7 +195,7 @@ class DamagedFilesTest {
   }
 
   @Test
-  void send_snapshotIsDamaged_anotherOneLeadsAndSendsItsOwn() {
+  void send_snapshotIsDamaged_anotherMemberLeadsAndSendsItsOwn() {
     open(30);
     TestMember empty = follower();
     empty.stop();
@@ -212,8 +212,8 @@ class DamagedFilesTest {
   }
 
   /**
-   * Until {@code leader} has cut its log, and no further snapshot is under way or soon due. That
-   * one would share the damaged file, and the leader would stop when it has checked it.
+   * Waits until {@code leader} has truncated its log, and no further snapshot is running or nearly
+   * due. Such a snapshot would share the damaged file, and verifying it would stop the leader.
    */
   private void awaitFreshSnapshot(TestMember leader, int snapshotEntries) {
     await()
@@ -247,10 +247,10 @@ class DamagedFilesTest {
     assertOthersServe(damaged);
   }
 
-  /** As a disk leaves it that has only said that it had written. */
+  /** As left by a disk that acknowledged writes without persisting them. */
   @ParameterizedTest
   @ValueSource(ints = {1, 5_000})
-  void open_tailOfTheLogIsGone_isRejected(int bytes) {
+  void open_logTailIsMissing_isRejected(int bytes) {
     open(100_000);
     putMany(cluster.leader(), 100);
     cluster.awaitConverged(); // so it knows that all of that is committed

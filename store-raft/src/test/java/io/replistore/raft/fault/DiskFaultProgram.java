@@ -13,19 +13,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What {@link DiskFaultTest} has run where disks can fail. */
+/** The program that {@link DiskFaultTest} runs in a JVM with disk fault injection. */
 final class DiskFaultProgram {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int WRITES = 300;
 
   private DiskFaultProgram() {}
 
-  /** Has a disk lie or stand still, or runs the traffic of a seed. */
+  /** Makes a disk skip syncs or stall, or runs the traffic of a seed. */
   public static void main(String[] arguments) {
     try {
       Path directory = Path.of(arguments[0]);
       switch (arguments[1]) {
-        case "lies" -> losePowerOfALiar(directory);
+        case "lies" -> losePowerAfterSkippedSyncs(directory);
         case "stands-still" -> stall(directory);
         default ->
             runTraffic(directory, Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
@@ -51,10 +51,10 @@ final class DiskFaultProgram {
   }
 
   /**
-   * One disk says that it has written, and the power of that machine goes. The member either knows
-   * that something is missing, or gets it from the others, who have it.
+   * One disk acknowledges syncs without persisting, and its machine loses power. The member either
+   * detects the loss, or gets the missing data from its peers.
    */
-  private static void losePowerOfALiar(Path directory) throws IOException {
+  private static void losePowerAfterSkippedSyncs(Path directory) throws IOException {
     DiskFaults disks = DiskFaults.ofThisProcess();
     Path cluster = directory.resolve("cluster");
     try (LoopDisk disk = LoopDisk.create(directory.resolve("image"), cluster.resolve("c"));
@@ -91,7 +91,7 @@ final class DiskFaultProgram {
     }
   }
 
-  /** The others could commit without the disk of their leader, until its memory is full. */
+  /** The followers could commit without the leader's disk, until the leader's memory is full. */
   private static void stall(Path directory) throws IOException {
     Path cluster = directory.resolve("cluster");
     try (TestCluster members = TestCluster.open(o -> o.directory(cluster).patience(TIMEOUT))) {

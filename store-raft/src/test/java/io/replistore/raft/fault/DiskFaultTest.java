@@ -16,9 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Disks that fail to sync, take long for it, are full, or lie. Where there is a C compiler; a short
- * run by default, {@code -Dreplistore.full=true} does all, and {@code -Dreplistore.seed=42} runs
- * just that seed.
+ * Disks whose syncs fail, are slow or are skipped, and full disks. Needs a C compiler. The default
+ * run is short; {@code -Dreplistore.full=true} runs everything, and {@code -Dreplistore.seed=42}
+ * only that seed.
  */
 @Tag("slow")
 class DiskFaultTest {
@@ -46,7 +46,7 @@ class DiskFaultTest {
   }
 
   @Test
-  void losePower_oneDiskHasLied_othersHaveAll() throws Exception {
+  void losePower_oneDiskSkippedItsSyncs_othersHaveAllData() throws Exception {
     assumeTrue(FULL, ONLY_FULL);
     String obstacle = LoopDisk.obstacle();
     assumeTrue(obstacle.isEmpty(), obstacle);

@@ -16,9 +16,9 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * What the disk does to files of this process, whoever writes them: the JDK or native code. The
- * process must have been made by {@link #launch}, which preloads a library that stands between it
- * and the system; disk-faults.c is its source.
+ * Injects disk faults into this process, for writes of both the JDK and native code. The process
+ * must have been started by {@link #launch}, which preloads a library that intercepts system calls.
+ * Its source is disk-faults.c.
  */
 final class DiskFaults {
   private static final String SOURCE = "disk-faults.c";
@@ -28,13 +28,12 @@ final class DiskFaults {
 
   /** In the order of the enum in the source. */
   enum Kind {
-    /** All is well. */
     NONE,
     /** Every fsync fails. */
     SYNC_FAILS,
-    /** Every fsync says that it is done, and does nothing. */
+    /** Every fsync reports success, but does nothing. */
     SYNC_LIES,
-    /** Every fsync takes long. */
+    /** Every fsync is slow. */
     SYNC_IS_SLOW,
     /** Nothing more can be written. */
     FULL
@@ -46,7 +45,7 @@ final class DiskFaults {
     this.control = control;
   }
 
-  /** Why there cannot be faults here; empty if there can. */
+  /** Why faults cannot be injected on this machine; empty if they can. */
   static String obstacle() {
     if (!System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("linux")) {
       return "only Linux preloads libraries like this";
@@ -66,7 +65,7 @@ final class DiskFaults {
     }
   }
 
-  /** Runs {@code program} in a JVM whose disk can fail; what it says goes to {@code log}. */
+  /** Runs {@code program} in a JVM with fault injection, with its output in {@code log}. */
   static Process launch(Class<?> program, List<String> arguments, Path directory, Path log)
       throws IOException, InterruptedException {
     Path control = Files.write(directory.resolve("control"), new byte[PATH_AT + PATH_BYTES]);
@@ -103,7 +102,6 @@ final class DiskFaults {
     return library;
   }
 
-  /** Those of this process. */
   static DiskFaults ofThisProcess() throws IOException {
     Path file = Path.of(System.getenv(CONTROL));
     try (FileChannel channel =
@@ -114,7 +112,7 @@ final class DiskFaults {
     }
   }
 
-  /** From now on files below {@code directory} have this fault, and no others. */
+  /** Applies this fault to the files below {@code directory}, replacing any earlier fault. */
   void begin(Kind kind, Path directory, Duration delay) {
     end();
     byte[] path = (directory.toAbsolutePath() + "\0").getBytes(StandardCharsets.UTF_8);
@@ -127,7 +125,7 @@ final class DiskFaults {
     begin(kind, directory, Duration.ZERO);
   }
 
-  /** All is well again. */
+  /** Removes the fault. */
   void end() {
     control.putInt(0, Kind.NONE.ordinal());
   }

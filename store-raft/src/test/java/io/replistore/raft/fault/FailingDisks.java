@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Members in this JVM whose disks fail. One that cannot write must stop itself, and say why. */
+/**
+ * Members in this JVM whose disks fail. A member that cannot write must stop and report the cause.
+ */
 final class FailingDisks implements FaultCluster {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration SLOW = Duration.ofMillis(1_500);
@@ -48,7 +50,7 @@ final class FailingDisks implements FaultCluster {
   }
 
   private void stop(TestMember member, Kind kind) {
-    // One that is receiving a snapshot goes on, and is sent it again.
+    // A member that is receiving a snapshot keeps running, and the transfer is retried.
     member.store().cluster().awaitReady(TIMEOUT);
     disks.begin(kind, diskOf(member));
     await(kind + " at " + member)

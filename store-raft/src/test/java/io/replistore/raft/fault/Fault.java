@@ -4,8 +4,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Something that can be done to members.
+ * A fault that can be injected into members.
  *
- * @param inject does it; to which of them, chance may decide
+ * @param inject injects it, possibly into a random member
  */
 record Fault(String name, Consumer<Random> inject) {}

@@ -3,15 +3,14 @@ package io.replistore.raft.fault;
 import io.replistore.history.traffic.Members;
 import java.util.List;
 
-/** Members to which something can be done. */
+/** A cluster that supports fault injection. */
 interface FaultCluster extends Members, AutoCloseable {
-  /** What can be done to them. */
   List<Fault> faults();
 
-  /** Undoes whatever was done, so that all members run and reach each other. */
+  /** Removes all faults, so that all members run and reach each other. */
   void heal();
 
-  /** Closes all members, and opens them again from what they have on disk. */
+  /** Closes all members, and reopens them from their disks. */
   void restartAll();
 
   @Override

@@ -38,9 +38,9 @@ import java.util.concurrent.Executors;
 
 /**
  * Runs one member. Each line on standard input is a JSON object: first the configuration, then
- * requests, of which those of one client are carried out in order and those of different clients at
- * once. Each is answered by a line on standard output; nothing else is written there. The end of
- * the input ends the process at once.
+ * requests. The requests of one client run in order, and those of different clients concurrently.
+ * Each response is a line on standard output, and nothing else is written there. The process exits
+ * immediately at the end of the input.
  */
 public final class FaultDriver {
   private static final int PORT_DEFAULT = 7400;
@@ -67,7 +67,7 @@ public final class FaultDriver {
     }
   }
 
-  /** A member that has stopped itself is started again by whoever has started this process. */
+  /** Exits if the member has stopped itself, so that the harness restarts the process. */
   private void endIfStopped(ClusterHealth health) {
     boolean isStopped =
         health.members().stream()
@@ -130,7 +130,7 @@ public final class FaultDriver {
     return (joins ? builder.join(peers) : builder.peers(peers)).build();
   }
 
-  /** All members as they were founded; without this one if it joins them. */
+  /** The initial members; without this member if it joins them. */
   private static String[] peers(JsonNode config, boolean joins) {
     List<String> peers = new ArrayList<>();
     for (JsonNode peer : config.get("peers")) {
@@ -291,7 +291,7 @@ public final class FaultDriver {
         .put("compact", hash.compactRevision().map(Revision::value).orElse(0L));
   }
 
-  /** The first event waits until the answer is written. */
+  /** The first event waits until the response is written. */
   private ObjectNode watch(JsonNode request, CountDownLatch responded) {
     String id = request.get("wid").asText();
     ObjectNode response = status();

@@ -22,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
- * Clients at work while things are done to the members; then these are left alone, must come to the
- * same state, and all that clients saw is checked.
+ * Runs clients while faults are injected. Afterwards the members must converge, and the history is
+ * checked.
  */
 final class FaultRun {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -54,13 +54,13 @@ final class FaultRun {
   private final WholeWatches wholeWatches = new WholeWatches(recorder);
 
   /**
-   * How long a run is.
+   * The length of a run.
    *
-   * @param faults how many
-   * @param lasting how long each lasts, on average, and how long nothing is done after it
-   * @param pause how long a client waits between two requests, on average
-   * @param leaseTtl the shortest time to live of leases
-   * @param restart whether all are ended and opened again in the end, when nobody writes
+   * @param faults the number of faults
+   * @param lasting the mean duration of a fault, and of the pause after it
+   * @param pause the mean time between two requests of a client
+   * @param leaseTtl the minimum TTL of leases
+   * @param restart whether all members are restarted at the end, after the writes have stopped
    */
   record Plan(int faults, Duration lasting, Duration pause, Duration leaseTtl, boolean restart) {}
 
@@ -77,7 +77,7 @@ final class FaultRun {
     return wholeWatches;
   }
 
-  /** Runs on a cluster that tells this run's watches of each member that it opens. */
+  /** Runs on a cluster that notifies this run's watches of each member that it opens. */
   Report on(Function<FaultRun, FaultCluster> opener) throws InterruptedException {
     Random random = new Random(seed);
     try (FaultCluster cluster = opener.apply(this)) {
@@ -103,7 +103,7 @@ final class FaultRun {
     return new HistoryChecker(LEASE_SLACK).check(history);
   }
 
-  /** Each kind once, in any order, before one comes again. */
+  /** Injects each kind once, in random order, before repeating any. */
   private void injectFaults(FaultCluster cluster, Random random) {
     List<Fault> bag = new ArrayList<>();
     for (int i = 0; i < plan.faults(); i++) {
@@ -124,12 +124,10 @@ final class FaultRun {
     }
   }
 
-  /** Members that are left alone serve, on however slow a machine. */
+  /** Without faults the members must serve requests, however slow the machine is. */
   private void awaitProgress() {
     int enough = recorder.responded() + PROGRESS_OPERATIONS;
-    await("operations that are answered")
-        .atMost(TIMEOUT)
-        .until(() -> recorder.responded() >= enough);
+    await("successful operations").atMost(TIMEOUT).until(() -> recorder.responded() >= enough);
   }
 
   private void pause(Random random) {

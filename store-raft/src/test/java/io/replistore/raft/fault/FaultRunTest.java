@@ -13,10 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever is done to members, clients see nothing but what was promised. A short run by default;
- * {@code -Dreplistore.full=true} makes long ones. A failure tells its seed, and {@code
- * -Dreplistore.seed=42} runs just that one: the same requests and faults, though not at the same
- * moments.
+ * Clients see only guaranteed behavior under any fault. The default run is short; {@code
+ * -Dreplistore.full=true} makes long ones. A failure prints its seed, and {@code
+ * -Dreplistore.seed=42} repeats its requests and faults, though not their timing.
  */
 @Tag("heavy")
 class FaultRunTest {
@@ -47,11 +46,11 @@ class FaultRunTest {
     assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
   }
 
-  /** Two are learners, and get the votes of those that are away for longer than a second. */
+  /** Two members are learners, and replace voters that are down for longer than a second. */
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("slow")
-  void run_clusterThatArrangesItself_allChecksHold(long seed) throws InterruptedException {
+  void run_withAutopilot_allChecksHold(long seed) throws InterruptedException {
     FaultRun.Plan longer =
         new FaultRun.Plan(
             PLAN.faults(), Duration.ofSeconds(2), PLAN.pause(), PLAN.leaseTtl(), PLAN.restart());

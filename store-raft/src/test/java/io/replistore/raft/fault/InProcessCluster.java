@@ -19,9 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Three members in this JVM, which can be killed, paused and cut off. */
+/** Three members in this JVM, which can be killed, paused and partitioned. */
 final class InProcessCluster implements FaultCluster {
-  /** So few that a member that was away needs a snapshot. */
+  /** Few enough that a member needs a snapshot after an outage. */
   private static final int SNAPSHOT_ENTRIES = 60;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -79,7 +79,7 @@ final class InProcessCluster implements FaultCluster {
     return cluster.members().get(random.nextInt(cluster.members().size()));
   }
 
-  /** The one that says so, if there is one. */
+  /** The member that reports itself as the leader, if there is one. */
   TestMember leader(Random random) {
     return cluster.members().stream()
         .filter(member -> member.isUp() && !member.isPaused())
@@ -97,9 +97,9 @@ final class InProcessCluster implements FaultCluster {
     gone(member);
   }
 
-  /** Only when all have what they need: of three members, a second one would be too many. */
+  /** Only when all members have caught up, because three members tolerate only one lost disk. */
   private void loseDisk(Supplier<TestMember> which) {
-    await("all vote")
+    await("all members are voters")
         .atMost(TIMEOUT)
         .until(() -> cluster.members().stream().allMatch(InProcessCluster::votes));
     TestMember lost = which.get();
@@ -134,16 +134,16 @@ final class InProcessCluster implements FaultCluster {
         new Fault(
             "pause all but one", random -> othersThan(any(random)).forEach(TestMember::pause)),
         new Fault("isolate one", random -> cluster.network().isolate(any(random))),
-        new Fault("isolate all", random -> cluster.network().partition(allApart())),
-        new Fault("deafen the leader", random -> deafen(leader(random))),
-        new Fault("mute the leader", random -> mute(leader(random))),
-        new Fault("mute one", random -> mute(any(random))),
+        new Fault("isolate all", random -> cluster.network().partition(isolateAll())),
+        new Fault("drop the leader's inbound messages", random -> dropInbound(leader(random))),
+        new Fault("drop the leader's outbound messages", random -> dropOutbound(leader(random))),
+        new Fault("mute one", random -> dropOutbound(any(random))),
         new Fault("delay messages", random -> everyLink(this::delay)),
         new Fault("pause the leader, isolate another", this::pauseAndIsolate));
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"})
-  private java.util.Collection<TestMember>[] allApart() {
+  private java.util.Collection<TestMember>[] isolateAll() {
     return cluster.members().stream().map(List::of).toArray(java.util.Collection[]::new);
   }
 
@@ -163,11 +163,11 @@ final class InProcessCluster implements FaultCluster {
     cluster.network().delay(from, to, DELAY_MIN, DELAY_MAX);
   }
 
-  private void deafen(TestMember member) {
+  private void dropInbound(TestMember member) {
     othersThan(member).forEach(other -> cluster.network().cut(other, member));
   }
 
-  private void mute(TestMember member) {
+  private void dropOutbound(TestMember member) {
     othersThan(member).forEach(other -> cluster.network().cut(member, other));
   }
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Processes are killed, with real disks and sockets, and nothing that was promised is lost. {@code
- * -Dreplistore.full=true} makes many rounds, and {@code -Dreplistore.seed=42} runs just that seed.
+ * Processes with real disks and sockets are killed, and no acknowledged write is lost. {@code
+ * -Dreplistore.full=true} runs many rounds, and {@code -Dreplistore.seed=42} only that seed.
  */
 @Tag("slow")
 class KillTest {

@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A lease that a client has granted and renews by itself. A session of the store would grant its
- * own and keep it alive for as long as the process lives, so nothing would ever be lost by a client
- * that walks away. Here it gets this lease, only asks whether it is still there, and never ends it.
+ * A lease that a client grants and renews itself. A normal session would grant its own lease and
+ * renew it as long as the process lives, so a client that disappears would never lose anything.
+ * Here the session gets the client's lease, only checks that it still exists, and never revokes it.
  */
 record LentLease(ReplicatedStore store, LeaseId id) {
-  /** The store, on which every session lives on this lease. */
+  /** A view of the store in which every session uses this lease. */
   ReplicatedStore asStore() {
     Leases leases = replace(Leases.class, store.leases(), "grant", this::status);
     AsyncStore async =
@@ -49,7 +49,7 @@ record LentLease(ReplicatedStore store, LeaseId id) {
         () -> CompletableFuture.completedFuture(null));
   }
 
-  /** A {@code target} of which one method answers something else. */
+  /** A proxy of {@code target} in which one method is replaced. */
   private static <T> T replace(Class<T> type, T target, String replaced, Supplier<?> response) {
     return Proxies.of(
         type,

@@ -31,8 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Requests for locks and elections. What was acquired at this member is given back through the
- * recipe; what was acquired at another one, by its key.
+ * Requests for locks and elections. What was acquired on this member is released through the
+ * recipe; what was acquired on another, by deleting its key.
  */
 final class LockRequests {
   private final ReplicatedStore store;
@@ -47,7 +47,7 @@ final class LockRequests {
     this.recipes = new ClientRecipes(store);
   }
 
-  /** Stands for election once: who loses the office does not stand again by itself. */
+  /** Campaigns once: after losing the leadership, it does not campaign again automatically. */
   private static final class Candidate implements CandidateListener {
     final CompletableFuture<Leadership> elected = new CompletableFuture<>();
     final CompletableFuture<Candidacy> candidacy = new CompletableFuture<>();
@@ -118,7 +118,7 @@ final class LockRequests {
     }
   }
 
-  /** The answer needs the revision of the change, which is read afterwards. */
+  /** The response needs the revision of the write, which is read afterwards. */
   ObjectNode proclaim(JsonNode request) {
     Candidate candidate = leaders.get(request.get("key").asText());
     if (candidate == null) {
@@ -161,7 +161,9 @@ final class LockRequests {
     return at(candidate.elected.join().token());
   }
 
-  /** The recipe tells neither the key nor the revision, so the keys are read as it reads them. */
+  /**
+   * The recipe returns neither the key nor the revision, so this reads the keys as the recipe does.
+   */
   ObjectNode leader(JsonNode request) {
     String directory = ClientRecipes.directory(request.get("name").asText());
     KeyRange candidates =

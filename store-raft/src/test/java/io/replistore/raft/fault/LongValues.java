@@ -4,19 +4,17 @@ import io.replistore.api.Bytes;
 import java.util.Arrays;
 
 /**
- * Clients write short values only. Some of them are stored with zeros at their end, so that they
- * are a little longer than a chunk of the log. Which ones follows from the value, so equal ones
- * stay equal.
+ * Clients write only short values. Some are padded with zeros to slightly more than one log chunk.
+ * The choice depends only on the value, so equal values stay equal.
  */
 final class LongValues {
-  /** One value of so many is long. */
+  /** One in this many values is padded. */
   private static final int SHARE = 50;
 
   private static final int CHUNK_BYTES = 32 * 1024;
 
   private LongValues() {}
 
-  /** What is stored for {@code value}. */
   static Bytes stored(Bytes value) {
     int chance = value.hashCode() & Integer.MAX_VALUE;
     return chance % SHARE == 0 && value.length() < CHUNK_BYTES
@@ -24,7 +22,7 @@ final class LongValues {
         : value;
   }
 
-  /** The value for which {@code stored} is stored. */
+  /** The inverse of {@link #stored}. */
   static Bytes written(Bytes stored) {
     int length = stored.length();
     if (length < CHUNK_BYTES) {

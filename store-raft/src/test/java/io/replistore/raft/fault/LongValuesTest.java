@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class LongValuesTest {
   @Test
-  void stored_manyValues_someAreLongAndAllComeBack() {
+  void stored_manyValues_someAreLongAndAllRoundTrip() {
     List<Bytes> values = IntStream.range(0, 1000).mapToObj(i -> Bytes.utf8("c-" + i)).toList();
 
     assertThat(values)

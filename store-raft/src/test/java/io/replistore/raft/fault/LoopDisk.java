@@ -13,16 +13,15 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A file system of its own that can lose its power: ext4 on a loop device, whose ioctl to shut down
- * lets everything fail from then on and writes nothing more, not even its journal. What was not
- * synced is gone when it is mounted again.
+ * A file system that can lose power: ext4 on a loop device. Its shutdown ioctl fails all further
+ * I/O, and does not even flush the journal. Unsynced data is gone after a remount.
  */
 final class LoopDisk implements AutoCloseable {
   private static final long BYTES = 256L << 20;
   private static final long COMMAND_SECONDS_MAX = 60;
   private static final Duration UNMOUNT_MAX = Duration.ofSeconds(20);
 
-  /** EXT4_IOC_SHUTDOWN with the flag that says not to flush the log. */
+  /** EXT4_IOC_SHUTDOWN with the flag that skips flushing the journal. */
   private static final String SHUTDOWN =
       "my $flag = pack('L', 2); open(my $d, '<', $ARGV[0]) or die $!;"
           + " ioctl($d, 0x8004587d, $flag) or die $!;";
@@ -36,7 +35,7 @@ final class LoopDisk implements AutoCloseable {
     this.mountPoint = mountPoint;
   }
 
-  /** Why there cannot be such a disk here; empty if there can. */
+  /** Why such a disk cannot be created on this machine; empty if it can. */
   static String obstacle() {
     if (!System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("linux")) {
       return "only Linux has loop devices";
@@ -49,18 +48,21 @@ final class LoopDisk implements AutoCloseable {
         return "needs " + command;
       }
     }
-    // Nobody else sees it, and it is gone with that process.
+    // The mount is private to that process, and disappears with it.
     return succeeds("unshare", "--mount", "mount", "-t", "tmpfs", "none", "/mnt")
         ? ""
         : "may not mount";
   }
 
-  /** A new one in {@code directory}, mounted there. */
+  /** Creates a disk in {@code directory}, and mounts it there. */
   static LoopDisk create(Path directory) throws IOException {
     return create(directory.resolve("image"), directory.resolve("disk"));
   }
 
-  /** A new one in the file {@code image}, mounted at {@code mountPoint}, which it creates. */
+  /**
+   * Creates a disk in the file {@code image}, and mounts it at the new directory {@code
+   * mountPoint}.
+   */
   static LoopDisk create(Path image, Path mountPoint) throws IOException {
     Files.createDirectories(mountPoint);
     try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
@@ -76,7 +78,7 @@ final class LoopDisk implements AutoCloseable {
     return mountPoint;
   }
 
-  /** Takes all the space that is left, until the file that is returned is deleted. */
+  /** Fills the free space with a file, and returns that file. */
   Path fill() throws IOException {
     Path ballast = mountPoint.resolve("ballast");
     byte[] bytes = new byte[1 << 12];
@@ -85,20 +87,20 @@ final class LoopDisk implements AutoCloseable {
         out.write(bytes);
       }
     } catch (IOException e) {
-      return ballast; // as was wanted
+      return ballast; // the disk is full, as intended
     }
   }
 
-  /** From now on nothing can be written or read. */
+  /** Makes all further reads and writes fail. */
   void losePower() {
     run("perl", "-e", SHUTDOWN, mountPoint.toString());
   }
 
-  /** As after the power came back; whoever used it must be gone. */
+  /** Remounts the disk. All processes that used it must have exited. */
   void restorePower() {
     unmount();
     // Containers that were started meanwhile keep the old file system in their own mounts. The same
-    // file would be the same device, and bring that one back, without power.
+    // file would map to the same device, and bring back the file system that was shut down.
     String copy = image + ".copy";
     run("cp", "--sparse=always", image.toString(), copy);
     run("mv", copy, image.toString());

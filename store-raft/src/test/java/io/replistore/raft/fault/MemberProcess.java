@@ -25,14 +25,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** A JVM that runs {@link FaultDriver}, and the lines between it and this one. */
+/** A JVM that runs {@link FaultDriver}, and the line protocol to it. */
 final class MemberProcess implements AutoCloseable {
   private static final Duration READY_MAX = Duration.ofMinutes(5);
   private static final Duration RESPONSE_SLACK = Duration.ofSeconds(10);
   private static final List<String> JVM_ARGUMENTS =
       List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto");
 
-  private static final int LINES_NOTIFIED = 40;
+  private static final int LOG_LINES_REPORTED = 40;
 
   private final ObjectMapper json = new ObjectMapper();
   private final Path log;
@@ -44,7 +44,7 @@ final class MemberProcess implements AutoCloseable {
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
   private volatile boolean over;
 
-  /** Starts it with the classes of {@code classPath}; what it logs goes to {@code log}. */
+  /** Starts the process with {@code classPath}, and its log in {@code log}. */
   MemberProcess(String classPath, ObjectNode config, Path directory, Path log) {
     this.log = log;
     try {
@@ -67,7 +67,7 @@ final class MemberProcess implements AutoCloseable {
     in.println(json.createObjectNode().set("config", config));
   }
 
-  /** Waits until it takes requests. */
+  /** Waits until it accepts requests. */
   void awaitReady() {
     await("a member process").atMost(READY_MAX).until(() -> ready.isDone() || over);
     if (!ready.isDone()) {
@@ -79,7 +79,7 @@ final class MemberProcess implements AutoCloseable {
     try {
       List<String> lines = Files.readAllLines(log);
       return String.join(
-          "\n", lines.subList(Math.max(0, lines.size() - LINES_NOTIFIED), lines.size()));
+          "\n", lines.subList(Math.max(0, lines.size() - LOG_LINES_REPORTED), lines.size()));
     } catch (IOException e) {
       return e.toString();
     }
@@ -91,7 +91,7 @@ final class MemberProcess implements AutoCloseable {
         accept(json.readTree(line));
       }
     } catch (IOException e) {
-      // The last line of a process that was killed may be cut off.
+      // The last line of a killed process may be truncated.
     } finally {
       over = true;
       waiting.values().forEach(each -> each.completeExceptionally(new IOException("ended")));
@@ -111,16 +111,16 @@ final class MemberProcess implements AutoCloseable {
     }
   }
 
-  /** Lets signals of a watch go to {@code listener}; before the watch is asked for. */
+  /** Routes the signals of a watch to {@code listener}. Call this before requesting the watch. */
   void onSignal(String watch, Consumer<JsonNode> listener) {
     watches.put(watch, listener);
   }
 
   /**
-   * Asks, and waits for the answer. Requests of one thread are carried out one after the other.
+   * Sends a request, and waits for the response. The requests of one thread run in order.
    *
-   * @throws UnavailableException if the process had ended before
-   * @throws IndeterminateException if it ended meanwhile, or did not answer in time
+   * @throws UnavailableException if the process had already exited
+   * @throws IndeterminateException if it exited meanwhile, or did not respond in time
    */
   JsonNode query(ObjectNode request, Duration timeout) {
     if (over) {
@@ -147,7 +147,7 @@ final class MemberProcess implements AutoCloseable {
     }
   }
 
-  /** Kills it, as {@code kill -9} does; when this returns, it is gone. */
+  /** Kills the process as {@code kill -9} does, and waits until it has exited. */
   void kill() {
     process.destroyForcibly();
     boolean interrupted = false;

@@ -22,15 +22,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The power goes, of all machines at once, and what was not synced is lost with it; what was
- * acknowledged is not. Where a test may mount file systems; a short run by default, {@code
- * -Dreplistore.full=true} makes long ones, and {@code -Dreplistore.seed=42} runs just that seed.
+ * All machines lose power at once. Unsynced data is lost, but no acknowledged write. Needs
+ * permission to mount file systems. The default run is short; {@code -Dreplistore.full=true} makes
+ * long ones, and {@code -Dreplistore.seed=42} runs only that seed.
  */
 @Tag("slow")
 class PowerLossTest {
   private static final boolean FULL = Boolean.getBoolean("replistore.full");
 
-  /** Its first fault takes the power of all members. */
+  /** Its first fault is a power failure of all members. */
   private static final long SHORT_SEED = 4;
 
   private static final FaultRun.Plan PLAN =
@@ -51,7 +51,7 @@ class PowerLossTest {
 
   /** Otherwise the other test would prove nothing. */
   @Test
-  void losePower_whatWasNotSynced_isGone() throws Exception {
+  void losePower_unsyncedData_isLost() throws Exception {
     try (LoopDisk disk = LoopDisk.create(directory)) {
       Path kept = disk.root().resolve("kept");
       Path lost = disk.root().resolve("lost");
@@ -97,7 +97,7 @@ class PowerLossTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void losePower_anyMembers_keepWhatWasAcknowledged(long seed) throws Exception {
+  void losePower_anyMembers_keepAcknowledgedWrites(long seed) throws Exception {
     try (LoopDisk a = disk("a");
         LoopDisk b = disk("b");
         LoopDisk c = disk("c")) {

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Three members in processes of their own, over loopback, which can be killed; or which run a
- * released version, and are upgraded one after the other.
+ * Three members in separate processes, over loopback. They can be killed, or start with a released
+ * version and get a rolling upgrade.
  */
 final class ProcessCluster implements FaultCluster {
   private static final int SIZE = 3;
@@ -41,7 +41,7 @@ final class ProcessCluster implements FaultCluster {
   }
 
   /**
-   * @param disks where members keep everything; if there are any, it is their power that fails
+   * @param disks the members' disks; if there are any, faults are power failures
    */
   ProcessCluster(Path root, FaultRun run, Map<String, LoopDisk> disks) {
     this(root, run, disks, "");
@@ -80,7 +80,7 @@ final class ProcessCluster implements FaultCluster {
     ObjectNode config = member(name).put("data", data.toString());
     ArrayNode peers = config.putArray("peers");
     ports.keySet().forEach(peer -> peers.add(member(peer)));
-    // The classes that come first count, so the rest of the class path may stay.
+    // Earlier class path entries take precedence, so the rest may stay.
     String classPath =
         releases.containsKey(name)
             ? releases.get(name) + File.pathSeparator + THIS_VERSION
@@ -105,7 +105,7 @@ final class ProcessCluster implements FaultCluster {
     return Optional.ofNullable(open.get(name));
   }
 
-  /** All that are missing, at the same time. */
+  /** Starts all stopped members concurrently. */
   @Override
   public void heal() {
     Map<String, MemberProcess> starting = new TreeMap<>();
@@ -148,13 +148,13 @@ final class ProcessCluster implements FaultCluster {
           return each.getKey();
         }
       } catch (StoreException e) {
-        // It does not answer, so it does not lead either.
+        // A member that does not respond is not the leader.
       }
     }
     return any(random);
   }
 
-  /** Kills one of the released version; it comes back with this one. */
+  /** Kills a member of the released version, which restarts with this version. */
   private void upgrade(Random random) {
     List<String> old = List.copyOf(releases.keySet());
     String next = old.get(random.nextInt(old.size()));
@@ -162,7 +162,7 @@ final class ProcessCluster implements FaultCluster {
     kill(next);
   }
 
-  /** Has a member of this version lead those that still run the released one. */
+  /** Transfers leadership to an upgraded member, while others still run the released version. */
   private void leadWithThisVersion(Random random) {
     names().stream()
         .filter(name -> !releases.containsKey(name))

@@ -69,7 +69,7 @@ final class ProcessEndpoint implements Endpoint {
     return local(requests.named("status")).get("is_leader").asBoolean();
   }
 
-  /** Has leadership handed over to it. */
+  /** Transfers leadership to this member. */
   void lead() {
     local(requests.named("lead"));
   }
@@ -82,7 +82,7 @@ final class ProcessEndpoint implements Endpoint {
     return new Watching() {
       @Override
       public void requestProgress() {
-        // The process asks for it at all times.
+        // The process requests progress continuously.
       }
 
       @Override
@@ -112,7 +112,6 @@ final class ProcessEndpoint implements Endpoint {
     return new MemberEnd(entries.keyValues(), responses.hash(hash, revision));
   }
 
-  /** Kills it. */
   void kill() {
     process.kill();
   }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What this process takes of the machine; 0 where the system does not tell. */
+/** The resource usage of this process; 0 if the OS does not report it. */
 public final class ProcessFigures {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final Path FILES = Path.of("/proc/self/fd");
@@ -38,7 +38,7 @@ public final class ProcessFigures {
     }
   }
 
-  /** Those of them that are below {@code directory}. */
+  /** The open files below {@code directory}. */
   public static List<Path> openFilesBelow(Path directory) throws IOException {
     if (!Files.exists(FILES)) {
       return List.of();
@@ -60,7 +60,7 @@ public final class ProcessFigures {
     try {
       return Files.readSymbolicLink(file);
     } catch (IOException e) {
-      // It was closed meanwhile, as is the one that lists them.
+      // The descriptor was closed meanwhile, as is the one of the listing itself.
       return file;
     }
   }

@@ -60,23 +60,23 @@ final class RelayedCluster implements FaultCluster {
   public List<Fault> faults() {
     return List.of(
         new Fault("isolate the leader", random -> isolate(leader(random))),
-        new Fault("stall the leader's inbound links", random -> deafen(leader(random))),
-        new Fault("stall the leader's outbound links", random -> mute(leader(random))),
+        new Fault("stall the leader's inbound links", random -> dropInbound(leader(random))),
+        new Fault("stall the leader's outbound links", random -> dropOutbound(leader(random))),
         new Fault("isolate the leader during a transfer", this::isolateDuringTransfer),
         new Fault("reset all connections", random -> relays.reset()),
         new Fault("restart the leader", random -> stop(leader(random))));
   }
 
   private void isolate(String member) {
-    deafen(member);
-    mute(member);
+    dropInbound(member);
+    dropOutbound(member);
   }
 
-  private void deafen(String member) {
+  private void dropInbound(String member) {
     NAMES.forEach(other -> relays.stall(other, member));
   }
 
-  private void mute(String member) {
+  private void dropOutbound(String member) {
     NAMES.forEach(other -> relays.stall(member, other));
   }
 

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces members. The controller calls the new one as the old one, which a cluster does not: so
- * the k-th one in a place is called {@code name-k}, as its directory ends in k.
+ * Replaces members. The controller reuses the old member's name, which a cluster does not allow. So
+ * the k-th member in a slot is named {@code name-k}, after the suffix of its directory.
  */
 final class Replacing extends Thread {
   private static final Pattern GENERATION = Pattern.compile(".*?([0-9]+)");
@@ -38,7 +38,7 @@ final class Replacing extends Thread {
     return generation == 0 ? place : place + "-" + generation;
   }
 
-  /** Removes whoever is in this place. */
+  /** Removes the current member of this slot. */
   void remove(String place, String address) {
     Optional<Member> there =
         store.cluster().membership().list().stream()
@@ -51,14 +51,14 @@ final class Replacing extends Thread {
     store.cluster().membership().remove(id);
   }
 
-  /** Adds the next one in this place, as a learner. */
+  /** Adds the next member of this slot, as a learner. */
   void add(String place, String address) {
     for (int generation = 1; generation <= GENERATIONS_MAX; generation++) {
       try {
         store.cluster().membership().addLearner(MemberId.of(place + "-" + generation), address);
         return;
       } catch (MemberRemovedException e) {
-        // That was an earlier one.
+        // That name belonged to an earlier member.
       } catch (MemberExistsException e) {
         if (e.existing().address().equals(address)) {
           return;
@@ -68,7 +68,7 @@ final class Replacing extends Thread {
     }
   }
 
-  /** Waits until this member votes: only then may the next one be lost. */
+  /** Waits until this member is a voter, because only then may the next one be lost. */
   void awaitVote() {
     MemberId self = store.cluster().self();
     while (store.cluster().members().stream()
@@ -77,7 +77,7 @@ final class Replacing extends Thread {
     }
   }
 
-  /** Lets a learner vote once it has caught up, whoever has added it. */
+  /** Promotes any learner once it has caught up, whichever member has added it. */
   @Override
   public void run() {
     while (true) {
@@ -89,7 +89,7 @@ final class Replacing extends Thread {
               .forEach(member -> store.cluster().membership().promote(member.id()));
         }
       } catch (StoreException e) {
-        // It has not caught up, or somebody else leads by now.
+        // It has not caught up, or the leader has changed.
       } catch (InterruptedException e) {
         return;
       }

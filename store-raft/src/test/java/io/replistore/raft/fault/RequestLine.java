@@ -17,7 +17,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.history.Request;
 import java.util.List;
 
-/** Requests as {@link FaultDriver} takes them. */
+/** Encodes requests for {@link FaultDriver}. */
 final class RequestLine {
   private final ObjectMapper json;
 
@@ -53,10 +53,10 @@ final class RequestLine {
     return json.createObjectNode().put("op", op);
   }
 
-  /** A watch from now on if it has no start. */
+  /** Without a start revision, the watch starts at the current one. */
   ObjectNode watch(String id, KeyRange range, WatchOptions options) {
     ObjectNode line = range(named("watch").put("wid", id), range);
-    // Zero is now on the line, and the whole past in the store.
+    // Zero means the current revision in the line protocol, but the whole history in the store.
     options.start().ifPresent(start -> line.put("start", Math.max(1, start.value())));
     ArrayNode filters = line.put("prev", options.previous()).putArray("filters");
     if (!options.puts()) {

@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Members of a released version are replaced by this one, member by member under writes. {@code
+ * A rolling upgrade from a released version to this one, under writes. {@code
  * -Dreplistore.released=...} names a directory with a folder of jars for each release to start
  * from.
  */
 @EnabledIfSystemProperty(named = "replistore.released", matches = ".+")
 class RollingUpgradeTest {
-  /** Each member is upgraded, and in between one that is upgraded leads. */
+  /** Each member is upgraded, and in between an upgraded member becomes the leader. */
   private static final int CHANGES = 6;
 
   private static final FaultRun.Plan PLAN =

@@ -38,7 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Requests, answers and events as JSON. A character of a key or value is one byte of it. */
+/** Requests, responses and events as JSON. Each character of a key or value stands for one byte. */
 final class Wire {
   static final String OPEN_END = "\0";
 
@@ -277,7 +277,7 @@ final class Wire {
     return node.put("was", event.previous().name());
   }
 
-  /** A failure; {@code unknown} if the request may have been carried out all the same. */
+  /** A failure; {@code unknown} if the request may have been executed anyway. */
   ObjectNode error(RuntimeException error, boolean unknown) {
     return json.createObjectNode()
         .put("error", unknown ? "unknown" : "definite")

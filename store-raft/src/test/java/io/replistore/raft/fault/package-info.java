@@ -1,5 +1,5 @@
 /**
- * A member as a process that is told by its standard input what to do: for harnesses that break
- * machines, disks and networks around it.
+ * A member as a process that is controlled through its standard input, for harnesses that inject
+ * machine, disk and network faults.
  */
 package io.replistore.raft.fault;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Transactional memory, key spaces and configurations, while members die and are cut off. */
+/** Transactional memory, key spaces and configurations, while members are killed or partitioned. */
 @Tag("heavy")
 class DataRecipesOnClusterTest {
   private static final int ACCOUNTS = 5;
@@ -95,7 +95,7 @@ class DataRecipesOnClusterTest {
               tx.put(accounts, to, tx.get(accounts, to).orElseThrow() + 1);
             });
       } catch (UnavailableException | IndeterminateException e) {
-        continue; // as a whole or not at all, whichever
+        continue; // applied atomically or not at all; either is fine
       }
     }
     return null;
@@ -113,7 +113,7 @@ class DataRecipesOnClusterTest {
   }
 
   @Test
-  void configOfAMemberThatIsPartitioned_staysInForceAndCatchesUp() {
+  void configOfAPartitionedMember_staysInEffectAndCatchesUp() {
     ConfigView<Integer> here = config(host);
     here.await(config(leader).change(edit -> edit.put("rate", "7")).revision()).join();
     cluster.network().isolate(host);

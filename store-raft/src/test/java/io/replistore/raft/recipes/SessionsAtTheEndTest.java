@@ -8,12 +8,12 @@ import io.replistore.raft.testing.TestMember;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of that which a member holds when it is closed. */
+/** What happens to a member's sessions when it is closed. */
 class SessionsAtTheEndTest {
   private static final Duration DELAY = Duration.ofMillis(300);
 
   @Test
-  void close_byAnInterruptedThread_givesBackAllTheSame() {
+  void close_byAnInterruptedThread_stillReleases() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember closing = cluster.followers().get(0);
       closing.store().coordination().openSession();

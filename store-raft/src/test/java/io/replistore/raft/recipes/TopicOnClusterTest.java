@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Subscribers whose members die, stand still, or are cut off, while others publish. */
+/** Subscribers whose members are killed, paused or partitioned, while others publish. */
 @Tag("heavy")
 class TopicOnClusterTest {
   private static final int TOGETHER = 5;
@@ -81,7 +81,7 @@ class TopicOnClusterTest {
     assertThat(recorder.gaps).isEmpty();
   }
 
-  /** Compacts everything, and waits until {@code by} knows that as well. */
+  /** Compacts everything, and waits until {@code by} has applied the compaction. */
   private static void compactAll(TestMember by) {
     Revision newest = by.store().kv().put("/other", "x").revision();
     by.store().kv().compact(newest);
@@ -137,7 +137,7 @@ class TopicOnClusterTest {
   }
 
   @Test
-  void awayForTooLong_isNotifiedOfTheGap() {
+  void subscriberFallsBehindCompaction_isNotifiedOfTheGap() {
     TopicSubscription subscription = topic(host).subscribe(TopicStart.oldest(), recorder);
     publish(other, 5);
     awaitAll();

@@ -16,7 +16,7 @@ class ClusterDirectoryTest {
   @TempDir Path root;
 
   @Test
-  void open_inMemory_hasANameOfItsOwnWhileItIsOpen() {
+  void open_inMemory_hasAUniqueNameWhileItIsOpen() {
     ClusterDirectory one = ClusterDirectory.open(Optional.empty(), 3);
     try (ClusterDirectory other = ClusterDirectory.open(Optional.empty(), 3)) {
       assertThat(other.name()).isNotEqualTo(one.name());

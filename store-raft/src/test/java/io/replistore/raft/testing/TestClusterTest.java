@@ -15,9 +15,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clusters as a whole: how they begin, what they promise, and what is left of them. */
+/** The startup, guarantees and cleanup of whole test clusters. */
 class TestClusterTest {
-  /** Daemons that all stores of the JVM share, and what the JDK has. */
+  /** Daemon threads that all stores of the JVM share, and the JDK's own threads. */
   private static final String OF_THE_JVM =
       "(replistore-raft-closure|replistore-raft-shared|process reaper|Common-Cleaner|awaitility"
           + "|ForkJoinPool|Attach Listener).*";
@@ -27,14 +27,14 @@ class TestClusterTest {
   @TempDir Path directory;
 
   /** The first leader stays, however busy the machine is. */
-  private static TestCluster calm(long seed) {
+  private static TestCluster stable(long seed) {
     return TestCluster.open(
         o -> o.seed(seed).config(c -> c.electionTimeout(Duration.ofSeconds(10))));
   }
 
   @Test
   void open_threeMembers_haveALeaderAndServeOnEach() {
-    try (TestCluster cluster = calm(0)) {
+    try (TestCluster cluster = stable(0)) {
       assertThat(cluster.members()).extracting(TestMember::name).containsExactly("a", "b", "c");
       assertThat(cluster.followers()).hasSize(2).doesNotContain(cluster.leader());
       for (TestMember member : cluster.members()) {
@@ -60,7 +60,7 @@ class TestClusterTest {
   }
 
   @Test
-  void open_twoAtOnce_areApart() {
+  void open_twoAtOnce_areIndependent() {
     try (TestCluster one = TestCluster.open();
         TestCluster other = TestCluster.open()) {
       one.leader().store().kv().put("k", "one");
@@ -75,17 +75,17 @@ class TestClusterTest {
   void open_sameSeed_sameMemberLeadsFirst() {
     for (long seed = 0; seed < 3; seed++) {
       String first;
-      try (TestCluster cluster = calm(seed)) {
+      try (TestCluster cluster = stable(seed)) {
         first = cluster.leader().name();
       }
-      try (TestCluster cluster = calm(seed)) {
+      try (TestCluster cluster = stable(seed)) {
         assertThat(cluster.leader().name()).isEqualTo(first);
       }
     }
   }
 
   @Test
-  void open_config_isThatOfEachMember() {
+  void open_config_appliesToEachMember() {
     try (TestCluster cluster =
         TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofMillis(200))))) {
       TestMember leader = cluster.leader();
@@ -96,14 +96,14 @@ class TestClusterTest {
   }
 
   @Test
-  void open_configThatCannotBeUsed_isRejectedAndNothingIsLeft() {
+  void open_invalidConfig_isRejectedAndLeaksNothing() {
     assertThatThrownBy(
             () -> TestCluster.open(o -> o.config(c -> c.electionTimeout(Duration.ofMillis(1)))))
         .isInstanceOf(InvalidConfigException.class);
   }
 
   @Test
-  void directory_opensAgain_continuesFromWhatItHolds() {
+  void directory_isReopened_keepsItsData() {
     for (int round = 0; round < 2; round++) {
       try (TestCluster cluster = TestCluster.open(o -> o.directory(directory))) {
         ReplicatedStore store = cluster.leader().store();
@@ -117,7 +117,7 @@ class TestClusterTest {
   }
 
   @Test
-  void close_whateverTheMembersDo_leavesNoThread() {
+  void close_membersInAnyState_leavesNoThread() {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     TestCluster cluster = TestCluster.open();
     cluster.leader().store().kv().put("k", "v");
@@ -130,7 +130,7 @@ class TestClusterTest {
     cluster.close();
     cluster.close();
 
-    // A pool has ended a moment before its last thread has.
+    // A pool terminates slightly before its last thread exits.
     await()
         .untilAsserted(
             () ->
@@ -142,8 +142,8 @@ class TestClusterTest {
   }
 
   @Test
-  void awaitConverged_memberIsPartitioned_failsAndReportsWhatEachKnows() {
-    try (TestCluster cluster = calm(0)) {
+  void awaitConverged_memberIsPartitioned_failsWithEachMembersStatus() {
+    try (TestCluster cluster = stable(0)) {
       TestMember away = cluster.followers().get(0);
       cluster.network().isolate(away);
       cluster.leader().store().kv().put("k", "v");
@@ -158,7 +158,7 @@ class TestClusterTest {
   }
 
   @Test
-  void leader_mostAreDown_failsAndReportsIt() {
+  void leader_majorityIsDown_failsAndReportsIt() {
     try (TestCluster cluster = TestCluster.open()) {
       cluster.followers().forEach(TestMember::kill);
       Convergence hasty = new Convergence(cluster.members(), MOMENT);

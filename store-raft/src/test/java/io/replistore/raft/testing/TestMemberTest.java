@@ -61,7 +61,7 @@ class TestMemberTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void kill_leader_whatWasAcknowledgedIsThere(boolean onDisk) {
+  void kill_leader_keepsAcknowledgedWrites(boolean onDisk) {
     try (TestCluster cluster = open(onDisk)) {
       TestMember old = cluster.leader();
       cluster.followers().get(0).store().kv().put("k", "v");
@@ -76,7 +76,7 @@ class TestMemberTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void kill_allAtOnce_whatWasAcknowledgedIsThere(boolean onDisk) {
+  void kill_allAtOnce_keepsAcknowledgedWrites(boolean onDisk) {
     try (TestCluster cluster = open(onDisk)) {
       for (int i = 0; i < 50; i++) {
         cluster.leader().store().kv().put("k" + i, "v");
@@ -90,7 +90,7 @@ class TestMemberTest {
   }
 
   @Test
-  void kill_inMemory_appliesTheLogAgain() {
+  void kill_inMemory_replaysTheLog() {
     try (TestCluster cluster = TestCluster.open(o -> o.size(1))) {
       TestMember alone = cluster.leader();
       alone.store().kv().put("k", "v");
@@ -123,7 +123,7 @@ class TestMemberTest {
   }
 
   @Test
-  void kill_callerWaits_receivesThatTheOutcomeIsUnknown() {
+  void kill_callerWaits_getsAnUnknownOutcome() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember leader = cluster.leader();
       cluster.network().isolate(leader);
@@ -195,7 +195,7 @@ class TestMemberTest {
   }
 
   @Test
-  void pause_leader_anotherLeadsAndItDoesNotRespondFromThePast() {
+  void pause_leader_anotherLeadsAndItServesNoStaleRead() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember old = cluster.leader();
       old.store().kv().put("k", "old");
@@ -219,7 +219,7 @@ class TestMemberTest {
   }
 
   @Test
-  void pause_memberAlone_leasesDoNotEnd() {
+  void pause_onlyMember_leasesDoNotExpire() {
     try (TestCluster cluster =
         TestCluster.open(o -> o.size(1).config(TestMemberTest::withShortLeases))) {
       TestMember alone = cluster.leader();
@@ -270,7 +270,7 @@ class TestMemberTest {
   }
 
   @Test
-  void kill_whilePaused_endsItAndLetsCallersGo() {
+  void kill_whilePaused_stopsItAndUnblocksCallers() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember follower = cluster.followers().get(0);
       follower.pause();
@@ -286,7 +286,7 @@ class TestMemberTest {
   }
 
   @Test
-  void misuse_isRejectedAndReportsWhat() {
+  void misuse_isRejectedWithTheReason() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember member = cluster.member("a");
       assertThatThrownBy(member::restart).isInstanceOf(MemberStateException.class);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What goes wrong between members, and that it comes to an end. */
+/** Network faults between members, and how they are healed. */
 class TestNetworkTest {
   private static final Duration SHORT = Duration.ofMillis(100);
 
@@ -33,8 +33,8 @@ class TestNetworkTest {
     followers = cluster.followers();
   }
 
-  /** Begins anew with a leader that stays, however busy the machine is. */
-  private void openCalm() {
+  /** Reopens the cluster with a leader that is stable, however busy the machine is. */
+  private void openStable() {
     cluster.close();
     open(o -> o.config(c -> c.electionTimeout(Duration.ofSeconds(5))));
   }
@@ -64,7 +64,7 @@ class TestNetworkTest {
 
   @Test
   void partition_withoutTheOthers_keepsAMajorityTogether() {
-    openCalm();
+    openStable();
     cluster.network().partition(Set.of(leader, followers.get(0)), Set.of(followers.get(1)));
     leader.store().kv().put("k", "v");
 
@@ -75,7 +75,7 @@ class TestNetworkTest {
   }
 
   @Test
-  void partition_everybodyAlone_nobodyLeads() {
+  void partition_everyMemberIsolated_hasNoLeader() {
     cluster.network().partition(Set.of(leader), Set.of(followers.get(0)), Set.of(followers.get(1)));
 
     await().until(() -> leader.store().cluster().leader().isEmpty());
@@ -98,8 +98,8 @@ class TestNetworkTest {
   }
 
   @Test
-  void cut_oneDirection_theOtherStillCarries() {
-    openCalm();
+  void cut_oneDirection_theOtherStillDelivers() {
+    openStable();
     TestMember deaf = followers.get(0);
     cluster.network().cut(leader, deaf);
     leader.store().kv().put("k", "v");
@@ -111,7 +111,7 @@ class TestNetworkTest {
   }
 
   @Test
-  void drop_someOfEverything_writesArriveAllTheSame() {
+  void drop_someMessagesOnEveryLink_writesStillSucceed() {
     for (TestMember from : cluster.members()) {
       for (TestMember to : cluster.members()) {
         if (!from.equals(to)) {
@@ -129,7 +129,7 @@ class TestNetworkTest {
   }
 
   @Test
-  void delay_toBothFollowers_writesTakeAsLong() {
+  void delay_toBothFollowers_delaysWrites() {
     Duration delay = Duration.ofMillis(40);
     followers.forEach(f -> cluster.network().delay(leader, f, delay, delay.multipliedBy(2)));
     long begin = System.nanoTime();
@@ -140,7 +140,7 @@ class TestNetworkTest {
   }
 
   @Test
-  void heal_memberIsPaused_itStaysSo() {
+  void heal_memberIsPaused_itStaysPaused() {
     followers.get(0).pause();
     cluster.network().heal();
     leader.store().kv().put("k", "v");

@@ -28,14 +28,14 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Fills the three members of a cluster on disk, and says what is in it. The main method makes the
- * data that a release leaves to the tests of later ones; see docs/reference/compatibility.md.
+ * Fills a three-member cluster on disk, and lists its content. The main method records the data of
+ * a release for the tests of later ones; see docs/reference/compatibility.md.
  */
 public final class ReleasedData {
   static final LeaseId LEASE = LeaseId.of(4711);
   static final String TYPED = "/typed/";
 
-  /** So few that members have snapshots, and logs that were cut. */
+  /** Few enough that members have snapshots and truncated logs. */
   private static final int SNAPSHOT_ENTRIES = 100;
 
   private static final int CHANGES = 400;
@@ -45,7 +45,7 @@ public final class ReleasedData {
 
   private ReleasedData() {}
 
-  /** Writes the members' data below {@code args[0]}, and beside them what is in it. */
+  /** Writes the members' data below {@code args[0]}, and a listing of the content beside it. */
   public static void main(String[] args) throws IOException {
     Path directory = Path.of(args[0]);
     try (TestCluster cluster = open(directory)) {
@@ -78,7 +78,7 @@ public final class ReleasedData {
     Lease lease = store.leases().grant(LEASE, CENTURY);
     for (int i = 0; i < CHANGES; i++) {
       String key = "/k/" + random.nextInt(KEYS);
-      // Beside the index, apart from it, and in several chunks of the log.
+      // Values stored inline with the index, stored separately, and split into several log chunks.
       String value = ("value " + i + " ").repeat(List.of(0, 1, 20, 300, 5000).get(i % 5));
       switch (random.nextInt(8)) {
         case 0 -> store.kv().delete(key);
@@ -115,7 +115,7 @@ public final class ReleasedData {
         .hasCauseInstanceOf(ConditionFailedException.class);
   }
 
-  /** The newest one, and two of the past. */
+  /** The newest revision, and two historical ones. */
   private static List<Long> revisions(ReplicatedStore store) {
     long now = store.kv().range(KeyRange.all(), o -> o.countOnly()).revision().value();
     return List.of(now, now - 5, now - 100);

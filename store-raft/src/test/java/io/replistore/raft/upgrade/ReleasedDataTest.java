@@ -24,7 +24,7 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
-  void open_dataOfARelease_isWholeAndContinues(String version) throws IOException {
+  void open_dataOfARelease_isCompleteAndWritable(String version) throws IOException {
     unpack(version);
     List<String> written = Files.readAllLines(directory.resolve("content.txt"));
     List<Long> revisions =

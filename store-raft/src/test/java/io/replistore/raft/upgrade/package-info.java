@@ -1,5 +1,5 @@
 /**
- * What released versions have stored opens in this one. {@code resources/released} holds the data
- * of a cluster of each of them, written by {@link io.replistore.raft.upgrade.ReleasedData}.
+ * Data written by released versions opens in this version. {@code resources/released} holds the
+ * data of a cluster of each of them, written by {@link io.replistore.raft.upgrade.ReleasedData}.
  */
 package io.replistore.raft.upgrade;

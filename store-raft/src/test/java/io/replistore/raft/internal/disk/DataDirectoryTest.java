@@ -39,7 +39,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_first_writesWhoseItIs() throws IOException {
+  void open_first_writesTheIdentity() throws IOException {
     open().close();
 
     assertThat(Files.readString(root().resolve("IDENTITY")))
@@ -67,7 +67,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void record_isKept_andNeverGoesBack() throws IOException {
+  void record_isPersisted_andNeverDecreases() throws IOException {
     try (DataDirectory directory = open()) {
       assertThat(directory.identity().hasTakenPart()).isFalse();
       directory.record(3, 0);
@@ -84,7 +84,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void record_bootstrap_makesTheDirectoryOneOfFormat2() throws IOException {
+  void record_bootstrap_raisesTheFormatTo2() throws IOException {
     try (DataDirectory directory = open()) {
       directory.record(new ClusterId(0x7c0e, false));
       assertThat(Files.readString(root().resolve("IDENTITY")))
@@ -115,9 +115,9 @@ class DataDirectoryTest {
     }
   }
 
-  /** As where the log has a disk of its own. */
+  /** As when the log is on a separate disk. */
   @Test
-  void copy_directoryAndLogAreLinks_hasWhatTheyLeadTo() throws IOException {
+  void copy_directoryAndLogAreLinks_copiesTheirTargets() throws IOException {
     open().close();
     Path log = Files.move(root().resolve("log"), temp.resolve("disk"));
     Files.writeString(log.resolve("CURRENT"), "MANIFEST-1");
@@ -155,7 +155,7 @@ class DataDirectoryTest {
     open().close();
   }
 
-  /** A process loses its lock when it closes the file, whichever application of it does so. */
+  /** A process loses its lock when any of its class loaders closes the file. */
   @Test
   void open_rejectedToAnotherClassLoader_staysHeldAgainstOtherProcesses() throws Exception {
     try (DataDirectory held = open();
@@ -208,7 +208,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_ofAnotherClusterOrMember_isRejectedAndLetsGo() {
+  void open_ofAnotherClusterOrMember_isRejectedAndReleasesTheLock() {
     try (DataDirectory directory = open()) {
       directory.record(1, 0);
     }
@@ -225,9 +225,9 @@ class DataDirectoryTest {
     open().close();
   }
 
-  /** Who was told a wrong name is refused by the others, and comes to no cluster. */
+  /** A member with a wrong cluster name is rejected by its peers, and never joins. */
   @Test
-  void open_hasComeToNoCluster_nameCanBeCorrected() {
+  void open_hasNotJoinedACluster_nameCanBeCorrected() {
     DataDirectory.open(root(), "ordres", MEMBER).close();
     assertThat(DirectoryDisk.clusterOf(root())).isEmpty();
     assertThatThrownBy(() -> DataDirectory.open(root(), "orders", MemberId.of("node-b")))
@@ -240,7 +240,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void recordVersion_raisesTheFormatForGood() throws IOException {
+  void recordVersion_raisesTheFormatPermanently() throws IOException {
     try (DataDirectory directory = open()) {
       directory.recordVersion(ClusterVersion.V0_3);
     }
@@ -303,7 +303,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_identityIsNoText_isRejected() throws IOException {
+  void open_identityIsNotText_isRejected() throws IOException {
     Files.createDirectories(root());
     Files.write(root().resolve("IDENTITY"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
 

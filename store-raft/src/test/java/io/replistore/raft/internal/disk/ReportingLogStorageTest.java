@@ -36,14 +36,14 @@ import org.rocksdb.TransactionLogIterator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** What a crash or a disk leaves of the log, and what the log makes of that. */
+/** How the log storage handles crashes and disk damage. */
 class ReportingLogStorageTest {
   private static final int ENTRY_BYTES = 1 << 20;
 
-  /** So that there are two write-ahead files: the log begins another one after 16 MiB. */
+  /** Enough for two write-ahead files: the log starts a new one after 16 MiB. */
   private static final int ENTRIES = 18;
 
-  /** As a process that is killed leaves it. */
+  /** A log as a killed process leaves it. */
   private static Path original;
 
   @TempDir Path root;
@@ -51,12 +51,12 @@ class ReportingLogStorageTest {
   @BeforeAll
   static void write(@TempDir Path shared) throws RocksDBException {
     ReportingLogStorage storage = open(shared.resolve("live"));
-    // The first file has to stay, because configurations are hardly ever written into tables.
+    // The first file is retained, because configurations are rarely flushed to tables.
     storage.appendEntry(configuration(1));
     storage.appendEntries(LongStream.range(2, ENTRIES).mapToObj(i -> entry(i)).toList());
     storage.appendEntry(entry(ENTRIES));
     original = shared.resolve("crashed");
-    // Otherwise files come and go while they are copied.
+    // Otherwise files are created and deleted during the copy.
     RocksDB database = storage.db();
     database.pauseBackgroundWork();
     copy(shared.resolve("live"), original);
@@ -149,9 +149,9 @@ class ReportingLogStorageTest {
     storage.shutdown();
   }
 
-  /** What comes after it in the next file was acknowledged, so this was as well. */
+  /** The later entries in the next file were acknowledged, so the lost entry was too. */
   @Test
-  void init_earlierFileIsCutShort_isRejected() throws IOException {
+  void init_earlierFileIsTruncated_isRejected() throws IOException {
     Path crashed = crashed();
     cut(filesOf(crashed, ".log").get(0), 10);
 
@@ -187,7 +187,7 @@ class ReportingLogStorageTest {
     }
   }
 
-  /** Raft asks for its term with each linearizable read, and never mind how large it is. */
+  /** jraft reads its term for each linearizable read, however large the entry is. */
   @Test
   void getEntry_theNewest_isNotReadFromDisk() {
     ReportingLogStorage storage = open(root.resolve("live"));
@@ -203,7 +203,7 @@ class ReportingLogStorageTest {
     storage.shutdown();
   }
 
-  /** The thread of the network asks for its term when it sends the newest one. */
+  /** The network thread reads its term when it sends the newest entry. */
   @Test
   void getEntry_theOneBeforeTheNewest_isNotReadFromDisk() {
     ReportingLogStorage storage = open(root.resolve("live"));
@@ -221,9 +221,9 @@ class ReportingLogStorageTest {
     storage.shutdown();
   }
 
-  /** The Raft implementation does that when it removes the end of the log. */
+  /** jraft changes the ID when it truncates the log's suffix. */
   @Test
-  void getEntry_theNewestWhoseIdWasChanged_isStillTheSame() {
+  void getEntry_theNewestWhoseIdWasChanged_isUnaffected() {
     ReportingLogStorage storage = open(root.resolve("live"));
     LogEntry last = entry(3);
     storage.appendEntries(List.of(entry(1), entry(2), last));
@@ -260,16 +260,16 @@ class ReportingLogStorageTest {
     storage.shutdown();
   }
 
-  /** The Raft implementation only knows that it did not work. */
+  /** jraft only learns that the call failed. */
   @Test
-  void truncatePrefix_cannotBeWritten_reportsWhy() {
+  void truncatePrefix_cannotBeWritten_reportsTheCause() {
     LogOptions.register();
     List<StoreException> failures = new ArrayList<>();
     ReportingLogStorage storage =
         new ReportingLogStorage(root.resolve("live").toString(), sync(), failures::add);
     init(storage);
     storage.appendEntries(List.of(entry(1), entry(2)));
-    // RocksDB refuses to sync what it does not log.
+    // RocksDB rejects a synced write without a WAL.
     WriteOptions writes = storage.writeOptions();
     writes.setDisableWAL(true);
 
@@ -299,9 +299,9 @@ class ReportingLogStorageTest {
     return bytes.getInt(bytes.capacity() - Long.BYTES - Integer.BYTES);
   }
 
-  /** Between its steps, and when it is over. */
+  /** A crash between its steps, and one after the last. */
   @Test
-  void reset_crash_leavesALog() {
+  void reset_crash_leavesAUsableLog() {
     Path live = root.resolve("live");
     Path between = root.resolve("between");
     LogOptions.register();

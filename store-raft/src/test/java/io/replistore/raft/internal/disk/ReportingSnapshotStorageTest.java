@@ -38,7 +38,7 @@ class ReportingSnapshotStorageTest {
 
   private final List<StoreException> failures = new ArrayList<>();
 
-  /** A snapshot of another member, of which one file has arrived, and another one has changed. */
+  /** Receives a peer's snapshot, in which one file is intact and another has changed. */
   private LocalSnapshotWriter receiveDamaged() throws IOException {
     NodeOptions options = new NodeOptions();
     options.setSnapshotUri(Files.createDirectory(root.resolve("snapshots")).toString());
@@ -61,13 +61,13 @@ class ReportingSnapshotStorageTest {
     assertThatThrownBy(writer::sync)
         .isInstanceOf(IOException.class)
         .hasMessageContaining("checksum mismatch in received snapshot file another");
-    assertThat(Path.of(writer.getPath())).as("it may need the room").doesNotExist();
+    assertThat(Path.of(writer.getPath())).as("the space may be needed").doesNotExist();
     assertThat(failures).isEmpty();
   }
 
-  /** As when the disk is full: then the leader's snapshot is not to blame. */
+  /** For example, a full disk. The leader's snapshot is not at fault then. */
   @Test
-  void create_forASnapshotThatTheDiskCutsOff_reportsWhatTheDiskReports() throws IOException {
+  void create_localDiskTruncatesTheSnapshot_reportsTheDiskError() throws IOException {
     LocalSnapshotWriter writer = receiveDamaged();
     Files.createDirectory(root.resolve("snapshots/probe")); // so no file can be written there
 
@@ -76,16 +76,16 @@ class ReportingSnapshotStorageTest {
         .hasMessageContaining("directory");
   }
 
-  /** The Raft implementation then opens the one that is there, of which it knows another index. */
+  /** jraft would then open the existing snapshot, but expect another index. */
   @Test
-  void copy_snapshotCannotTakeItsPlace_opensNone() throws Exception {
+  void copy_snapshotCannotBeMovedIntoPlace_opensNone() throws Exception {
     NodeOptions options = new NodeOptions();
     Path snapshots = Files.createDirectory(root.resolve("snapshots"));
     options.setSnapshotUri(snapshots.toString());
     AtomicBoolean isFull = new AtomicBoolean();
     ReportingSnapshotStorage storage =
         new ReportingSnapshotStorage(options, failures::add) {
-          /** Asked for just before the new one is moved to its place. */
+          /** Called just before the new snapshot is moved into place. */
           @Override
           public long getLastSnapshotIndex() {
             if (isFull.getAndSet(false)) {
@@ -102,7 +102,7 @@ class ReportingSnapshotStorageTest {
     assertThat(copied(storage, 9)).isEqualTo(9);
   }
 
-  /** To the Raft implementation there would be no snapshot then. */
+  /** Otherwise jraft would assume that there is no snapshot. */
   @Test
   void init_indexOfTheSnapshotCannotBeRead_throws() throws Exception {
     NodeOptions options = new NodeOptions();
@@ -122,7 +122,7 @@ class ReportingSnapshotStorageTest {
     assertThatThrownBy(() -> storage.init(null))
         .isInstanceOf(CorruptionException.class)
         .hasMessageContaining("is missing");
-    Files.createDirectory(index); // so the system refuses to read it
+    Files.createDirectory(index); // so reading it fails
     assertThatThrownBy(() -> storage.init(null)).isInstanceOf(StorageException.class);
     assertThat(snapshots.resolve("snapshot_5")).exists();
   }
@@ -171,7 +171,7 @@ class ReportingSnapshotStorageTest {
   }
 
   @Test
-  void create_directoryCannotBeWritten_reportsWhatTheDiskReports() throws IOException {
+  void create_directoryCannotBeWritten_reportsTheDiskError() throws IOException {
     Path snapshots = Files.createDirectory(root.resolve("snapshots"));
     NodeOptions options = new NodeOptions();
     options.setSnapshotUri(snapshots.toString());

@@ -33,7 +33,7 @@ class SnapshotPiecesTest {
         .isEqualTo(response);
     ByteBuffer read = piece.getBuffer();
     assertThat(read.flip()).isEqualTo(ByteBuffer.wrap(content, offset, length));
-    // Made once: each time that it grew, all of it was copied.
+    // Allocated once, because each growth would copy the whole buffer.
     assertThat(read.capacity()).isEqualTo(length);
   }
 

@@ -55,7 +55,7 @@ class VoteFileTest {
   }
 
   @Test
-  void init_first_hasVotedForNobody() {
+  void init_first_hasNoVote() {
     VoteFile votes = open();
 
     assertThat(votes.getTerm()).isZero();
@@ -63,7 +63,7 @@ class VoteFileTest {
   }
 
   @Test
-  void setTermAndVotedFor_isThereAfterwards() {
+  void setTermAndVotedFor_isPersisted() {
     assertThat(open().setTermAndVotedFor(7, PEER)).isTrue();
 
     assertThat(open().getTerm()).isEqualTo(7);
@@ -72,21 +72,21 @@ class VoteFileTest {
   }
 
   @Test
-  void setTerm_forNobody_isThereAfterwards() {
+  void setTerm_withoutAVote_isPersisted() {
     assertThat(open().setTermAndVotedFor(8, PeerId.emptyPeer())).isTrue();
 
     assertThat(open().getVotedFor()).isEqualTo(PeerId.emptyPeer());
   }
 
   @Test
-  void setTermAndVotedFor_ofAVoteThatIsRequested_writesOnce() throws IOException {
+  void setTermAndVotedFor_requestedVote_writesOnce() throws IOException {
     VoteFile votes = open();
     assertThat(votes.setTermAndVotedFor(7, PeerId.emptyPeer())).isTrue();
     Object identity = written(root.resolve("IDENTITY"));
 
     votes.beforeVote(8, () -> PEER);
     assertThat(votes.setTermAndVotedFor(8, PeerId.emptyPeer())).isTrue();
-    assertThat(open().getVotedFor()).as("what is on the disk").isEqualTo(PEER);
+    assertThat(open().getVotedFor()).as("the content on disk").isEqualTo(PEER);
     Object vote = written(file());
     assertThat(votes.setTermAndVotedFor(8, PEER)).isTrue();
 
@@ -113,12 +113,12 @@ class VoteFileTest {
   /** Changes whenever the file is replaced. */
   private static Object written(Path file) throws IOException {
     Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-    assumeThat(key).as("a file system that numbers its files").isNotNull();
+    assumeThat(key).as("a file system with inode numbers").isNotNull();
     return key;
   }
 
   @Test
-  void init_logIsOfALaterTerm_isInThatTermAndVotesForNobodyElse() {
+  void init_logIsOfALaterTerm_adoptsThatTermAndGrantsNoOtherVote() {
     assertThat(open().setTermAndVotedFor(7, PEER)).isTrue();
 
     assertThat(open(7).getVotedFor()).isEqualTo(PEER);
@@ -148,7 +148,7 @@ class VoteFileTest {
   }
 
   @Test
-  void setVotedFor_cannotBeWritten_isNoVote() throws IOException {
+  void setVotedFor_cannotBeWritten_grantsNoVote() throws IOException {
     VoteFile votes = open();
     assertThat(votes.setTerm(3)).isTrue();
     Files.delete(file());
@@ -161,14 +161,14 @@ class VoteFileTest {
   }
 
   @Test
-  void setVotedFor_termWasNotWritten_isNoVoteEitherWhenTheDiskIsHealthy() throws IOException {
+  void setVotedFor_termWasNotWritten_grantsNoVoteAfterTheDiskRecovers() throws IOException {
     VoteFile votes = open();
     assertThat(votes.setTermAndVotedFor(3, PeerId.emptyPeer())).isTrue();
     Path away = Files.move(directory.metaDirectory(), root.resolve("away"));
     assertThat(votes.setTermAndVotedFor(4, PeerId.emptyPeer())).isFalse();
     Files.move(away, directory.metaDirectory());
 
-    // The node is in term 4 by now. The vote would be written down for term 3.
+    // The node is in term 4 by now. The vote would be persisted for term 3.
     assertThat(votes.setVotedFor(PEER)).isFalse();
 
     assertThat(open().getVotedFor()).isEqualTo(PeerId.emptyPeer());

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class GuardedNodeTest {
   private static final Duration ELECTION = Duration.ofMillis(400);
 
-  /** One that was never started. */
+  /** A node that was never started. */
   static GuardedNode node() {
     ManualTicker ticker = new ManualTicker();
     LeaderTracker leadership = new LeaderTracker(MemberId.of("a"));
@@ -33,9 +33,9 @@ class GuardedNodeTest {
         new AdaptiveElectionTimeout(ticker, ELECTION));
   }
 
-  /** One member that hears nothing would otherwise depose it, though all others follow it. */
+  /** Otherwise one member that receives nothing would depose a leader that all others follow. */
   @Test
-  void handlePreVoteRequest_leads_rejects() throws ReflectiveOperationException {
+  void handlePreVoteRequest_onTheLeader_isRejected() throws ReflectiveOperationException {
     GuardedNode leader = node();
     Field state = NodeImpl.class.getDeclaredField("state");
     state.setAccessible(true);

@@ -128,8 +128,8 @@ class HistoryGuardTest {
     "3, 1a 2b 3x, 2, different entry at index 3",
     "3, 1a 2b 3x 3y, 4, different entry at index 4",
   })
-  void admits_otherHistory_stopsOnceAndForGood(long term, String log, int previous, String evidence)
-      throws IOException {
+  void admits_otherHistory_stopsOnceAndPermanently(
+      long term, String log, int previous, String evidence) throws IOException {
     HistoryGuard guard = guard(OWN, 0);
 
     assertThat(guard.admits(append(term, log, previous))).isFalse();

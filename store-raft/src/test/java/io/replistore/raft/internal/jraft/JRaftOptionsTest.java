@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a leader holds for members that do not keep up. */
+/** The memory that a leader uses for lagging followers. */
 class JRaftOptionsTest {
   private static final int LARGEST_REQUEST = 8 << 20;
 

@@ -13,12 +13,12 @@ class LogChecksumTest {
   private static final long POLYNOMIAL = 0x42F0E1EBA9EA3693L;
 
   @Test
-  void crc64_ofTheCheckText_isThatOfTheStandard() {
+  void crc64_ofTheCheckString_matchesTheStandard() {
     assertThat(CrcUtil.crc64("123456789".getBytes(US_ASCII))).isEqualTo(0x6C40DF5F0B497347L);
   }
 
   @Test
-  void crc64_anyLengthAndPlace_isThatOfEachBitInTurn() {
+  void crc64_anyLengthAndOffset_matchesTheBitwiseImplementation() {
     byte[] bytes = new byte[100];
     new Random(1).nextBytes(bytes);
     for (int offset = 0; offset < 20; offset++) {

@@ -47,7 +47,7 @@ class LogManagerTest {
 
   private final LogManagerImpl log = new LogManagerImpl();
 
-  /** What it has stopped its member for. */
+  /** The errors for which it has stopped its member. */
   private final List<Object> errors = new CopyOnWriteArrayList<>();
 
   private LogStorage disk;
@@ -127,7 +127,7 @@ class LogManagerTest {
         SnapshotMeta.newBuilder().setLastIncludedIndex(index).setLastIncludedTerm(1).build());
   }
 
-  /** By a leader, for a member that is far behind. */
+  /** A leader reads the entry for a follower that is far behind. */
   @Test
   void getEntry_isPartitionedMeanwhile_isNoDamage() {
     for (long index = 1; index <= 4; index++) {
@@ -147,7 +147,7 @@ class LogManagerTest {
     assertThat(append(5).join().isOk()).isTrue();
   }
 
-  /** The entry has its number, and a follower would take it for written when it comes again. */
+  /** The entry already has its index, so a follower would treat it as written when it is resent. */
   @Test
   void appendEntries_throws_takesNoMore() {
     Error failure = new OutOfMemoryError("on purpose");
@@ -216,7 +216,7 @@ class LogManagerTest {
     await("another thread gets the lock").until(OwnThread.call(log::getLastLogIndex)::isDone);
   }
 
-  /** A vote asks for it, because it must know what is on disk. */
+  /** A vote needs it, because it must know what is on disk. */
   @Test
   void getLastLogId_writeFails_endsWithAnError() {
     assertEndsWithAnError(() -> 0);

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node that was never started has no queue for tasks, as one that has ended. */
+/** A node that was never started has no task queue, like one that has shut down. */
 class NodeInboxTest {
   private final NodeInbox inbox = new NodeInbox(GuardedNodeTest.node());
   private final List<Status> reported = new ArrayList<>();
   private final Task task = new Task(ByteBuffer.allocate(1), reported::add);
 
   @Test
-  void add_nodeHasEnded_reportsIt() {
+  void add_nodeHasShutDown_reportsIt() {
     inbox.close();
     inbox.add(task);
 
@@ -25,7 +25,7 @@ class NodeInboxTest {
   }
 
   @Test
-  void add_nodeEndsBeforeTheNetworkComesToIt_reportsIt() {
+  void add_nodeShutsDownBeforeTheNetworkThreadRuns_reportsIt() {
     List<Runnable> network = new ArrayList<>();
     inbox.setInlineAppend(network::add);
     inbox.add(task);

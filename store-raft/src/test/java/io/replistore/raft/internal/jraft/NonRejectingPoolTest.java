@@ -35,13 +35,13 @@ class NonRejectingPoolTest {
   }
 
   @Test
-  void submit_noThreadCanBeMade_callerRunsIt() throws Exception {
+  void submit_noThreadCanBeCreated_callerRunsIt() throws Exception {
     noMoreThreads();
     assertThat(pool.submit(Thread::currentThread).get()).isSameAs(Thread.currentThread());
   }
 
   @Test
-  void submit_noFurtherThreadCanBeMade_presentOneRunsIt() throws Exception {
+  void submit_noFurtherThreadCanBeCreated_existingOneRunsIt() throws Exception {
     CountDownLatch gate = new CountDownLatch(1);
     Future<Thread> first =
         pool.submit(
@@ -57,7 +57,7 @@ class NonRejectingPoolTest {
   }
 
   @Test
-  void submit_onlyThreadEndsAndNoOtherCanBeMade_itStillRunsIt() throws Exception {
+  void submit_onlyThreadExitsAndNoOtherCanBeCreated_itStillRunsTheTask() throws Exception {
     CountDownLatch gate = new CountDownLatch(1);
     pool.execute(
         () -> {

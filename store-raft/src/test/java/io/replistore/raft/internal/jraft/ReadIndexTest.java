@@ -16,20 +16,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReadIndexTest {
-  /** Stands for a part that nobody asks anything. */
+  /** A stub for a collaborator that is never called. */
   private static <T> T idle(Class<T> type) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> null));
   }
 
-  /** Whoever waits for the answer would otherwise wait for ever, and all later reads with it. */
+  /** Otherwise the caller would wait forever, and so would all later reads. */
   @Test
-  void read_queryingFails_theListenerIsNotified() throws ReflectiveOperationException {
+  void read_requestThrows_theListenerIsNotified() throws ReflectiveOperationException {
     GuardedNode broken = GuardedNodeTest.node();
     Field state = NodeImpl.class.getDeclaredField("state");
     state.setAccessible(true);
-    state.set(broken, State.STATE_LEADER); // It was never started, so it has no members to ask.
+    state.set(broken, State.STATE_LEADER); // The node was never started, so it has no peers.
     NodeProgress parts =
         new NodeProgress(
             new BallotBox(),

@@ -54,14 +54,14 @@ class VoteGuardTest {
   }
 
   @Test
-  void vote_formerLeaderIsConfirmedLate_promiseToThePresentOneLasts() {
+  void vote_formerLeaderIsConfirmedLate_promiseToTheCurrentOneHolds() {
     guard.confirm(3, () -> guard.confirm(4, () -> "present", response -> true), response -> true);
     guard.release(3);
     assertThat(votes()).isFalse();
   }
 
   @Test
-  void vote_leaderReleasesItsTerm_isGiven() {
+  void vote_leaderReleasesItsTerm_isGranted() {
     ticker.advance(ELECTION);
     guard.confirm(3, () -> "answer", response -> true);
     guard.release(2);
@@ -77,13 +77,13 @@ class VoteGuardTest {
   }
 
   @Test
-  void release_justStarted_doesNotCover_whatIsNotKnown() {
+  void release_justStarted_doesNotCoverAnUnknownPromise() {
     guard.release(9);
     assertThat(votes()).isFalse();
   }
 
   @Test
-  void vote_afterALeaderWasRejected_isGiven() {
+  void vote_afterALeaderWasRejected_isGranted() {
     ticker.advance(ELECTION);
     guard.confirm(3, () -> "answer", response -> false);
 
@@ -91,7 +91,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void runBetweenVotes_aVoteIsUnderWay_doesNotWait() {
+  void runBetweenVotes_aVoteIsInProgress_doesNotWait() {
     ticker.advance(ELECTION);
     AtomicBoolean ran = new AtomicBoolean();
 
@@ -104,7 +104,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void runBetweenVotes_somebodyWaitsToVote_goesFirst() {
+  void runBetweenVotes_aVoteIsWaiting_theVoteGoesFirst() {
     CompletableFuture<Void> begun = new CompletableFuture<>();
     CompletableFuture<Void> over = new CompletableFuture<>();
     CompletableFuture<Boolean> handling =
@@ -153,7 +153,7 @@ class VoteGuardTest {
     assertThat(((RequestVoteResponse) rejection).getGranted()).isFalse();
     assertThat(((RequestVoteResponse) rejection).getTerm()).isLessThan(5);
 
-    // Later the node is asked, which has not been started and says so.
+    // Later the request reaches the node, which reports that it has not been started.
     ticker.advance(ELECTION);
     assertThat(node.handleRequestVoteRequest(request)).isNotInstanceOf(RequestVoteResponse.class);
   }

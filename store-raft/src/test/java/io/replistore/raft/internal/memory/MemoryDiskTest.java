@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a member finds on a disk on the heap, after one that stopped and one that crashed. */
+/** What an in-memory disk contains after a graceful stop and after a crash. */
 class MemoryDiskTest {
   private static final PeerId PEER = new PeerId("a.test", 1);
 

@@ -21,7 +21,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log on the heap, compared with the one on disk, and what a crash leaves of it. */
+/** The in-memory log, compared with the one on disk, and what it keeps after a crash. */
 class MemoryLogStorageTest {
   private static final PeerId PEER = new PeerId("a.test", 1);
 
@@ -63,7 +63,7 @@ class MemoryLogStorageTest {
   }
 
   @Test
-  void randomSteps_respondsAsTheOneOnDisk() {
+  void randomSteps_behavesLikeTheLogOnDisk() {
     long seed = new Random().nextLong();
     Random random = new Random(seed);
     LogStorage memory = synced();
@@ -142,7 +142,7 @@ class MemoryLogStorageTest {
   }
 
   @Test
-  void crash_notSynced_losesWhatCameSince() {
+  void crash_notSynced_losesTheUnsyncedEntries() {
     synced().appendEntries(range(1, 10, 1));
     LogStorage careless = open(new MemoryLogStorage(log, false), new ConfigurationManager());
     careless.truncateSuffix(7);

@@ -69,7 +69,7 @@ class RejectedSnapshotsTest {
   }
 
   @Test
-  void onError_threadsHaveTooMuchToDo_isLeftToTheNextRejection() {
+  void onError_executorIsSaturated_isLeftToTheNextRejection() {
     RejectedSnapshots rejected =
         new RejectedSnapshots(
             node,

@@ -35,7 +35,7 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void check_entriesOrBytes_beginsAfterWhatComesFirst() {
+  void check_entriesOrBytes_beginsAtTheFirstThreshold() {
     apply(ENTRIES - 1, BYTES - 1);
     assertThat(begun).isZero();
     apply(1, 0);
@@ -47,7 +47,7 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void check_whileOneIsMade_beginsTheNextAfterIt() {
+  void check_whileASnapshotIsRunning_beginsTheNextAfterIt() {
     apply(ENTRIES, 0);
     apply(ENTRIES, 0);
     assertThat(begun).isEqualTo(1);
@@ -58,7 +58,7 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void check_oneCannotBegin_beginsTheNext() {
+  void check_snapshotCannotBegin_beginsTheNext() {
     policy.onDue(
         () -> {
           throw new IllegalStateException("for a moment");

@@ -37,7 +37,7 @@ class SnapshotTransfersTest {
 
   @TempDir Path directory;
 
-  /** Its disk damages a file as soon as that was read, and found to be good. */
+  /** Its disk corrupts a file just after that file was verified. */
   private static final class FailingDisk implements StateMachine {
     private final long applied;
 
@@ -90,7 +90,7 @@ class SnapshotTransfersTest {
     public void loadSnapshot(Path source) {}
   }
 
-  /** Remembers what is known of each file. */
+  /** Keeps the metadata of each file. */
   private class Writer extends SnapshotWriter {
     final Map<String, Message> files = new HashMap<>();
 
@@ -209,7 +209,7 @@ class SnapshotTransfersTest {
   }
 
   @Test
-  void save_memberEnds_isGivenUp() {
+  void save_memberStops_isAborted() {
     Writer writer =
         new Writer() {
           @Override
@@ -226,7 +226,7 @@ class SnapshotTransfersTest {
   }
 
   @Test
-  void load_memberEnds_isGivenUp() {
+  void load_memberStops_isAborted() {
     Writer writer = new Writer();
     save(writer);
     SnapshotCounts counts =
@@ -241,13 +241,13 @@ class SnapshotTransfersTest {
     RaftStateMachine behind = machine(0, counts);
 
     assertThat(behind.onSnapshotLoad(new Reader(writer))).isFalse();
-    // What the Raft implementation makes of it.
+    // As jraft interprets the result.
     behind.onError(new RaftException(ErrorType.ERROR_TYPE_STATE_MACHINE));
     assertThat(failures).isEmpty();
   }
 
   @Test
-  void save_fileIsDamagedMeanwhile_hasNoChecksumThatMatches() throws IOException {
+  void save_fileIsDamagedMeanwhile_checksumDoesNotMatch() throws IOException {
     Writer writer = new Writer();
 
     assertThat(save(writer).isOk()).isTrue();

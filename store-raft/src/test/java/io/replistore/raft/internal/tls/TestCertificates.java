@@ -16,7 +16,7 @@ public final class TestCertificates {
     }
   }
 
-  /** Shows the certificate of {@code name}, and trusts {@code authority}. */
+  /** Presents the certificate of {@code name}, and trusts the CA {@code authority}. */
   public static TlsConfig config(String name, String authority) {
     return TlsConfig.pemFiles(
         file(name + ".pem"), file(name + ".key.pem"), file(authority + ".pem"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Certificates in files: which are taken, and what happens when they change. */
+/** Certificate files: which are accepted, and how they are reloaded. */
 @Tag("heavy")
 class WatchedFilesTest {
   @TempDir Path directory;
@@ -35,7 +35,7 @@ class WatchedFilesTest {
 
   private Path put(String source, String name) throws IOException {
     Path file = directory.resolve(name);
-    // As tools that rotate do: another file, moved into its place.
+    // As rotation tools do: write another file, and rename it.
     Path fresh = Files.copy(TestCertificates.file(source), directory.resolve("fresh"));
     return Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
   }
@@ -61,7 +61,7 @@ class WatchedFilesTest {
     assertThat(config.sslContext()).isSameAs(context);
   }
 
-  /** As after a renewal by another user, who then allows it. */
+  /** As after a renewal by another user, who fixes the permissions afterwards. */
   @Test
   void get_changedAndNotReadableAtFirst_isReadWhenItIs() throws IOException {
     putAll("member");
@@ -91,7 +91,7 @@ class WatchedFilesTest {
   }
 
   @Test
-  void get_keyOfAnotherCertificate_lastOneStaysUntilBothFit() throws IOException {
+  void get_keyOfAnotherCertificate_keepsThePreviousPairUntilBothMatch() throws IOException {
     putAll("member");
     TlsConfig config = config();
     SSLContext before = config.sslContext();
@@ -103,7 +103,7 @@ class WatchedFilesTest {
   }
 
   @Test
-  void get_fileIsGoneForAWhile_lastOneStays() throws IOException {
+  void get_fileIsTemporarilyMissing_keepsThePreviousPair() throws IOException {
     putAll("member");
     TlsConfig config = config();
     SSLContext before = config.sslContext();
@@ -126,7 +126,7 @@ class WatchedFilesTest {
   }
 
   @Test
-  void key_inTheFormOfOlderTools_isTheSame() throws Exception {
+  void key_inALegacyFormat_isTheSame() throws Exception {
     assertThat(PemFiles.keyIn(TestCertificates.file("rsa.pkcs1.pem")))
         .isEqualTo(PemFiles.keyIn(TestCertificates.file("rsa.key.pem")));
     assertThat(numberIn("member.sec1.pem")).isEqualTo(numberIn("member.key.pem"));

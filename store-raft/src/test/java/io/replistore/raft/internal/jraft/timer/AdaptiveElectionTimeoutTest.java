@@ -23,7 +23,7 @@ class AdaptiveElectionTimeoutTest {
     }
   }
 
-  private void heartbeatsComeEvery(Duration time, int count) {
+  private void heartbeatsArriveEvery(Duration time, int count) {
     for (int i = 0; i < count; i++) {
       ticker.advance(time);
       timeout.onHeartbeat(1);
@@ -31,29 +31,29 @@ class AdaptiveElectionTimeoutTest {
   }
 
   @Test
-  void timeout_membersAreQuick_isTheConfiguredOne() {
+  void timeout_membersAreFast_isTheConfiguredOne() {
     responsesTake(Duration.ofMillis(5), 1_000);
-    heartbeatsComeEvery(HEARTBEAT.plusMillis(5), 1_000);
+    heartbeatsArriveEvery(HEARTBEAT.plusMillis(5), 1_000);
 
     assertThat(timeout.timeout()).isEqualTo(ELECTION);
   }
 
   @Test
-  void timeout_respondsTakeLong_isFiveTimesAsLongAtLeast() {
+  void timeout_responsesAreSlow_isAtLeastFiveTimesTheirLatency() {
     responsesTake(Duration.ofMillis(250), 100);
 
     assertThat(timeout.timeout()).isEqualTo(Duration.ofMillis(1_600));
   }
 
   @Test
-  void timeout_heartbeatsComeRarely_isLongerForTheFollowerToo() {
-    heartbeatsComeEvery(HEARTBEAT.plusMillis(250), 100);
+  void timeout_heartbeatsAreRare_isLongerForTheFollowerToo() {
+    heartbeatsArriveEvery(HEARTBEAT.plusMillis(250), 100);
 
     assertThat(timeout.timeout()).isEqualTo(Duration.ofMillis(1_600));
   }
 
   @Test
-  void timeout_manyHeartbeatsBetweenLongSilences_isLongerNevertheless() {
+  void timeout_manyHeartbeatsBetweenLongSilences_isStillLonger() {
     for (int i = 0; i < 100; i++) {
       ticker.advance(HEARTBEAT.plusMillis(250));
       for (int j = 0; j < 30; j++) {
@@ -85,9 +85,9 @@ class AdaptiveElectionTimeoutTest {
 
   @Test
   void timeout_followerWasPartitionedOnce_isTheConfiguredOne() {
-    heartbeatsComeEvery(HEARTBEAT, 10);
-    heartbeatsComeEvery(Duration.ofSeconds(20), 1);
-    heartbeatsComeEvery(HEARTBEAT, 10);
+    heartbeatsArriveEvery(HEARTBEAT, 10);
+    heartbeatsArriveEvery(Duration.ofSeconds(20), 1);
+    heartbeatsArriveEvery(HEARTBEAT, 10);
 
     assertThat(timeout.timeout()).isEqualTo(ELECTION);
   }
@@ -106,7 +106,7 @@ class AdaptiveElectionTimeoutTest {
 
   @Test
   void timeout_leaderChangesAfterALongTime_isNotCountedAsSilence() {
-    heartbeatsComeEvery(HEARTBEAT, 10);
+    heartbeatsArriveEvery(HEARTBEAT, 10);
     ticker.advance(Duration.ofMinutes(1));
     timeout.onHeartbeat(2);
 
@@ -121,7 +121,7 @@ class AdaptiveElectionTimeoutTest {
   }
 
   @Test
-  void timeout_membersAreQuickAgain_isHalvedAfterEachCalmTime() {
+  void timeout_membersAreFastAgain_isHalvedAfterEachQuietPeriod() {
     List<Duration> changes = new ArrayList<>();
     timeout.whenChanged(() -> changes.add(timeout.timeout()));
     responsesTake(Duration.ofMillis(250), 100);

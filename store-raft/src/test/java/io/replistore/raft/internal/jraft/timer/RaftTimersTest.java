@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RaftTimersTest {
   private static final String PREFIX = "timers-test-";
 
-  /** The clock of the timers, and when they have last looked at it. */
+  /** The clock of the timers, and when they last read it. */
   private final AtomicLong nanos = new AtomicLong();
 
   private final AtomicLong checkedAt = new AtomicLong();
@@ -26,7 +26,7 @@ class RaftTimersTest {
   }
 
   @Test
-  void newTimeout_runsLate_waitsOnceMoreSoThatOthersAreReceived() {
+  void newTimeout_firesLate_waitsAgainSoThatPendingMessagesArrive() {
     try (RaftTimers timers =
         new RaftTimers(PREFIX, new PauseGate(), new NoHeartbeats(), this::check)) {
       CompletableFuture<Long> ranAt = new CompletableFuture<>();
@@ -52,7 +52,7 @@ class RaftTimersTest {
     }
   }
 
-  /** On a busy machine, a member was refused as damaged because it had stood for election twice. */
+  /** On a busy machine, a member was rejected as damaged because it had started two elections. */
   @Test
   void use_timerIsDueBeforeTheNodeHasStarted_waitsForIt() throws InterruptedException {
     CountDownLatch ran = new CountDownLatch(1);
@@ -71,7 +71,7 @@ class RaftTimersTest {
     }
   }
 
-  /** For its node, or for the next task if it has run the first. */
+  /** Whether the timer waits for its node, or for the next task if it has run the first. */
   private static boolean isTimerWaiting() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().equals(PREFIX + "raft-timer"))

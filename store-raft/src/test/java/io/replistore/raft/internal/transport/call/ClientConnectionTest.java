@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** When the other side counts as gone. */
+/** When the peer is considered down. */
 class ClientConnectionTest {
   private final List<String> closed = new ArrayList<>();
   private long nanos;
@@ -64,9 +64,9 @@ class ClientConnectionTest {
         });
   }
 
-  /** Otherwise it would stay open for ever: its link has ended, and nobody else has it. */
+  /** Otherwise it would stay open forever: its link has ended, and nothing else references it. */
   @Test
-  void close_isNotOpenYet_closesAsSoonAsItIs() {
+  void close_isNotOpenYet_closesOnceItOpens() {
     ClientConnection connection = connecting();
     connection.close("not needed any more");
     assertThat(closed).isEmpty();
@@ -76,7 +76,7 @@ class ClientConnectionTest {
     assertThat(closed).containsExactly("not needed any more");
   }
 
-  /** However long it takes as a whole. */
+  /** Regardless of its total duration. */
   @Test
   void sweep_callThatMakesProgress_getsMoreTime() throws CallFailedException {
     AtomicInteger parts = new AtomicInteger(1_000);
@@ -107,7 +107,7 @@ class ClientConnectionTest {
     assertThat(failures).containsExactly(CallFailedException.Reason.TIMED_OUT);
   }
 
-  /** Nobody else knows the others any more. */
+  /** Nothing else references the other calls any more. */
   @Test
   void sweepAndOnClosed_listenerThrows_othersAreNotifiedToo() throws CallFailedException {
     List<CallFailedException.Reason> failures = new ArrayList<>();
@@ -156,7 +156,7 @@ class ClientConnectionTest {
     assertThat(closed).contains("the other member did not respond to a ping");
   }
 
-  /** One that is paused leaves many of them without an answer. */
+  /** A paused peer leaves many calls without a response. */
   @Test
   void call_requestWasSent_isNotKeptUntilTheResponse() throws CallFailedException {
     ClientConnection connection = open();

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.transport.call;
 
-/** For calls of tests that are not about what comes back. */
+/** For test calls whose response does not matter. */
 final class IgnoredResponse implements CallListener {
   @Override
   public void onResponse(int type, byte[] body) {}

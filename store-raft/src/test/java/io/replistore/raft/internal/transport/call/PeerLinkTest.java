@@ -34,7 +34,7 @@ class PeerLinkTest {
     }
   }
 
-  /** Never gets to anybody. */
+  /** Never connects. */
   private static final class SlowPort implements NetworkPort {
     @Override
     public void connect(RemoteMember to, ConnectionListener listener) {}
@@ -61,14 +61,14 @@ class PeerLinkTest {
   }
 
   @Test
-  void endIfIdle_callWaits_continues() throws CallFailedException {
+  void endIfIdle_callIsPending_staysOpen() throws CallFailedException {
     call();
 
     assertThat(link.endIfIdle()).isFalse();
     call();
   }
 
-  /** Otherwise it would wait for ever: nobody looks after a link that has ended. */
+  /** Otherwise the call would wait forever, because an ended link is no longer swept. */
   @Test
   void endIfIdle_callComesLater_isRejectedAsNotSent() {
     assertThat(link.endIfIdle()).isTrue();

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two members that call each other; each call must end once, whatever happens. */
+/** Two members that call each other. Each call must complete exactly once, under any fault. */
 class PeersTest {
   private static final int ORDERED = 2;
   private static final int PLAIN = 1;
@@ -61,7 +61,7 @@ class PeersTest {
     pool.shutdownNow();
   }
 
-  /** Answers a request with itself, when it may. */
+  /** Echoes each request, once the test allows it. */
   private static final class Handler implements RequestHandler {
     final Queue<String> handled = new ConcurrentLinkedQueue<>();
     final AtomicInteger requested = new AtomicInteger();
@@ -111,7 +111,7 @@ class PeersTest {
     }
   }
 
-  /** Keeps what comes of a call. */
+  /** Records the outcome of a call. */
   private static final class Outcome implements CallListener {
     final Queue<Object> ends = new ConcurrentLinkedQueue<>();
 
@@ -140,8 +140,8 @@ class PeersTest {
     return outcome;
   }
 
-  /** How a call ends; one that is not taken fails as one that was. */
-  private Object endOf(String to, String body) {
+  /** The outcome of a call. An immediate rejection is reported like a later failure. */
+  private Object outcomeOf(String to, String body) {
     try {
       return call(to, PLAIN, body, LONG).end();
     } catch (CallFailedException e) {
@@ -150,7 +150,7 @@ class PeersTest {
   }
 
   @Test
-  void call_memberIsThere_getsAResponseOnce() throws Exception {
+  void call_memberIsUp_getsOneResponse() throws Exception {
     Handler theirs = new Handler(pool);
     start("b", theirs);
 
@@ -168,7 +168,7 @@ class PeersTest {
     start("b", theirs);
     List<String> sent = new ArrayList<>();
     List<Outcome> outcomes = new ArrayList<>();
-    // More than are read while none is handled.
+    // More than are read ahead while none is handled.
     for (int i = 0; i < 5_000; i++) {
       sent.add("n" + i);
       outcomes.add(call("b", ORDERED, "n" + i, LONG));
@@ -180,7 +180,7 @@ class PeersTest {
   }
 
   @Test
-  void call_handledAtOnce_waitsForThoseOfItsOrder() throws Exception {
+  void call_handledInline_waitsForEarlierOrderedCalls() throws Exception {
     Handler theirs = new Handler(pool);
     theirs.gate = new CountDownLatch(1);
     start("b", theirs);
@@ -197,8 +197,8 @@ class PeersTest {
   }
 
   @Test
-  void call_nobodyThere_isNotSentAndNextOneFailsAtOnceUntilThePauseIsOver() throws Exception {
-    assertThat(endOf("b", "x")).isEqualTo(Reason.NOT_SENT);
+  void call_memberIsDown_isNotSentAndLaterCallsFailFastDuringTheBackoff() throws Exception {
+    assertThat(outcomeOf("b", "x")).isEqualTo(Reason.NOT_SENT);
     await().untilAsserted(() -> assertNotSent("b"));
 
     start("b", new Handler(pool));
@@ -214,8 +214,8 @@ class PeersTest {
   }
 
   @Test
-  void call_otherMemberCallsUs_thePauseIsOver() throws Exception {
-    assertThat(endOf("b", "x")).isEqualTo(Reason.NOT_SENT);
+  void call_otherMemberCallsUs_endsTheBackoff() throws Exception {
+    assertThat(outcomeOf("b", "x")).isEqualTo(Reason.NOT_SENT);
     start("b", new Handler(pool));
     Outcome ofB = new Outcome();
     others.get("b").call("a", PLAIN, new byte[] {'z'}, LONG, ofB);
@@ -243,7 +243,7 @@ class PeersTest {
   }
 
   @Test
-  void call_connectionBreaks_isLostAndTheNextOneGoesOverAnother() throws Exception {
+  void call_connectionBreaks_isLostAndTheNextCallReconnects() throws Exception {
     Handler theirs = new Handler(pool);
     theirs.holding = true;
     start("b", theirs);
@@ -254,13 +254,13 @@ class PeersTest {
     assertThat(lost.end()).isEqualTo(Reason.LOST);
     theirs.holding = false;
     assertThat(call("b", PLAIN, "y", LONG).end()).isEqualTo("y");
-    // Over a connection that is gone: nothing happens.
+    // A response on a closed connection has no effect.
     theirs.held.element().respond(PLAIN, new byte[] {'x'});
     assertThat(lost.ends).containsExactly(Reason.LOST);
   }
 
   @Test
-  void call_otherMemberStalls_connectionIsGivenUp() throws Exception {
+  void call_otherMemberStalls_connectionIsClosed() throws Exception {
     start("b", new Handler(pool));
     assertThat(call("b", PLAIN, "x", LONG).end()).isEqualTo("x");
     network.freeze("b:1");
@@ -307,7 +307,7 @@ class PeersTest {
   }
 
   @Test
-  void call_executorTakesNothing_isRejectedAsNotSent() throws Exception {
+  void call_executorRejects_isRejectedAsNotSent() throws Exception {
     start(
         "b",
         new Handler(
@@ -320,7 +320,7 @@ class PeersTest {
   }
 
   @Test
-  void call_moreThanMayWait_isRejectedAsOverloaded() throws Exception {
+  void call_tooManyPending_isRejectedAsOverloaded() throws Exception {
     network.freeze("b:1");
     byte[] large = new byte[8 << 20];
     List<Outcome> waiting = new ArrayList<>();
@@ -340,7 +340,7 @@ class PeersTest {
   }
 
   @Test
-  void close_callsWait_eachFailsOnceAndNoneIsTakenAfterwards() throws Exception {
+  void close_callsArePending_eachFailsOnceAndLaterOnesAreRejected() throws Exception {
     Handler theirs = new Handler(pool);
     theirs.holding = true;
     start("b", theirs);
@@ -374,14 +374,14 @@ class PeersTest {
             handler,
             ticker));
 
-    assertThat(endOf("b", "x")).isEqualTo(Reason.NOT_SENT);
-    assertThat(endOf("c", "x")).isEqualTo(Reason.NOT_SENT);
+    assertThat(outcomeOf("b", "x")).isEqualTo(Reason.NOT_SENT);
+    assertThat(outcomeOf("c", "x")).isEqualTo(Reason.NOT_SENT);
     assertThat(handler.handled).isEmpty();
   }
 
-  /** However calls, breaks and closing race, each call that was taken ends once. */
+  /** However calls, disconnects and closing race, each accepted call completes exactly once. */
   @Test
-  void call_everythingRaces_eachEndsOnce() throws Exception {
+  void call_everythingRaces_eachCompletesOnce() throws Exception {
     start("b", new Handler(pool));
     network.lose("a:1", "b:1", 0.1);
     network.delay("b:1", "a:1", Duration.ZERO, Duration.ofMillis(1));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members in a JVM that has hardly any memory outside of the heap. */
+/** Members in a JVM with very little direct memory. */
 class LittleMemoryTest {
   private static final int VALUE_CHARS = 2 << 20;
 
@@ -57,15 +57,15 @@ class LittleMemoryTest {
     assertThat(run("1m", "plain", "tls")).contains("plain: whole").contains("tls: whole");
   }
 
-  /** Less than it takes to send anything. */
+  /** Too little to send anything. */
   @Test
-  void call_noMemoryToSend_endsAtOnceAndIsReported() throws Exception {
+  void call_noMemoryToSend_failsImmediatelyAndIsReported() throws Exception {
     assertThat(run("16k", "plain"))
         .contains("plain: this member is out of memory")
         .contains("refused: connection rejected from=127.0.0.1 times=1 reason=this member is out");
   }
 
-  /** Says what comes of sending a large value to another member and back. */
+  /** Sends a large value to another member and back, and prints the outcome. */
   static final class Program {
     private Program() {}
 

@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Real messages with damage, through the handlers of a connection: it is closed, or goes on. */
+/**
+ * Passes corrupted messages through the handlers of a connection, which either closes or continues.
+ */
 class MutatedFramesTest {
   private static final int ROUNDS = 100_000;
 
-  /** Short frames, so that a length that was damaged does not swallow many of them. */
+  /** Short frames, so that a corrupted length does not swallow many of them. */
   private static final TcpLimits LIMITS =
       new TcpLimits(
           512,
@@ -60,7 +62,7 @@ class MutatedFramesTest {
   }
 
   @Test
-  void read_mutated_isAFrameOrTheEnd() {
+  void read_mutated_yieldsAFrameOrCloses() {
     Random random = new Random(1);
     List<Hostile.Body> bodies = Hostile.bodies();
     byte[] handshake = Hostile.handshake("test", "b", "a");
@@ -95,7 +97,7 @@ class MutatedFramesTest {
     return channel;
   }
 
-  /** In one piece or in two, as it may come over a network. */
+  /** In one piece or in two, as it may arrive over a network. */
   private static void write(EmbeddedChannel channel, byte[] bytes, Random random) {
     int cut = random.nextInt(bytes.length);
     channel.writeInbound(Unpooled.copiedBuffer(bytes, 0, cut));

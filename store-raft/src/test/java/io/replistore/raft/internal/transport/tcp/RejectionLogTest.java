@@ -13,7 +13,7 @@ class RejectionLogTest {
   private final RejectionLog log = new RejectionLog(() -> nanos, lines::add);
 
   @Test
-  void rejected_sameReasonOften_isReportedOnceInAWhileWithItsCount() {
+  void rejected_sameReasonOften_isThrottledAndReportsItsCount() {
     for (int i = 0; i < 1_000; i++) {
       log.rejected("10.0.0.9", "TLS", "no certificate");
     }
@@ -36,7 +36,7 @@ class RejectionLogTest {
   }
 
   @Test
-  void rejected_manyReasons_areBoundedInAll() {
+  void rejected_manyReasons_areBoundedInTotal() {
     for (int i = 0; i < 1_000; i++) {
       log.rejected("10.0.0.9", i, "reason " + i);
     }

@@ -14,9 +14,9 @@ class TcpConnectionTest {
   private final String there = "127.0.0.1:" + TcpEnds.freePort();
   private final List<String> responses = new CopyOnWriteArrayList<>();
 
-  /** Entries of the log are sent by that thread and by others, in turns. */
+  /** Log entries are sent alternately by the network thread and by other threads. */
   @Test
-  void send_onTheThreadOfTheNetwork_doesNotOvertakeWhatAnotherHasSent() {
+  void send_onTheNetworkThread_doesNotOvertakeOtherThreads() {
     try (TcpEnds ends = new TcpEnds()) {
       ends.open("b", there, Optional.empty());
       Peers peers = ends.open("a", "127.0.0.1:" + TcpEnds.freePort(), Optional.empty());

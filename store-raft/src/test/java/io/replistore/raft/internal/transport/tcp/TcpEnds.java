@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
-/** Members without stores, over TCP, that answer each request with itself. */
+/** TCP endpoints without stores, which echo each request. */
 final class TcpEnds implements AutoCloseable {
   static final TcpLimits LIMITS =
       new TcpLimits(
@@ -35,20 +35,20 @@ final class TcpEnds implements AutoCloseable {
           Duration.ofSeconds(20),
           Duration.ofSeconds(40));
 
-  /** What was said about connections that were refused. */
+  /** The log lines about rejected connections. */
   final Queue<String> rejections = new ConcurrentLinkedQueue<>();
 
   private final SystemTicker ticker = new SystemTicker("test-clock");
   private final List<AutoCloseable> opened = new ArrayList<>();
 
-  /** A member of the cluster "test" on a free port; its address is returned. */
+  /** Opens a member of the cluster "test" on a free port, and returns its address. */
   Peers open(String name, String address, Optional<TlsConfig> tls, TcpLimits limits) {
     Optional<Tls> engines = tls.map(config -> new ContextTls(config::sslContext));
     int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     LocalMember local = new LocalMember("test", name, address, "127.0.0.1", port);
     TcpNetwork network = new TcpNetwork(limits, engines, rejections::add);
-    AddressBook anybodyThere = there -> Optional.of(new RemoteMember(there, ""));
-    Peers peers = Peers.open(network, local, anybodyThere, new Echo(), ticker);
+    AddressBook anyMember = there -> Optional.of(new RemoteMember(there, ""));
+    Peers peers = Peers.open(network, local, anyMember, new Echo(), ticker);
     opened.add(peers);
     return peers;
   }
@@ -61,12 +61,12 @@ final class TcpEnds implements AutoCloseable {
     return LoopbackPorts.free();
   }
 
-  /** The answer, or what the failure says. */
+  /** The response, or the message of the failure. */
   static String call(Peers from, String address, String text) {
     return send(from, address, text).join();
   }
 
-  /** The same without waiting for it. */
+  /** Like {@link #call}, but does not wait. */
   static CompletableFuture<String> send(Peers from, String address, String text) {
     CompletableFuture<String> end = new CompletableFuture<>();
     CallListener listener =
@@ -89,7 +89,7 @@ final class TcpEnds implements AutoCloseable {
     return end;
   }
 
-  /** Waits until something that holds {@code text} was said about a refusal. */
+  /** Waits until a rejection that contains {@code text} is logged. */
   void awaitRejection(String text) {
     await()
         .pollInterval(Duration.ofMillis(2))

@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
 
-/** Why an address cannot be listened on, as a machine says it that speaks German. */
+/** Bind errors are classified even if the OS reports them in German. */
 class TcpPortTest {
   @Test
   void rejected_portIsTaken_isInUse() throws IOException {
@@ -28,7 +28,7 @@ class TcpPortTest {
   }
 
   @Test
-  void rejected_addressOfAnotherMachine_isAWrongOption() {
+  void rejected_addressOfAnotherMachine_isAConfigurationError() {
     String reason = "Die angeforderte Adresse kann nicht zugewiesen werden";
 
     assertThat(rejected("192.0.2.1", 7400, reason))

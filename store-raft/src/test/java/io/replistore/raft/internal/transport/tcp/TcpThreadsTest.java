@@ -60,7 +60,7 @@ class TcpThreadsTest {
   }
 
   @Test
-  void close_isNoFailure() {
+  void close_isNotAFailure() {
     try (TcpThreads threads = open()) {
       threads.execute(() -> {});
     }

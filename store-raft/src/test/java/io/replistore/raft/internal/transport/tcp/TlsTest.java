@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is listened to when members have certificates, and what is said about the others. */
+/** Which peers are accepted under mutual TLS, and how rejections are logged. */
 class TlsTest {
   private static final Optional<TlsConfig> MEMBER =
       Optional.of(TestCertificates.config("member", "ca"));
@@ -41,7 +41,7 @@ class TlsTest {
   }
 
   @Test
-  void call_bothOfTheAuthority_getsAResponse() {
+  void call_bothSignedByTheCa_getsAResponse() {
     ends.open("a", address, MEMBER);
     Peers caller = caller(MEMBER);
 
@@ -51,7 +51,7 @@ class TlsTest {
   }
 
   @Test
-  void call_withCertificateOfAnotherAuthority_isRejected() {
+  void call_withCertificateOfAnotherCa_isRejected() {
     ends.open("a", address, MEMBER);
     Peers other = caller(Optional.of(TestCertificates.config("stranger", "ca")));
     Peers forger = caller(Optional.of(TestCertificates.config("forger", "ca")));
@@ -95,7 +95,7 @@ class TlsTest {
   }
 
   @Test
-  void call_toAMemberOfAnotherAuthority_isNotMade() {
+  void call_toAMemberOfAnotherCa_isNotSent() {
     ends.open("a", address, Optional.of(TestCertificates.config("stranger", "ca")));
 
     assertThat(TcpEnds.call(caller(MEMBER), address, "x"))
@@ -103,7 +103,7 @@ class TlsTest {
         .contains("certification path");
   }
 
-  /** As authorities issue them for web servers. */
+  /** As CAs issue them for web servers. */
   @Test
   void call_certificateIsForServersOnly_isRejectedAndReportsWhatItNeeds() {
     ends.open("a", address, Optional.of(TestCertificates.config("member", "server-ca")));
@@ -120,7 +120,7 @@ class TlsTest {
   }
 
   @Test
-  void call_hostIsNotThatOfTheCertificate_isNotMade() {
+  void call_hostDoesNotMatchTheCertificate_isNotSent() {
     ends.open("a", address, Optional.of(TestCertificates.config("elsewhere", "ca")));
 
     assertThat(TcpEnds.call(caller(MEMBER), address, "x"))
@@ -135,10 +135,10 @@ class TlsTest {
     try (SSLSocket socket = withoutCertificate()) {
       socket.startHandshake();
       socket.getOutputStream().write(1);
-      // With TLS 1.3 the caller believes to be through until it reads.
+      // With TLS 1.3 the client notices the rejection only when it reads.
       assertThat(readsSomething(socket)).isFalse();
     } catch (IOException e) {
-      // Refused in the handshake.
+      // Rejected in the handshake.
     }
     ends.awaitRejection("TLS failed, Empty client certificate chain");
     assertStillServes();
@@ -152,9 +152,9 @@ class TlsTest {
     }
   }
 
-  /** Trusts everybody, and shows nothing. */
+  /** Trusts any server, and presents no certificate. */
   private SSLSocket withoutCertificate() throws Exception {
-    TrustManager everybody =
+    TrustManager trustAll =
         new X509TrustManager() {
           @Override
           public void checkClientTrusted(X509Certificate[] chain, String type) {}
@@ -168,7 +168,7 @@ class TlsTest {
           }
         };
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {everybody}, new SecureRandom());
+    context.init(null, new TrustManager[] {trustAll}, new SecureRandom());
     return (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port);
   }
 
@@ -191,28 +191,28 @@ class TlsTest {
   }
 
   @Test
-  void connect_cipherSuiteThatIsNotTaken_isRejected() throws Exception {
+  void connect_unsupportedCipherSuite_isRejected() throws Exception {
     ends.open("a", address, MEMBER);
     try (SSLSocket socket = withoutCertificate()) {
       socket.setEnabledProtocols(new String[] {"TLSv1.2"});
       socket.setEnabledCipherSuites(new String[] {"TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256"});
       socket.startHandshake();
     } catch (IOException e) {
-      // As it should be: this suite does not notice changes.
+      // Expected: this suite does not detect tampering.
     }
     ends.awaitRejection("TLS failed, no cipher suites in common");
   }
 
   @Test
-  void call_certificateIsReplaced_newConnectionsShowTheNewOne() throws Exception {
+  void call_certificateIsReplaced_newConnectionsPresentTheNewOne() throws Exception {
     replace("member");
     ends.open("a", address, Optional.of(files()));
     Peers old = caller(MEMBER);
     assertThat(TcpEnds.call(old, address, "x")).isEqualTo("x");
-    assertThat(shownName()).isEqualTo("CN=member");
+    assertThat(presentedName()).isEqualTo("CN=member");
     replace("renewed");
 
-    assertThat(shownName()).isEqualTo("CN=renewed");
+    assertThat(presentedName()).isEqualTo("CN=renewed");
     assertThat(TcpEnds.call(old, address, "y")).isEqualTo("y");
     assertStillServes();
   }
@@ -234,8 +234,8 @@ class TlsTest {
     Files.move(fresh, directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Whom the member says it is, to anybody. */
-  private String shownName() throws Exception {
+  /** The subject of the certificate that the member presents. */
+  private String presentedName() throws Exception {
     try (SSLSocket socket = withoutCertificate()) {
       socket.startHandshake();
       X509Certificate shown = (X509Certificate) socket.getSession().getPeerCertificates()[0];

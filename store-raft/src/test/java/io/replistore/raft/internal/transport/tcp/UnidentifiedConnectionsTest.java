@@ -16,11 +16,13 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever can reach a member's port, and is no member: refused, with a reason in the log. */
+/** Connections from non-members are rejected, and the reason is logged. */
 class UnidentifiedConnectionsTest {
   private static final int IDLE = 400;
 
-  /** Fewer than the system lets wait: it would make the next one try again after a second. */
+  /**
+   * Fewer than the accept backlog, because the OS would make the next client retry after a second.
+   */
   private static final int IMMEDIATE = 100;
 
   private final TcpEnds ends = new TcpEnds();
@@ -48,7 +50,7 @@ class UnidentifiedConnectionsTest {
     return new Socket(InetAddress.getLoopbackAddress(), port);
   }
 
-  /** Whether the other side closes the connection without another word. */
+  /** Whether the peer closes the connection without sending anything more. */
   private static boolean isClosed(Socket socket) {
     try {
       return socket.getInputStream().read() < 0;
@@ -58,7 +60,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void connect_anotherCluster_isNotifiedAndLogged() throws IOException {
+  void connect_anotherCluster_isRejectedAndLogged() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
       socket.getOutputStream().write(Hostile.handshake("billing", "x", "a"));
@@ -72,7 +74,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void connect_requestsTheCluster_isNotifiedItsName() throws IOException {
+  void connect_requestsTheClusterName_getsIt() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
       socket.getOutputStream().write(Hostile.handshake("", "x", ""));
@@ -85,9 +87,9 @@ class UnidentifiedConnectionsTest {
     assertThat(ends.rejections).isEmpty();
   }
 
-  /** Members look for each other wherever they may be. */
+  /** Members probe any address at which a peer might be. */
   @Test
-  void connect_meansAnotherMember_isNotifiedWhoIsThere() throws IOException {
+  void connect_expectsAnotherMember_getsTheActualName() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
       socket.getOutputStream().write(Hostile.handshake("test", "x", "c"));
@@ -97,9 +99,9 @@ class UnidentifiedConnectionsTest {
     assertStillServes();
   }
 
-  /** Names go into the log of another machine. */
+  /** The name would be written to another machine's log. */
   @Test
-  void connect_nameBreaksLines_isMalformed() throws IOException {
+  void connect_nameWithLineBreak_isMalformed() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
       socket.getOutputStream().write(Hostile.handshake("a\n2026 ERROR", "x", "a"));
@@ -110,7 +112,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void connect_anotherProtocol_isPartitioned() throws IOException {
+  void connect_anotherProtocol_isDisconnected() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
       socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes());
@@ -121,7 +123,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void connect_reportsNothing_isPartitionedInTime() throws IOException {
+  void connect_sendsNothing_isDisconnectedAfterTheTimeout() throws IOException {
     TcpLimits limits = TcpEnds.LIMITS;
     open(
         new TcpLimits(
@@ -140,7 +142,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void connect_hundredsReportNothing_membersStillGetThrough() throws IOException {
+  void connect_hundredsSendNothing_membersStillConnect() throws IOException {
     open(TcpEnds.LIMITS);
     List<Socket> idle = new ArrayList<>();
     try {
@@ -152,7 +154,7 @@ class UnidentifiedConnectionsTest {
       }
       assertStillServes();
       ends.awaitRejection("too many connections are waiting for their handshake");
-      // The first ones had to go; nothing was said about each.
+      // The oldest connections were closed, without a log line for each.
       assertThat(isClosed(idle.get(0))).isTrue();
       assertThat(ends.rejections).hasSizeLessThan(IDLE / 10);
     } finally {
@@ -163,7 +165,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void connect_moreThanMayBe_isRejectedUntilOneGoes() throws IOException {
+  void connect_beyondTheLimit_isRejectedUntilOneCloses() throws IOException {
     open(TcpEnds.LIMITS);
     List<Socket> greeted = new ArrayList<>();
     for (int i = 0; i < TcpEnds.LIMITS.connectionsMax(); i++) {
@@ -181,7 +183,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void send_frameThatIsTooLong_isCutOffBeforeItIsKept() throws IOException {
+  void send_oversizedFrame_isDisconnectedBeforeItIsBuffered() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
       socket.getOutputStream().write(Hostile.handshake("test", "x", "a"));
@@ -194,7 +196,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void call_frameThatIsTooLong_isNotSent() {
+  void call_oversizedFrame_isNotSent() {
     open(TcpEnds.LIMITS);
     Peers caller = caller();
     assertThat(TcpEnds.call(caller, address, "x")).isEqualTo("x");
@@ -205,14 +207,14 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void send_anything_memberContinues() throws IOException {
+  void send_randomBytes_memberContinues() throws IOException {
     open(TcpEnds.LIMITS);
     Random random = new Random(1);
     for (int i = 0; i < 500; i++) {
       byte[] bytes = new byte[1 + random.nextInt(2_000)];
       random.nextBytes(bytes);
       if (i % 2 == 0) {
-        // So that it is waited for.
+        // A short length prefix, so that the member waits for the rest.
         bytes[0] = 0;
         bytes[1 % bytes.length] = 0;
       }
