@@ -118,14 +118,14 @@ public record BackupCatalog(String name, List<ArchiveFiles> clusters, List<Unrea
     return later.summary().first().isAfter(old.last())
         && ((later.isRestored() && later.oldest().isAfter(old.revision()))
             || !old.revision().isAfter(UNUSED)
-            || gotItsId(later, earlier));
+            || isSameClusterWithNewId(later, earlier));
   }
 
   /**
    * Whether both are one cluster, before and after it got its ID. That happens when the last member
    * of release 0.1.0 is upgraded, in which case the ID is even, or just after a restore.
    */
-  private static boolean gotItsId(ArchiveFiles later, ArchiveFiles earlier) {
+  private static boolean isSameClusterWithNewId(ArchiveFiles later, ArchiveFiles earlier) {
     ArchiveFile last = earlier.files().get(0);
     return last.header().founding().isEmpty()
         && !later.oldest().isBefore(last.revision())

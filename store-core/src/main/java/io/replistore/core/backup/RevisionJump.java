@@ -77,7 +77,7 @@ public final class RevisionJump {
       try (StorageBatch batch = storage.newBatch()) {
         forgetOutcomes(snapshot, batch);
         batch.delete(Table.META, MembersCodec.key());
-        batch.put(Table.META, StoreMeta.key(), old.goingOnAt(revision, index, term).encode());
+        batch.put(Table.META, StoreMeta.key(), old.continuingAt(revision, index, term).encode());
         storage.commit(batch);
       }
     }

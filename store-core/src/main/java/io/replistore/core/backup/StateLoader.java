@@ -44,7 +44,7 @@ final class StateLoader implements AutoCloseable {
   private StoreSize size = StoreSize.EMPTY;
 
   /**
-   * Creates a loader.
+   * Loads into {@code storage}, within {@code limits}.
    *
    * @param latest a run of the index, which the caller closes
    * @param history a second such run

@@ -49,10 +49,10 @@ public final class ThrottledOutput extends FilterOutputStream {
       // Object store clients throw their own unchecked exceptions.
       throw new IOException(e);
     }
-    keep(length);
+    throttle(length);
   }
 
-  private void keep(int more) throws IOException {
+  private void throttle(int more) throws IOException {
     long now = clock.getAsLong();
     long late = now - due;
     due = (late > CREDIT_NANOS ? now - CREDIT_NANOS : due) + (long) (more * nanosPerByte);

@@ -19,7 +19,7 @@ final class VersionWalk implements AutoCloseable {
   private boolean isNewest;
 
   /** Whether the older versions of the current key are compacted. */
-  private boolean isOver;
+  private boolean isKeyExhausted;
 
   /**
    * Starts before the first version.
@@ -39,12 +39,12 @@ final class VersionWalk implements AutoCloseable {
       byte[] at = versions.key();
       isNewest = !HistoryCodec.isSameKey(at, key);
       key = at;
-      if (!isNewest && isOver) {
+      if (!isNewest && isKeyExhausted) {
         continue;
       }
       value = versions.value();
-      isOver = HistoryCodec.mod(at) <= compactRevision;
-      if (!isOver || !isDelete()) {
+      isKeyExhausted = HistoryCodec.mod(at) <= compactRevision;
+      if (!isKeyExhausted || !isDelete()) {
         versions.next();
         return true;
       }

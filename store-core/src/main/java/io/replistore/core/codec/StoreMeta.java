@@ -138,7 +138,7 @@ public record StoreMeta(
    * A copy for the state after log entry {@code index} of a store that continues at revision {@code
    * later}, with everything before it compacted.
    */
-  public StoreMeta goingOnAt(long later, long index, long term) {
+  public StoreMeta continuingAt(long later, long index, long term) {
     StoreSize present = size.withCompacted(size.supersededBytes());
     return new StoreMeta(index, term, later, later, compactedRevision, present, alarmQuotaBytes);
   }

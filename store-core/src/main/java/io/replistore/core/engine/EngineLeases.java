@@ -108,21 +108,21 @@ final class EngineLeases implements Leases {
   }
 
   private CompletableFuture<Lease> renew(LeaseId id) {
-    return ask(
+    return queryAuthority(
         Operation.LEASE_KEEP_ALIVE,
         admissions.renewals,
         () -> readYourWrites.renewal(authority.keepAlive(id, timeout), RENEWAL_TIMEOUT));
   }
 
   private CompletableFuture<LeaseStatus> status(LeaseId id) {
-    return ask(
+    return queryAuthority(
         Operation.LEASE_TIME_TO_LIVE,
         admissions.questions,
         () -> readYourWrites.result(authority.timeToLive(id, timeout), timeout));
   }
 
   /** Queries the lease authority, unless the store has stopped serving. */
-  private <T> CompletableFuture<T> ask(
+  private <T> CompletableFuture<T> queryAuthority(
       Operation operation, InFlightLimit inFlight, Supplier<CompletableFuture<T>> request) {
     StoreException rejection = state.serving().rejection();
     return rejection == null

@@ -16,7 +16,7 @@ final class CheckpointQueue {
   private final int entriesMax;
   private final ArrayDeque<LeaseEntry> resets = new ArrayDeque<>();
   private final ArrayDeque<LeaseEntry> due = new ArrayDeque<>();
-  private boolean underWay;
+  private boolean isInFlight;
 
   CheckpointQueue(int entriesMax) {
     this.entriesMax = entriesMax;
@@ -40,7 +40,7 @@ final class CheckpointQueue {
 
   /** The next checkpoint to propose, resets first; null if none is needed or one is in flight. */
   @Nullable Checkpoint next(long nowNanos) {
-    if (underWay) {
+    if (isInFlight) {
       return null;
     }
     Checkpoint checkpoint = new Checkpoint();
@@ -50,13 +50,13 @@ final class CheckpointQueue {
     while (checkpoint.size() < entriesMax && !due.isEmpty()) {
       checkpoint.addDue(due.remove(), nowNanos);
     }
-    underWay = checkpoint.size() > 0;
-    return underWay ? checkpoint : null;
+    isInFlight = checkpoint.size() > 0;
+    return isInFlight ? checkpoint : null;
   }
 
   /** The checkpoint in flight has finished, so the next one can be proposed. */
   void settle() {
-    underWay = false;
+    isInFlight = false;
   }
 
   /** The remaining TTLs of some leases. */

@@ -22,7 +22,7 @@ final class ExpiryQueue {
   private static final long SECOND_NANOS = 1_000_000_000;
 
   private final LessorOptions options;
-  private final ArrayDeque<LeaseEntry> over = new ArrayDeque<>();
+  private final ArrayDeque<LeaseEntry> expired = new ArrayDeque<>();
   private final ArrayDeque<LeaseEntry> inherited = new ArrayDeque<>();
   private int inFlight;
 
@@ -34,7 +34,7 @@ final class ExpiryQueue {
   }
 
   void add(LeaseEntry entry) {
-    (entry.inherited ? inherited : over).add(entry);
+    (entry.inherited ? inherited : expired).add(entry);
   }
 
   /** When the rate limit releases the next batch; {@link TimerWheel#NEVER} if it holds none. */
@@ -51,7 +51,7 @@ final class ExpiryQueue {
     if (isBusy()) {
       return null;
     }
-    List<LeaseEntry> entries = take(over);
+    List<LeaseEntry> entries = take(expired);
     if (entries.isEmpty() && nowNanos >= inheritedNanos) {
       entries = take(inherited);
       inheritedNanos = nowNanos + entries.size() * SECOND_NANOS / options.inheritedPerSecondMax();

@@ -196,7 +196,7 @@ public final class Lessor implements AutoCloseable {
       clock.observe(now);
       renewal = clock.renew(id);
       // Almost never true, so a renewal normally takes the lock only once.
-      followUp = !renewal.isDone() || timer.isToBeSet();
+      followUp = !renewal.isDone() || timer.needsSetting();
     } finally {
       lock.unlock();
     }

@@ -16,7 +16,7 @@ final class LessorTimer {
   private final long originNanos;
   private final ReentrantLock lock;
   private final LongSupplier wanted;
-  private final Runnable ring;
+  private final Runnable onFire;
 
   // @GuardedBy("lock")
   private long setForNanos = TimerWheel.NEVER;
@@ -27,18 +27,18 @@ final class LessorTimer {
   private Ticker.@Nullable Timer timer;
 
   /**
-   * Creates an unarmed timer.
+   * The timer is unarmed until {@link #set} is called.
    *
    * @param wanted when it must fire, by {@link #nanos}, or {@link TimerWheel#NEVER}; called with
    *     {@code lock} held
-   * @param ring the action to run then, called without the lock
+   * @param onFire the action to run then, called without the lock
    */
-  LessorTimer(Ticker ticker, ReentrantLock lock, LongSupplier wanted, Runnable ring) {
+  LessorTimer(Ticker ticker, ReentrantLock lock, LongSupplier wanted, Runnable onFire) {
     this.ticker = ticker;
     this.originNanos = ticker.nanos();
     this.lock = lock;
     this.wanted = wanted;
-    this.ring = ring;
+    this.onFire = onFire;
   }
 
   /**
@@ -50,7 +50,7 @@ final class LessorTimer {
   }
 
   /** Whether {@link #set} has something to do. The lock must be held. */
-  boolean isToBeSet() {
+  boolean needsSetting() {
     long wakeNanos = wanted.getAsLong();
     // A timer that is set too early fires once spuriously, which is cheaper than resetting it.
     return wakeNanos < setForNanos
@@ -64,7 +64,7 @@ final class LessorTimer {
     Ticker.Timer old;
     lock.lock();
     try {
-      if (!isToBeSet()) {
+      if (!needsSetting()) {
         return;
       }
       wakeNanos = wanted.getAsLong();
@@ -85,7 +85,7 @@ final class LessorTimer {
 
   private void schedule(long wakeNanos, long mine) {
     Duration delay = Duration.ofNanos(Math.max(0, wakeNanos - nanos()));
-    Ticker.Timer scheduled = ticker.schedule(delay, () -> ring(mine));
+    Ticker.Timer scheduled = ticker.schedule(delay, () -> onFire(mine));
     lock.lock();
     try {
       if (mine == decision) {
@@ -98,7 +98,7 @@ final class LessorTimer {
     scheduled.cancel();
   }
 
-  private void ring(long mine) {
+  private void onFire(long mine) {
     lock.lock();
     try {
       if (mine != decision) {
@@ -110,6 +110,6 @@ final class LessorTimer {
     } finally {
       lock.unlock();
     }
-    ring.run();
+    onFire.run();
   }
 }

@@ -235,7 +235,7 @@ public final class MvccStore implements AutoCloseable {
       StoreMeta meta = changed.withCompactedRevision(meta().compactedRevision());
       batch.put(Table.META, META_KEY, meta.encode());
       storage.commit(batch);
-      changes.bringUpToDate(readCache, writeCache, rangeCache, published.emptyRanges());
+      changes.updateCaches(readCache, writeCache, rangeCache, published.emptyRanges());
       published.publish(meta);
     } finally {
       commitLock.unlock();

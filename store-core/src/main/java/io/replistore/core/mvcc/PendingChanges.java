@@ -125,7 +125,7 @@ final class PendingChanges {
    * Applies these changes to the caches before they are published. Unlisted keys were already
    * evicted when they were deleted.
    */
-  void bringUpToDate(
+  void updateCaches(
       ReadCache readCache, WriteCache writeCache, RangeCache rangeCache, EmptyRanges emptyRanges) {
     List<Bytes> newKeys = new ArrayList<>();
     List<Bytes> deleted = new ArrayList<>();

@@ -13,7 +13,7 @@ public final class CoalescingTask {
   private final Runnable task;
 
   /** The calls of {@link #signal} since the current run began; zero if no run is pending. */
-  private final AtomicInteger news = new AtomicInteger();
+  private final AtomicInteger signals = new AtomicInteger();
 
   /** Runs {@code task}, which must not throw, on {@code executor}. */
   public CoalescingTask(Executor executor, Runnable task) {
@@ -26,7 +26,7 @@ public final class CoalescingTask {
    * thread. The caller must not hold a lock.
    */
   public void signal() {
-    if (news.getAndIncrement() == 0) {
+    if (signals.getAndIncrement() == 0) {
       Tasks.executeOrRun(executor, this::run);
     }
   }
@@ -34,22 +34,22 @@ public final class CoalescingTask {
   private void run() {
     int seen;
     do {
-      seen = news.get();
+      seen = signals.get();
       try {
         task.run();
       } catch (RuntimeException | Error e) {
-        if (isNextHere(seen)) {
+        if (mustRunNextInline(seen)) {
           run();
         }
         throw e;
       }
-    } while (isNextHere(seen));
+    } while (mustRunNextInline(seen));
   }
 
   /**
    * Whether more than {@code seen} notifications arrived and the executor cannot take the next run.
    */
-  private boolean isNextHere(int seen) {
-    return news.addAndGet(-seen) != 0 && !Tasks.isTaken(executor, this::run);
+  private boolean mustRunNextInline(int seen) {
+    return signals.addAndGet(-seen) != 0 && !Tasks.isTaken(executor, this::run);
   }
 }

@@ -64,8 +64,8 @@ public final class ElasticPool extends DaemonPool {
   private final Ticker ticker;
   private final Consumer<LongCall> reports;
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "hasTooFew"; the first and the last are read without it.
-  private volatile boolean isLookingSoon;
+  // Guarded by lock, down to "lacksThreads"; the first and the last are read without it.
+  private volatile boolean isCheckDueSoon;
   private Ticker.@Nullable Timer timer;
 
   /** When the current number of threads was last needed. */
@@ -77,7 +77,7 @@ public final class ElasticPool extends DaemonPool {
   private int reported;
 
   /** Whether thread creation failed at the last check. If so, another check is scheduled. */
-  private volatile boolean hasTooFew;
+  private volatile boolean lacksThreads;
 
   /**
    * A pool with {@code size} threads in addition to the blocked ones.
@@ -99,9 +99,9 @@ public final class ElasticPool extends DaemonPool {
 
   @Override
   public void execute(Runnable task) {
-    if (hasTooFew) {
-      keep(task);
-      if (hasTooFew) {
+    if (lacksThreads) {
+      enqueue(task);
+      if (lacksThreads) {
         return; // the next check is still pending
       }
     } else {
@@ -109,17 +109,17 @@ public final class ElasticPool extends DaemonPool {
         super.execute(task);
       } catch (OutOfMemoryError e) {
         if (!getQueue().contains(task)) {
-          keep(task);
+          enqueue(task);
         }
       }
     }
-    if (!isLookingSoon) {
+    if (!isCheckDueSoon) {
       checkSoon();
     }
   }
 
   /** Queues {@code task} until a thread is available. */
-  private void keep(Runnable task) {
+  private void enqueue(Runnable task) {
     getQueue().add(task);
     if (isShutdown() && remove(task)) {
       throw new RejectedExecutionException("the pool was shut down before it could start a thread");
@@ -140,19 +140,19 @@ public final class ElasticPool extends DaemonPool {
   private void checkSoon() {
     lock.lock();
     try {
-      if (!isLookingSoon) {
-        plan(SOON);
+      if (!isCheckDueSoon) {
+        scheduleCheck(SOON);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  private void plan(@Nullable Duration delay) {
+  private void scheduleCheck(@Nullable Duration delay) {
     if (timer != null) {
       timer.cancel();
     }
-    isLookingSoon = SOON.equals(delay);
+    isCheckDueSoon = SOON.equals(delay);
     timer = delay == null ? null : ticker.schedule(delay, this::check);
   }
 
@@ -162,16 +162,17 @@ public final class ElasticPool extends DaemonPool {
     try {
       // Clear the flag before reading the queue, so that a thread that adds a task later schedules
       // a check.
-      isLookingSoon = false;
-      hasTooFew = false;
+      isCheckDueSoon = false;
+      lacksThreads = false;
       int busy = replaceBlocked(slow);
       if (!getQueue().isEmpty()) {
         startThreads(this::prestartCoreThread);
       }
-      boolean moves = !hasTooFew && (!getQueue().isEmpty() || busy > getCorePoolSize() - size);
-      boolean isOver =
-          !hasTooFew && busy == 0 && getCorePoolSize() == size && getActiveCount() == 0;
-      plan(moves ? SOON : isOver ? null : LATER);
+      boolean isProgressing =
+          !lacksThreads && (!getQueue().isEmpty() || busy > getCorePoolSize() - size);
+      boolean isIdle =
+          !lacksThreads && busy == 0 && getCorePoolSize() == size && getActiveCount() == 0;
+      scheduleCheck(isProgressing ? SOON : isIdle ? null : LATER);
     } finally {
       lock.unlock();
     }
@@ -206,7 +207,7 @@ public final class ElasticPool extends DaemonPool {
     try {
       start.run();
     } catch (OutOfMemoryError e) {
-      hasTooFew = true;
+      lacksThreads = true;
     }
   }
 

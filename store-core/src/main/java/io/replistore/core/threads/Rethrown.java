@@ -17,7 +17,7 @@ public final class Rethrown {
   public static StoreException here(StoreException failure) {
     StoreException own = failure.copy();
     if (!(failure instanceof StorageException) && !(failure instanceof CorruptionException)) {
-      Throwable unused = own.fillInStackTrace();
+      own.fillInStackTrace();
     }
     return own;
   }

@@ -41,7 +41,7 @@ public final class OpenRequests<T extends OpenRequests.Request> {
   private final AtomicLong due = new AtomicLong(NEVER);
 
   /**
-   * Creates an empty set.
+   * Sets no timer until a request is added.
    *
    * @param grace how long after its deadline a request times out, so that it still gets a response
    *     that arrives at that moment

@@ -19,7 +19,9 @@ public final class ThreadFailures implements AutoCloseable {
   private static final ThreadLocal<@Nullable ThreadFailures> OPENING = new ThreadLocal<>();
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Stopping waits for this much heap: a class that fails to initialize is unusable for good. */
+  /**
+   * Stopping waits for this much heap: a class that fails to initialize is permanently unusable.
+   */
   private static final int HEADROOM_BYTES = 256 << 10;
 
   /** For threads that belong to no store. */

@@ -334,7 +334,7 @@ final class HubWatcher implements Watcher {
    * All matching events below {@code revision} were delivered. Called within a turn, while the
    * watcher is behind.
    */
-  void cameTo(long revision) {
+  void advanceTo(long revision) {
     synchronized (lock) {
       if (syncState == SyncState.HELD) {
         next = Math.max(next, revision);

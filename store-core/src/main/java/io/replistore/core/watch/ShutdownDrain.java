@@ -20,20 +20,20 @@ final class ShutdownDrain {
 
   private final Lock lock;
   private final IntSupplier left;
-  private final Condition over;
+  private final Condition drained;
 
   /** {@code left} supplies the number of remaining watchers and is called under {@code lock}. */
   ShutdownDrain(Lock lock, IntSupplier left) {
     this.lock = lock;
     this.left = left;
-    this.over = lock.newCondition();
+    this.drained = lock.newCondition();
   }
 
   /** Wakes the closing thread after the last call has returned. */
-  void signalOver() {
+  void signalDrained() {
     lock.lock();
     try {
-      over.signalAll();
+      drained.signalAll();
     } finally {
       lock.unlock();
     }
@@ -64,7 +64,7 @@ final class ShutdownDrain {
         }
         // Wait for a limited time only, because a dispatcher that was shut down may have dropped
         // its tasks.
-        nanosLeft -= RECHECK_NANOS - Math.max(0, over.awaitNanos(RECHECK_NANOS));
+        nanosLeft -= RECHECK_NANOS - Math.max(0, drained.awaitNanos(RECHECK_NANOS));
       } catch (InterruptedException e) {
         interrupted = true;
       } finally {

@@ -324,7 +324,7 @@ public final class WatchHub implements AutoCloseable {
     }
     registry.remove(watcher);
     if (ended != null && registry.size() == 0) {
-      lastCalls.signalOver();
+      lastCalls.signalDrained();
     }
   }
 

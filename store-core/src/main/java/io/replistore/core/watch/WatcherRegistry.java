@@ -144,7 +144,7 @@ final class WatcherRegistry {
       index.forEachRange(event.key(), ranges::add);
     }
     for (WatcherGroup group : ranges) {
-      List.copyOf(group.watchers()).forEach(watcher -> leaveBehind(watcher, offered));
+      List.copyOf(group.watchers()).forEach(watcher -> markUnsynced(watcher, offered));
     }
     dropOldEvents(offered);
   }
@@ -194,13 +194,13 @@ final class WatcherRegistry {
     }
     for (HubWatcher watcher : List.copyOf(watchers)) {
       if (watcher.isSynced()) {
-        leaveBehind(watcher, revision);
+        markUnsynced(watcher, revision);
       }
     }
     moveHead(revision);
   }
 
-  private void leaveBehind(HubWatcher watcher, long revision) {
+  private void markUnsynced(HubWatcher watcher, long revision) {
     long from = Math.max(watcher.next(), head + 1);
     if (from <= revision) {
       index.remove(watcher);

@@ -189,7 +189,7 @@ final class WatcherTask implements CallTracker.Caller {
       // The page covers all revisions below page.next(), including filtered events.
       deliver(new Events(page.events(), Revision.of(page.next() - 1)));
     }
-    watcher.cameTo(page.next());
+    watcher.advanceTo(page.next());
     hub.syncIfCaughtUp(watcher);
   }
 }

@@ -84,7 +84,7 @@ public final class ReplistoreExtension
   }
 
   private StoreOfTest storeOf(ExtensionContext context) {
-    return findOrMake(context, StoreOfTest.class, owner -> newStore(owner, context));
+    return findOrCreate(context, StoreOfTest.class, owner -> newStore(owner, context));
   }
 
   private StoreOfTest newStore(String owner, ExtensionContext context) {
@@ -97,12 +97,12 @@ public final class ReplistoreExtension
   }
 
   private ClusterOfTest clusterOf(ExtensionContext context) {
-    return findOrMake(
+    return findOrCreate(
         context, ClusterOfTest.class, owner -> new ClusterOfTest(owner, options.cluster));
   }
 
   /** The object of this test, or that of its class if {@code @BeforeAll} has requested one. */
-  private static <T extends TestObject> T findOrMake(
+  private static <T extends TestObject> T findOrCreate(
       ExtensionContext context, Class<T> type, Function<String, T> factory) {
     return context
         .getStore(NAMESPACE)

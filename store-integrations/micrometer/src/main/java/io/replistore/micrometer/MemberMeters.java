@@ -184,7 +184,7 @@ final class MemberMeters {
     Gauge.builder(name(name), metrics, f -> f.now(number))
         .description(description)
         .tags(with)
-        .strongReference(true) // all meters need the figures, and nothing else may reference them
+        .strongReference(true) // all meters need the metrics, and nothing else may reference them
         .register(registry);
   }
 

@@ -78,7 +78,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
     forgetExpired();
     String name = configuration.getName();
     KeyValue present = store.kv().get(key(name)).keyValue();
-    if (present != null && !isOver(present)) {
+    if (present != null && !hasExpired(present)) {
       return Optional.empty();
     }
     Compare isFree = Compare.notExists(key(name));
@@ -121,7 +121,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
   }
 
   /** Whether a lock's time is over, in which case it is deleted: its lease may expire later. */
-  private boolean isOver(KeyValue lock) {
+  private boolean hasExpired(KeyValue lock) {
     LeaseStatus lease;
     try {
       lease = store.leases().timeToLive(lock.lease());

@@ -141,7 +141,7 @@ final class CallFaults implements ApiBoundary.Interceptor {
         .timeline()
         .add(call.process() + " gets the result of " + call.name() + " " + millis + " ms late");
     try {
-      boolean unused = open.await(millis, TimeUnit.MILLISECONDS);
+      open.await(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

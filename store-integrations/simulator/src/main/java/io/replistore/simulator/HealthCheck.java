@@ -82,7 +82,7 @@ final class HealthCheck {
     if (!health.ready()) {
       return Optional.of("is " + health.state() + ": " + health.reason());
     }
-    var unused = store.kv().get("?", options -> options.timeout(READ_TIMEOUT));
+    store.kv().get("?", options -> options.timeout(READ_TIMEOUT));
     return Optional.empty();
   }
 
@@ -107,7 +107,7 @@ final class HealthCheck {
   }
 
   private static StoreHash hash(ReplicatedStore store, Revision revision) {
-    var unused = store.kv().get("?", options -> options.timeout(READ_TIMEOUT));
+    store.kv().get("?", options -> options.timeout(READ_TIMEOUT));
     return store.maintenance().hash(revision);
   }
 }

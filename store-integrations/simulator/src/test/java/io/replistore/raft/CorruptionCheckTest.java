@@ -226,7 +226,7 @@ class CorruptionCheckTest {
     disputeWithCopies(List.of("a", "b"), List.of("c"));
     Revision revision = cluster.get("b").kv().get("price").header().revision();
     cluster.stop("b");
-    cutLog();
+    truncateLog();
 
     ReplicatedStore back = cluster.start("b");
 
@@ -241,7 +241,7 @@ class CorruptionCheckTest {
     cluster.close();
     cluster.startAll();
     lead("a");
-    cutLog();
+    truncateLog();
     rejoinEmpty("b");
     rejoinEmpty("c");
     await()
@@ -280,7 +280,7 @@ class CorruptionCheckTest {
     String source = "a";
     for (String member : lost) {
       lead(source);
-      cutLog();
+      truncateLog();
       DurableFiles.deleteTree(cluster.directory(member));
       awaitVote(cluster.start(member));
       assertThat(cluster.get(member).kv().get("price").utf8()).isEqualTo("1001");
@@ -313,7 +313,7 @@ class CorruptionCheckTest {
   }
 
   /** Writes until a member that lacks these writes needs a snapshot. */
-  private void cutLog() {
+  private void truncateLog() {
     ReplicatedStore leader = cluster.get(cluster.leader());
     long made = leader.metrics().snapshots().made();
     await()

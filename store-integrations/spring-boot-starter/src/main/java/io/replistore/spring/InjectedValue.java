@@ -71,7 +71,7 @@ record InjectedValue(Class<?> owner, String expression, TypeDescriptor target) {
     try {
       String text = values.resolveRequired(expression);
       if (!text.contains("#{") && SetterTypes.isSimple(type)) {
-        Object unused = converter.convertIfNecessary(text, type, target);
+        converter.convertIfNecessary(text, type, target);
       }
       return List.of();
     } catch (TypeMismatchException e) {

@@ -69,8 +69,8 @@ final class JoinedElection implements CandidateListener {
   private final Set<LeaderRun> runs = new HashSet<>();
   private CountDownLatch changed = new CountDownLatch(1);
   private boolean leaving;
-  private boolean rejectedForGood;
-  private boolean otherLeads;
+  private boolean isPermanentlyRejected;
+  private boolean hasOtherLeader;
   private boolean hasWarned;
 
   /** The schedules with a run that has had to wait for the election, until that run returns. */
@@ -166,7 +166,7 @@ final class JoinedElection implements CandidateListener {
   }
 
   private synchronized boolean isUndecided() {
-    return !leaving && !otherLeads && !rejectedForGood;
+    return !leaving && !hasOtherLeader && !isPermanentlyRejected;
   }
 
   /** Waits while the election is undecided. Returns null if the run is to be skipped. */
@@ -194,7 +194,7 @@ final class JoinedElection implements CandidateListener {
         return null;
       }
       try {
-        boolean unused = change.await(remaining, TimeUnit.NANOSECONDS);
+        change.await(remaining, TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return null;
@@ -266,8 +266,8 @@ final class JoinedElection implements CandidateListener {
    * key belongs to a lost session or a killed process and is about to expire.
    */
   private synchronized void onLeader(Optional<Leader> leader) {
-    otherLeads = leader.filter(other -> !other.value().utf8().equals(self)).isPresent();
-    if (otherLeads) {
+    hasOtherLeader = leader.filter(other -> !other.value().utf8().equals(self)).isPresent();
+    if (hasOtherLeader) {
       onDecided();
     }
   }
@@ -296,7 +296,7 @@ final class JoinedElection implements CandidateListener {
   @Override
   public void onJoinRejected(StoreException cause) {
     synchronized (this) {
-      rejectedForGood = !(cause instanceof UnavailableException);
+      isPermanentlyRejected = !(cause instanceof UnavailableException);
       wakeWaiters();
     }
     publish(new ElectionJoinRejected(election.name(), cause));

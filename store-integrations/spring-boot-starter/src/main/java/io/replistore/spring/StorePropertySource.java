@@ -66,7 +66,7 @@ final class StorePropertySource
 
   @Override
   public void initialize(ListableBeanFactory beans) {
-    Set<String> unused = updateEnvironment();
+    updateEnvironment();
   }
 
   @Override

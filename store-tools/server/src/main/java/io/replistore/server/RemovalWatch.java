@@ -67,7 +67,7 @@ final class RemovalWatch implements BooleanSupplier {
   public boolean getAsBoolean() {
     Optional<Map<String, String>> published =
         cluster.leader().isEmpty() && isListed(cluster.members())
-            ? leader().map(cluster::attributes).filter(this::leavesOutSelf)
+            ? leader().map(cluster::attributes).filter(this::omitsSelf)
             : Optional.empty();
     checks = published.isPresent() ? checks + 1 : 0;
     return checks >= CHECKS || published.filter(this::isUpToDate).isPresent();
@@ -77,7 +77,7 @@ final class RemovalWatch implements BooleanSupplier {
     return members.stream().anyMatch(member -> member.id().equals(cluster.self()));
   }
 
-  private boolean leavesOutSelf(Map<String, String> published) {
+  private boolean omitsSelf(Map<String, String> published) {
     String members = published.getOrDefault(ATTRIBUTE, "");
     return !members.isEmpty() && !List.of(members.split(",")).contains(cluster.self().name());
   }

@@ -89,7 +89,7 @@ final class BackupJob implements ScheduledBackups {
   private volatile boolean isClosed;
 
   /**
-   * Creates an unstarted job.
+   * Does nothing until {@link #start} is called.
    *
    * @param executor runs the blocking work
    * @param whenClosed shuts the executor down
@@ -160,7 +160,7 @@ final class BackupJob implements ScheduledBackups {
         return;
       }
       if (!progress.isInCharge()) {
-        takeCharge();
+        becomeResponsible();
       }
       if (cluster.version() == ClusterVersion.V0_1 && ticker.nanos() - idDeadlineNanos < 0) {
         // A backup without the ID would look like one of another cluster, and block a restore.
@@ -177,7 +177,7 @@ final class BackupJob implements ScheduledBackups {
       }
       boolean isNeeded = keepChanges();
       if ((check != null || isDue() || (isNeeded && !hasFailed)) && isChecked()) {
-        makeOne();
+        createBackup();
         hasFailed = false;
       }
     } catch (IOException | RuntimeException | Error e) {
@@ -201,7 +201,7 @@ final class BackupJob implements ScheduledBackups {
       }
       return isNeeded;
     } catch (IOException | RuntimeException | Error e) {
-      note(e, progress.dueNanos());
+      recordFailure(e, progress.dueNanos());
       freeSpace();
       return false;
     }
@@ -232,7 +232,7 @@ final class BackupJob implements ScheduledBackups {
     return ticker.nanos() - progress.dueNanos() >= 0;
   }
 
-  private void takeCharge() throws IOException {
+  private void becomeResponsible() throws IOException {
     hasFailed = false;
     long now = ticker.nanos();
     idDeadlineNanos = now + ID_WAIT_MAX.toNanos();
@@ -262,7 +262,7 @@ final class BackupJob implements ScheduledBackups {
     return ownFiles.newName(time(), isWhole);
   }
 
-  private void makeOne() throws IOException {
+  private void createBackup() throws IOException {
     long begun = ticker.nanos();
     ownFiles.listNames(); // Listing may have failed when this member became leader.
     BackupName name = newName(true);
@@ -302,10 +302,10 @@ final class BackupJob implements ScheduledBackups {
     hasFailed = true;
     Duration retry = schedule.every().dividedBy(RETRIES_PER_BACKUP);
     retry = retry.compareTo(RETRY_MAX) < 0 ? retry : RETRY_MAX;
-    note(cause, ticker.nanos() + retry.toNanos());
+    recordFailure(cause, ticker.nanos() + retry.toNanos());
   }
 
-  private void note(Throwable cause, long dueNanos) {
+  private void recordFailure(Throwable cause, long dueNanos) {
     if (!isClosed) {
       progress = progress.failed(StoreException.describe(cause), dueNanos);
       log.warn("scheduled backup failed; will retry cluster={}", cluster.name(), cause);

@@ -41,7 +41,7 @@ final class IncrementalBackupJob {
   private long dueNanos;
 
   /**
-   * Creates a job.
+   * Writes to {@code target} according to {@code schedule}.
    *
    * @param names generates the names of new files
    */

@@ -65,10 +65,10 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
     return renewed.thenCompose(
         lease ->
             gate.await(needed(lease), timeout)
-                .handle((done, late) -> late == null ? lease : asOfHere(lease)));
+                .handle((done, late) -> late == null ? lease : atLocalRevision(lease)));
   }
 
-  private Lease asOfHere(Lease lease) {
+  private Lease atLocalRevision(Lease lease) {
     long here = Math.min(revision(lease), gate.current());
     Header reported = lease.header();
     return new Lease(

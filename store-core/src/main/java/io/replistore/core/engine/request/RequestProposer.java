@@ -74,7 +74,7 @@ public final class RequestProposer {
     Proposer keepingAlarm =
         (command, timeout) -> {
           // Latches the alarm before this write clears it in the state machine.
-          boolean unused = state.isFull();
+          state.isFull();
           return proposer.propose(command, timeout);
         };
     return new RequestProposer(

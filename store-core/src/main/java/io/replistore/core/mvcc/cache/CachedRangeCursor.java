@@ -36,11 +36,11 @@ final class CachedRangeCursor implements EntryCursor {
     this.end = range.endExclusive();
     this.span = first;
     this.at = first.indexOf(range.start());
-    this.to = behindLast(first);
+    this.to = endIndex(first);
     settle();
   }
 
-  private int behindLast(CachedRange in) {
+  private int endIndex(CachedRange in) {
     return end == null || !in.reaches(end) ? in.size() : in.indexOf(end);
   }
 
@@ -59,7 +59,7 @@ final class CachedRangeCursor implements EntryCursor {
       }
       span = following;
       at = following.indexOf(next); // It may start earlier if it was added during this scan.
-      to = behindLast(following);
+      to = endIndex(following);
     }
   }
 

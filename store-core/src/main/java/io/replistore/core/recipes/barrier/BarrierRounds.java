@@ -57,7 +57,7 @@ final class BarrierRounds {
    * @param isLast whether it completed the set of participants
    */
   record Member(BoundSession session, Bytes key, Revision since, boolean isLast) {
-    private Compare isThere() {
+    private Compare keyExists() {
       return Compare.createRevision(key).isEqualTo(since);
     }
   }
@@ -172,9 +172,7 @@ final class BarrierRounds {
     if (rejected.range(1).count() > 0 || left == null) {
       throw new TooManyParticipantsException(participants);
     }
-    TxnResult unused =
-        Txns.commit(
-            store, endIfEmpty(left.createRevision()), RequestTimeouts.until(deadline, store));
+    Txns.commit(store, endIfEmpty(left.createRevision()), RequestTimeouts.until(deadline, store));
   }
 
   /** Ends the round that began at {@code begun} if none of its participants is left. */
@@ -199,7 +197,7 @@ final class BarrierRounds {
     }
     Compare[] all =
         present.size() > comparesMax
-            ? new Compare[] {member.isThere()}
+            ? new Compare[] {member.keyExists()}
             : present.stream()
                 .map(one -> Compare.createRevision(one.key()).isEqualTo(one.createRevision()))
                 .toArray(Compare[]::new);
@@ -235,7 +233,8 @@ final class BarrierRounds {
 
   /** The state of the round of {@code member}. Throws if the member's key no longer exists. */
   Progress progress(Member member, Deadline deadline) {
-    TxnResult now = store.txn().when(member.isThere()).then(Op.get(ready)).commit(until(deadline));
+    TxnResult now =
+        store.txn().when(member.keyExists()).then(Op.get(ready)).commit(until(deadline));
     if (!now.succeeded()) {
       throw lostBefore(member.session());
     }
@@ -262,9 +261,9 @@ final class BarrierRounds {
     TxnResult left =
         store
             .txn()
-            .when(member.isThere(), Compare.notExists(below(key)), Compare.notExists(above(key)))
+            .when(member.keyExists(), Compare.notExists(below(key)), Compare.notExists(above(key)))
             .then(Op.delete(key), Op.delete(ready))
-            .orElse(Op.nested(TxnRequest.when(member.isThere()).then(Op.delete(key))))
+            .orElse(Op.nested(TxnRequest.when(member.keyExists()).then(Op.delete(key))))
             .commit(until(deadline));
     if (left.succeeded()) {
       return Departure.LAST;

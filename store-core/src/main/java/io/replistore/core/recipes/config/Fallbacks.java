@@ -189,7 +189,7 @@ final class Fallbacks {
     }
 
     private void failed(StoreException failure) {
-      boolean isRetried = RequestFailures.mayPass(failure);
+      boolean isRetried = RequestFailures.isRetryable(failure);
       boolean isExpected =
           failure instanceof NotPermittedException || RequestFailures.isFinal(failure);
       if (needsCopy() && !isExpected && !hasWarned) {
@@ -202,7 +202,7 @@ final class Fallbacks {
             StoreException.describe(failure));
       }
       if (isRetried) {
-        Ticker.Timer unused = ticker.schedule(delay.next(), this::retry);
+        ticker.schedule(delay.next(), this::retry);
       }
     }
 

@@ -58,7 +58,7 @@ final class Candidate implements Candidacy {
   // Guarded by lock, down to "office"; the last two are also read without it.
   private @Nullable Acquisition acquisition;
   private volatile boolean closed;
-  private volatile @Nullable QueueLeadership office;
+  private volatile @Nullable QueueLeadership currentLeadership;
 
   /** Whether the listener was last notified of an election. Confined to the serial tasks. */
   private boolean isNotifiedElected;
@@ -178,7 +178,7 @@ final class Candidate implements Candidacy {
     synchronized (lock) {
       isLate = closed;
       if (!isLate) {
-        office = won;
+        currentLeadership = won;
         tasks.add(() -> notifyElected(won));
       }
     }
@@ -187,7 +187,7 @@ final class Candidate implements Candidacy {
       return;
     }
     turn.signal();
-    won.onLost((LossListener & NeverBlocks) reason -> onOfficeGone(won, reason));
+    won.onLost((LossListener & NeverBlocks) reason -> onLeadershipLost(won, reason));
   }
 
   /** A win just before close is not reported, because the work would start only to be stopped. */
@@ -205,12 +205,12 @@ final class Candidate implements Candidacy {
   }
 
   /** Notifies the listener once that {@code lost} has ended, then rejoins the election. */
-  private void onOfficeGone(QueueLeadership lost, LossReason reason) {
+  private void onLeadershipLost(QueueLeadership lost, LossReason reason) {
     synchronized (lock) {
-      if (office != lost) {
+      if (currentLeadership != lost) {
         return;
       }
-      office = null;
+      currentLeadership = null;
       tasks.add(() -> notifyRevoked(reason));
     }
     turn.signal();
@@ -226,12 +226,12 @@ final class Candidate implements Candidacy {
 
   void resign(QueueLeadership held) {
     held.close();
-    onOfficeGone(held, LossReason.CLOSED);
+    onLeadershipLost(held, LossReason.CLOSED);
   }
 
   @Override
   public Optional<Leadership> leadership() {
-    QueueLeadership current = office;
+    QueueLeadership current = currentLeadership;
     return current != null && current.isHeld() ? Optional.of(current) : Optional.empty();
   }
 
@@ -242,7 +242,7 @@ final class Candidate implements Candidacy {
     synchronized (lock) {
       closed = true;
       last = acquisition;
-      held = office;
+      held = currentLeadership;
     }
     if (held != null) {
       resign(held);

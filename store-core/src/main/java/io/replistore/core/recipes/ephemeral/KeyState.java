@@ -27,7 +27,7 @@ final class KeyState {
   private @Nullable Content put; // as far as is known
   private Revision putAt = Revision.ZERO; // the revision of the last put
   private @Nullable KeyValue watched; // the newest put on an own lease, until it is compared
-  private boolean takesOver; // overwrites any existing key, until its first successful put
+  private boolean overwrites; // overwrites any existing key, until its first successful put
   private long losses;
   private boolean running;
   private boolean ended;
@@ -46,11 +46,11 @@ final class KeyState {
   /**
    * The initial state, in which the key is not known to be written.
    *
-   * @param takesOver whether to take over a key written by another owner
+   * @param overwrites whether to take over a key written by another owner
    * @param session the first session, if one is open
    */
-  KeyState(boolean takesOver, Optional<Session> session) {
-    this.takesOver = takesOver;
+  KeyState(boolean overwrites, Optional<Session> session) {
+    this.overwrites = overwrites;
     this.session = session.orElse(null);
     session.ifPresent(opened -> own.add(opened.lease()));
   }
@@ -90,13 +90,13 @@ final class KeyState {
     if (!isOwn(entry.lease())) {
       return false;
     }
-    takesOver = false;
+    overwrites = false;
     watched = entry;
     return entry.modRevision().isAfter(putAt);
   }
 
-  synchronized boolean takesOver() {
-    return takesOver;
+  synchronized boolean overwrites() {
+    return overwrites;
   }
 
   synchronized boolean isEnded() {
@@ -106,7 +106,7 @@ final class KeyState {
   /** The key was put with {@code content} before there was a run. */
   synchronized void start(Content content) {
     put = content;
-    takesOver = false;
+    overwrites = false;
   }
 
   /** The key is gone, or may be. Returns the result of {@link #begin}. */
@@ -146,7 +146,7 @@ final class KeyState {
   synchronized void confirm(Desired desired, Revision revision) {
     put = losses == desired.losses() ? desired.content() : null;
     putAt = revision;
-    takesOver = false;
+    overwrites = false;
   }
 
   /** Uses {@code opened} from here on; false if the key has ended. */

@@ -197,7 +197,7 @@ final class Reconciler {
 
   /** A rejection, unlike an outage or an overload, usually lasts until an operator acts. */
   private void warnIfRejected(Throwable cause) {
-    if (!hasWarned && (cause instanceof NoSpaceException || !RequestFailures.mayPass(cause))) {
+    if (!hasWarned && (cause instanceof NoSpaceException || !RequestFailures.isRetryable(cause))) {
       hasWarned = true;
       log.warn(
           "the store rejected an ephemeral key; will retry key={} reason={}",
@@ -246,7 +246,7 @@ final class Reconciler {
       return FINISHED; // another client may have the key by now
     }
     boolean isForeign = there.isPresent() && !state.isOwn(there.get().lease());
-    if (isForeign && !state.takesOver()) {
+    if (isForeign && !state.overwrites()) {
       listener.onTaken();
       return FINISHED;
     }

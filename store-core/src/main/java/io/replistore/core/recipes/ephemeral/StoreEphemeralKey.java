@@ -96,7 +96,7 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
       }
       return;
     }
-    if (reconciler.state().takesOver()) {
+    if (reconciler.state().overwrites()) {
       reconciler.lose(); // the owner being replaced has come back
     } else {
       onTaken();

@@ -206,7 +206,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
 
   @Override
   public void onUnknown(@Nullable StoreException cause) {
-    if (cause == null || RequestFailures.mayPass(cause)) {
+    if (cause == null || RequestFailures.isRetryable(cause)) {
       session.context().ticker().schedule(checks.next(), this::check);
     } else {
       abandon(cause);
@@ -247,7 +247,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   private void onSeen(@Nullable TxnResult seen, @Nullable StoreException failure) {
     if (seen == null) {
       onUnknown(failure);
-    } else if (!QueuedKey.isThere(seen, token)) {
+    } else if (!QueuedKey.stillExists(seen, token)) {
       lose(LossReason.DELETED);
     } else if (state.get() == State.WAITING) {
       checks.reset();

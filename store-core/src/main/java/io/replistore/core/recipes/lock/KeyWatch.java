@@ -53,7 +53,7 @@ final class KeyWatch implements ListWatch.Handler {
 
   @Override
   public boolean onFailure(StoreException failure) {
-    if (!RequestFailures.mayPass(failure)) {
+    if (!RequestFailures.isRetryable(failure)) {
       end(LossReason.STORE_CLOSED);
     }
     return !ended.get();

@@ -9,7 +9,6 @@ import io.replistore.api.coordination.HeldPermits;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
-import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.session.BoundSession;
@@ -94,12 +93,10 @@ public abstract class LockHandle implements Fenced {
     }
     BoundSession session = acquisition.session();
     try {
-      DeleteResult unused =
-          session
-              .part()
-              .kv()
-              .delete(
-                  KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));
+      session
+          .part()
+          .kv()
+          .delete(KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));
       acquisition.releaseTicket();
     } catch (StoreException e) {
       retryRelease();

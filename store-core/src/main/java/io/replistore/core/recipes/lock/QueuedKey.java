@@ -89,7 +89,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
   }
 
   /** Whether the key still exists, from the result of {@link #check}. */
-  static boolean isThere(TxnResult seen, Revision token) {
+  static boolean stillExists(TxnResult seen, Revision token) {
     return seen.range(0).keyValues().stream().anyMatch(own -> own.createRevision().equals(token));
   }
 
@@ -139,11 +139,11 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
       } else if (onlyIfFree) {
         onRejected(FenceKey.of(response));
       } else {
-        onOthers((TxnResult) response.results().get(0));
+        onContended((TxnResult) response.results().get(0));
       }
     }
 
-    private void onOthers(TxnResult behind) {
+    private void onContended(TxnResult behind) {
       if (behind.succeeded()) {
         acquisition.onEntered(behind.revision(), false);
         return;

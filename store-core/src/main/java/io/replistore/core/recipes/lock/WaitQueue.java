@@ -173,14 +173,14 @@ final class WaitQueue implements ListWatch.Handler {
 
   /** Notifies the affected waiters, and ends the queue if none is left. */
   private void resume() {
-    List<Runnable> news;
+    List<Runnable> notifications;
     boolean needsProgress;
     boolean isOver;
     synchronized (lock) {
       if (!isRead || ended) {
         return;
       }
-      news = waiters.news();
+      notifications = waiters.notifications();
       needsProgress = waiters.needsProgress();
       isOver = waiters.isEmpty();
       ended = isOver;
@@ -190,7 +190,7 @@ final class WaitQueue implements ListWatch.Handler {
     } else if (needsProgress) {
       listWatch.requestProgress();
     }
-    news.forEach(Runnable::run);
+    notifications.forEach(Runnable::run);
   }
 
   private void end(@Nullable StoreException cause) {

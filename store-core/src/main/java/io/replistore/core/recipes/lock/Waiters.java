@@ -18,7 +18,7 @@ final class Waiters {
   private final TreeMap<Revision, Waiter> waiting = new TreeMap<>();
 
   /** The waiters that want to be notified promptly if they have to wait. */
-  private final List<Waiter> impatient = new ArrayList<>();
+  private final List<Waiter> expedited = new ArrayList<>();
 
   /** The share of each key by its create revision, and the create revision of each key. */
   private final TreeMap<Revision, Long> keys = new TreeMap<>();
@@ -60,14 +60,14 @@ final class Waiters {
   void add(Waiter waiter, boolean isImpatient) {
     waiting.put(waiter.token(), waiter);
     if (isImpatient) {
-      impatient.add(waiter);
+      expedited.add(waiter);
     }
   }
 
   /** Marks {@code waiter} as impatient if it is still waiting. */
   void expedite(Waiter waiter) {
     if (waiting.containsKey(waiter.token())) {
-      impatient.add(waiter);
+      expedited.add(waiter);
     }
   }
 
@@ -118,15 +118,15 @@ final class Waiters {
   /**
    * Removes the waiters whose turn it is, and returns the notifications to run without the lock.
    */
-  List<Runnable> news() {
-    List<Runnable> news = new ArrayList<>();
-    takeFirst(news);
-    takeImpatient(news);
-    return news;
+  List<Runnable> notifications() {
+    List<Runnable> notifications = new ArrayList<>();
+    takeFirst(notifications);
+    takeExpedited(notifications);
+    return notifications;
   }
 
   /** A waiter's predecessors are a subset of the next waiter's, so each is summed only once. */
-  private void takeFirst(List<Runnable> news) {
+  private void takeFirst(List<Runnable> notifications) {
     long taken = 0;
     Iterator<Map.Entry<Revision, Long>> rest = keys.entrySet().iterator();
     Map.Entry<Revision, Long> next = rest.hasNext() ? rest.next() : null;
@@ -141,18 +141,18 @@ final class Waiters {
         return;
       }
       waiting.remove(first.token());
-      news.add(first::onTurn);
+      notifications.add(first::onTurn);
     }
   }
 
-  private void takeImpatient(List<Runnable> news) {
-    for (Iterator<Waiter> all = impatient.iterator(); all.hasNext(); ) {
+  private void takeExpedited(List<Runnable> notifications) {
+    for (Iterator<Waiter> all = expedited.iterator(); all.hasNext(); ) {
       Waiter one = all.next();
       if (!waiting.containsKey(one.token())) {
         all.remove();
       } else if (!one.token().isAfter(revision)) {
         all.remove();
-        news.add(one::onBehind);
+        notifications.add(one::onBehind);
       }
     }
   }

@@ -188,7 +188,7 @@ final class NumberCell {
         first = nextChange.after(seen);
       }
       if (first.isPresent()) {
-        return judge(first.get(), next);
+        return outcomeOf(first.get(), next);
       }
     } catch (StoreException e) {
       lost.addSuppressed(e);
@@ -196,7 +196,7 @@ final class NumberCell {
     throw lost;
   }
 
-  private Outcome judge(KeyValue first, MarkedNumber next) {
+  private Outcome outcomeOf(KeyValue first, MarkedNumber next) {
     return first.value().equals(next.encoded())
         ? new Outcome(true, next.number(), first.modRevision(), Optional.empty())
         : found(read());

@@ -51,7 +51,7 @@ public final class StoreCounter implements SharedCounter {
             () -> {
               sessions.checkPermitted("updateAndGet");
               Addition addition = new Addition(delta);
-              Additions unused = Additions.submit(sessions, cell, addition);
+              Additions.submit(sessions, cell, addition);
               return addition.result;
             });
   }

@@ -40,7 +40,7 @@ final class ItemAssigner {
   private final Map<String, QueueWaiter> inLine = new HashMap<>();
 
   /** Items that were assigned but not yet picked up. */
-  private final Map<QueueWaiter, Item> given = new HashMap<>();
+  private final Map<QueueWaiter, Item> assigned = new HashMap<>();
 
   /** Fires when the passage of time alone can change the assignment. */
   private Ticker.@Nullable Timer alarm;
@@ -58,7 +58,7 @@ final class ItemAssigner {
 
   /** The item that {@code turn} should claim, now reserved; null if it has to wait. */
   @Nullable Item next(QueueWaiter turn) {
-    if (!given.containsKey(turn)) {
+    if (!assigned.containsKey(turn)) {
       waiting.put(turn.number(), turn);
       String place = turn.place();
       if (place != null) {
@@ -67,15 +67,15 @@ final class ItemAssigner {
       }
       match();
     }
-    return given.remove(turn);
+    return assigned.remove(turn);
   }
 
   /** {@code turn} stops waiting, permanently or for now. */
   void leave(QueueWaiter turn) {
     remove(turn);
-    Item unused = given.remove(turn);
-    if (unused != null) {
-      index.release(unused.mark(), Revision.ZERO);
+    Item unclaimed = assigned.remove(turn);
+    if (unclaimed != null) {
+      index.release(unclaimed.mark(), Revision.ZERO);
       match();
     }
   }
@@ -100,10 +100,10 @@ final class ItemAssigner {
       Matching matching = new Matching();
       matching.run();
       matching.gifts.forEach(this::give);
-      if (waiting.isEmpty() || matching.againNanos == Long.MAX_VALUE) {
+      if (waiting.isEmpty() || matching.rerunNanos == Long.MAX_VALUE) {
         return;
       }
-      Optional<Ticker.Timer> timer = AbsoluteTimer.set(ticker, matching.againNanos, onAlarm);
+      Optional<Ticker.Timer> timer = AbsoluteTimer.set(ticker, matching.rerunNanos, onAlarm);
       if (timer.isPresent()) {
         alarm = timer.get();
         return;
@@ -118,7 +118,7 @@ final class ItemAssigner {
     if (place != null) {
       index.line().leave(place);
     }
-    given.put(turn, item);
+    assigned.put(turn, item);
     turn.wake();
   }
 
@@ -127,7 +127,7 @@ final class ItemAssigner {
     final Map<QueueWaiter, Item> gifts = new LinkedHashMap<>();
 
     /** When the result may differ without an index change. */
-    long againNanos = Long.MAX_VALUE;
+    long rerunNanos = Long.MAX_VALUE;
 
     private final long nowNanos = ticker.nanos();
     private final long nowMillis = ticker.epochMillis();
@@ -137,32 +137,32 @@ final class ItemAssigner {
     void run() {
       index.endDelays(nowMillis, nowNanos);
       if (index.nextDelayEndMillis() != Long.MAX_VALUE) {
-        againAt(index.nextDelayEndMillis());
+        rerunAt(index.nextDelayEndMillis());
       }
       for (Item item : index.free()) {
         if (gifts.size() == waiting.size()) {
           return;
         }
         if (item.dueMillis() > nowMillis) {
-          againAt(item.dueMillis());
+          rerunAt(item.dueMillis());
           return;
         }
         long leftNanos = leftNanos(item);
         QueueWaiter next = leftNanos > 0 ? nextInLine() : next();
         if (next == null) {
-          againIn(leftNanos);
+          rerunIn(leftNanos);
         } else {
           gifts.put(next, item);
         }
       }
     }
 
-    private void againAt(long millis) {
-      againIn(Math.min(Nanos.ofMillis(millis - nowMillis), POLL_NANOS));
+    private void rerunAt(long millis) {
+      rerunIn(Math.min(Nanos.ofMillis(millis - nowMillis), POLL_NANOS));
     }
 
-    private void againIn(long nanos) {
-      againNanos = Math.min(againNanos, Nanos.plus(nowNanos, nanos));
+    private void rerunIn(long nanos) {
+      rerunNanos = Math.min(rerunNanos, Nanos.plus(nowNanos, nanos));
     }
 
     /** How much longer an item is left to other processes. */

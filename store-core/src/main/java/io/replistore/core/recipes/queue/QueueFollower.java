@@ -152,7 +152,7 @@ final class QueueFollower {
   ConsumerStep next(QueueWaiter turn, RequestTimeouts timing) {
     try {
       return monitor.await(
-          turn.news(),
+          turn.changed(),
           () ->
               inspectOrRead(
                   turn.threads(),
@@ -169,30 +169,31 @@ final class QueueFollower {
    * there within {@code timeout}; listing the queue may take longer.
    */
   boolean awaitRevision(ConsumerThreads threads, Revision revision, Duration timeout) {
-    Condition news = monitor.newCondition();
-    await(threads, news, () -> watcher).requestProgress();
+    Condition changed = monitor.newCondition();
+    await(threads, changed, () -> watcher).requestProgress();
     Deadline deadline = BlockingWaits.deadline(timeout, storage.ticker());
-    Ticker.Timer timer = deadline.whenOver(() -> monitor.run(news::signal));
+    Ticker.Timer timer = deadline.whenOver(() -> monitor.run(changed::signal));
     try {
-      return await(threads, news, () -> hasCome(revision, news, deadline));
+      return await(threads, changed, () -> hasReached(revision, changed, deadline));
     } finally {
       timer.cancel();
     }
   }
 
-  private @Nullable Boolean hasCome(Revision revision, Condition news, Deadline deadline) {
+  private @Nullable Boolean hasReached(Revision revision, Condition changed, Deadline deadline) {
     if (!monitor.index().revision().isBefore(revision)) {
       return true;
     }
     if (deadline.isOver()) {
       return false;
     }
-    monitor.wakeAt(revision, news);
+    monitor.wakeAt(revision, changed);
     return null;
   }
 
-  private <T> T await(ConsumerThreads threads, Condition news, Supplier<@Nullable T> check) {
-    return monitor.await(news, () -> inspectOrRead(threads, check, RequestTimeouts.DEFAULT, null));
+  private <T> T await(ConsumerThreads threads, Condition changed, Supplier<@Nullable T> check) {
+    return monitor.await(
+        changed, () -> inspectOrRead(threads, check, RequestTimeouts.DEFAULT, null));
   }
 
   /**
@@ -209,7 +210,7 @@ final class QueueFollower {
     while (true) {
       threads.checkOpen();
       T found = isFollowing ? check.get() : null;
-      if (found != null || !hasToRead()) {
+      if (found != null || !needsRead()) {
         return found;
       }
       if (!monitor.withoutLock(() -> read(timing))) {
@@ -218,7 +219,7 @@ final class QueueFollower {
     }
   }
 
-  private boolean hasToRead() {
+  private boolean needsRead() {
     return !isFollowing || monitor.index().isUsedUp();
   }
 
@@ -230,7 +231,7 @@ final class QueueFollower {
     boolean isRead = false;
     if (BlockingWaits.tryLock(reading, timing)) {
       try {
-        isRead = !monitor.get(this::beginReading) || readOn(timing);
+        isRead = !monitor.get(this::beginReading) || continueListing(timing);
       } finally {
         reading.unlock();
       }
@@ -242,7 +243,7 @@ final class QueueFollower {
   }
 
   /** Resumes an unfinished listing, or starts a new one. */
-  private boolean readOn(RequestTimeouts timing) {
+  private boolean continueListing(RequestTimeouts timing) {
     long epoch = storage.sessions().context().epoch().getAsLong();
     QueueScan begun = epoch == scanEpoch ? unfinished : null;
     scanEpoch = epoch;
@@ -258,7 +259,7 @@ final class QueueFollower {
       return false;
     } catch (CompactedException e) {
       if (begun != null) {
-        return readOn(timing); // the unfinished listing is too old
+        return continueListing(timing); // the unfinished listing is too old
       }
       throw new UnavailableException("the queue was compacted while it was read", e);
     }
@@ -281,7 +282,7 @@ final class QueueFollower {
    * because events that the old watcher still delivers may be missing from it.
    */
   private boolean beginReading() {
-    boolean begins = hasToRead() && !closed;
+    boolean begins = needsRead() && !closed;
     isFollowing &= !begins;
     return begins;
   }

@@ -41,13 +41,13 @@ final class QueueIndex {
   private long nowMillis = Long.MIN_VALUE;
 
   /** The position from which items are unknown; null if all are known. */
-  private @Nullable Item firstLeftOut;
+  private @Nullable Item firstOmitted;
 
   /** The last in order of all items that this process has ever reserved. */
   private @Nullable Item lastTaken;
 
   /** The items reserved by a consumer of this process that is about to claim them. */
-  private final Set<String> inHand = new HashSet<>();
+  private final Set<String> reserved = new HashSet<>();
 
   /** Items that stay hidden until the index reaches a revision that a consumer has already seen. */
   private final Map<String, Revision> settled = new HashMap<>();
@@ -81,7 +81,7 @@ final class QueueIndex {
   private record Settled(String mark, Revision known) {}
 
   /**
-   * Creates an empty index.
+   * Starts empty, until the queue is listed.
    *
    * @param freeMax its capacity for claimable items; must exceed the number of threads that claim
    *     concurrently. It also holds a quarter as many delayed items
@@ -118,8 +118,8 @@ final class QueueIndex {
     free = read.free;
     delayed = read.delayed;
     nowMillis = read.nowMillis;
-    firstLeftOut = read.firstLeftOut;
-    inHand.forEach(this::update);
+    firstOmitted = read.firstOmitted;
+    reserved.forEach(this::update);
     settled.keySet().forEach(this::update);
     revision = now; // may go back, because changes were applied during the listing
     moveTo(now);
@@ -133,7 +133,7 @@ final class QueueIndex {
 
   /** Whether all known items are taken, but there may be more. */
   boolean isUsedUp() {
-    return free.isEmpty() && firstLeftOut != null;
+    return free.isEmpty() && firstOmitted != null;
   }
 
   /**
@@ -160,19 +160,19 @@ final class QueueIndex {
     Revision after = RevisionStamps.createdAfter(entry, mark.substring(prefix.length()));
     Item earliestUnread =
         new Item(prefix, after.next(), after.next(), Deliveries.NONE, ItemOrder.ALWAYS_DUE, 0);
-    if (firstLeftOut != null && inOrder.compare(earliestUnread, firstLeftOut) > 0) {
+    if (firstOmitted != null && inOrder.compare(earliestUnread, firstOmitted) > 0) {
       return true;
     }
     if (inOrder.compare(earliestUnread, lastWanted) <= 0) {
       return false;
     }
-    leaveOutFrom(earliestUnread);
+    omitFrom(earliestUnread);
     return true;
   }
 
-  private void leaveOutFrom(Item position) {
-    if (firstLeftOut == null || inOrder.compare(position, firstLeftOut) < 0) {
-      firstLeftOut = position;
+  private void omitFrom(Item position) {
+    if (firstOmitted == null || inOrder.compare(position, firstOmitted) < 0) {
+      firstOmitted = position;
       List.copyOf(free.tailSet(position)).forEach(item -> forget(item.mark()));
     }
   }
@@ -182,7 +182,7 @@ final class QueueIndex {
     nowMillis = millis;
     Item unknown = delayed.pollEvicted(millis);
     if (unknown != null) {
-      leaveOutFrom(unknown);
+      omitFrom(unknown);
     }
     for (Item item = delayed.pollEnded(millis); item != null; item = delayed.pollEnded(millis)) {
       open(item.openSince(nanos));
@@ -276,7 +276,7 @@ final class QueueIndex {
     if (item == null) {
       return;
     }
-    if (claims.containsKey(mark) || inHand.contains(mark) || settled.containsKey(mark)) {
+    if (claims.containsKey(mark) || reserved.contains(mark) || settled.containsKey(mark)) {
       free.remove(item);
       delayed.remove(item);
     } else if (item.deliveries().notBeforeMillis() > nowMillis) {
@@ -291,14 +291,14 @@ final class QueueIndex {
   }
 
   private void addFree(Item item) {
-    if (firstLeftOut != null && inOrder.compare(item, firstLeftOut) >= 0) {
+    if (firstOmitted != null && inOrder.compare(item, firstOmitted) >= 0) {
       items.remove(item.mark());
       return;
     }
     free.add(item);
     if (free.size() > freeMax) {
-      firstLeftOut = free.last();
-      forget(firstLeftOut.mark());
+      firstOmitted = free.last();
+      forget(firstOmitted.mark());
     }
   }
 
@@ -316,7 +316,7 @@ final class QueueIndex {
     if (item != null) {
       lastTaken = later(item, lastTaken);
     }
-    inHand.add(mark);
+    reserved.add(mark);
     update(mark);
   }
 
@@ -328,13 +328,13 @@ final class QueueIndex {
     return other == null || inOrder.compare(item, other) > 0 ? item : other;
   }
 
-  boolean isAnyInHand() {
-    return !inHand.isEmpty();
+  boolean hasReserved() {
+    return !reserved.isEmpty();
   }
 
   /** Ends a reservation. The consumer has seen the item's state up to {@code known}. */
   void release(String mark, Revision known) {
-    inHand.remove(mark);
+    reserved.remove(mark);
     if (known.isAfter(revision)) {
       settled.put(mark, known);
       nextSettled.add(new Settled(mark, known));

@@ -64,7 +64,7 @@ final class QueueMonitor {
 
   /** Whether an item is claimed, or about to be. Called with the lock. */
   boolean isInUse() {
-    return !held.isEmpty() || index.isAnyInHand();
+    return !held.isEmpty() || index.hasReserved();
   }
 
   Condition newCondition() {

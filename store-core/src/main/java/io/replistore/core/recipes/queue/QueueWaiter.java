@@ -34,9 +34,9 @@ final class QueueWaiter implements AutoCloseable {
   private final ConsumerThreads threads;
   private final BoundSession session;
   private final Deadline deadline;
-  private final Condition news;
+  private final Condition changed;
   private final SessionLease.Dependent onSessionEnd;
-  private final Ticker.Timer onTimeOver;
+  private final Ticker.Timer timeoutTimer;
 
   /**
    * The mark of its place in the line; null if it has none. Each place has a unique mark, so
@@ -60,9 +60,9 @@ final class QueueWaiter implements AutoCloseable {
     this.session = session;
     this.deadline = deadline;
     Condition condition = monitor.newCondition();
-    this.news = condition;
+    this.changed = condition;
     this.onSessionEnd = reason -> monitor.run(condition::signal);
-    this.onTimeOver = deadline.whenOver(() -> monitor.run(condition::signal));
+    this.timeoutTimer = deadline.whenOver(() -> monitor.run(condition::signal));
     session.sessionLease().add(onSessionEnd);
     monitor.run(() -> threads.begin(this));
   }
@@ -76,13 +76,13 @@ final class QueueWaiter implements AutoCloseable {
     return threads;
   }
 
-  Condition news() {
-    return news;
+  Condition changed() {
+    return changed;
   }
 
   /** Wakes this thread. Called with the monitor's lock held. */
   void wake() {
-    news.signal();
+    changed.signal();
   }
 
   @Nullable String place() {
@@ -147,7 +147,7 @@ final class QueueWaiter implements AutoCloseable {
   /** Leaves the line if it is still there, without blocking. */
   @Override
   public void close() {
-    onTimeOver.cancel();
+    timeoutTimer.cancel();
     session.sessionLease().remove(onSessionEnd);
     if (place != null) {
       PendingDeletion.remove(session, storage.keys().line(place), PendingDeletion.Doubt.OTHER);

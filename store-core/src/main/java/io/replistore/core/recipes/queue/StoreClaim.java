@@ -258,7 +258,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   private void lose(LossReason reason) {
     if (state.compareAndSet(State.HELD, State.LOST)
         || state.compareAndSet(State.GONE, State.LOST)) {
-      boolean unused = loss.lose(reason);
+      loss.lose(reason);
       untrack();
       loss.report();
     }

@@ -89,10 +89,10 @@ public final class EventWait {
   }
 
   /**
-   * Waits, once, for changes that {@code isIt} accepts. All changes of one revision come in one
+   * Waits, once, for changes that {@code matches} accepts. All changes of one revision come in one
    * call, in order, from {@code from} on.
    *
-   * @param isIt called on the thread of the watcher, one call at a time
+   * @param matches called on the thread of the watcher, one call at a time
    * @throws UnavailableException if the thread is interrupted
    * @throws StoreClosedException if the store is closed
    */
@@ -100,10 +100,10 @@ public final class EventWait {
       Watches watches,
       KeyRange range,
       Revision from,
-      Predicate<List<Event>> isIt,
+      Predicate<List<Event>> matches,
       Deadline deadline) {
     Ticker.Timer timer = deadline.whenOver(() -> end.complete(End.TIME_OVER));
-    try (Watcher watcher = watches.watch(range, o -> o.from(from), new Handler(isIt))) {
+    try (Watcher watcher = watches.watch(range, o -> o.from(from), new Handler(matches))) {
       return BlockingWaits.result(end);
     } finally {
       timer.cancel();
@@ -111,32 +111,36 @@ public final class EventWait {
   }
 
   /**
-   * The first event of {@code key} after {@code since} that {@code isIt} accepts, if it is found.
+   * The first event of {@code key} after {@code since} that {@code matches} accepts, if it is
+   * found.
    */
   public static Optional<Event> firstEvent(
-      ReplicatedStore store, Bytes key, Revision since, Predicate<Event> isIt, Deadline deadline) {
+      ReplicatedStore store,
+      Bytes key,
+      Revision since,
+      Predicate<Event> matches,
+      Deadline deadline) {
     AtomicReference<@Nullable Event> first = new AtomicReference<>();
     Predicate<List<Event>> findsIt =
         events -> {
-          events.stream().filter(isIt).findFirst().ifPresent(first::set);
+          events.stream().filter(matches).findFirst().ifPresent(first::set);
           return first.get() != null;
         };
-    End unused =
-        new EventWait().await(store.watch(), KeyRange.single(key), since.next(), findsIt, deadline);
+    new EventWait().await(store.watch(), KeyRange.single(key), since.next(), findsIt, deadline);
     return Optional.ofNullable(first.get());
   }
 
   private final class Handler implements WatchHandler {
-    private final Predicate<List<Event>> isIt;
+    private final Predicate<List<Event>> matches;
 
-    Handler(Predicate<List<Event>> isIt) {
-      this.isIt = isIt;
+    Handler(Predicate<List<Event>> matches) {
+      this.matches = matches;
     }
 
     @Override
     public void onEvents(WatchSignal.Events signal) {
       try {
-        if (!end.isDone() && isIt.test(signal.events())) {
+        if (!end.isDone() && matches.test(signal.events())) {
           end.complete(End.HAPPENED);
         }
       } catch (RuntimeException e) {

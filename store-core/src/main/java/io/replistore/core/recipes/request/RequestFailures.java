@@ -20,7 +20,7 @@ public final class RequestFailures {
    * Whether retrying an idempotent request may succeed. An unknown outcome implies nothing about
    * this store: it may come from another member that was slow or has stopped.
    */
-  public static boolean mayPass(Throwable cause) {
+  public static boolean isRetryable(Throwable cause) {
     return cause instanceof UnavailableException || cause instanceof IndeterminateException;
   }
 
@@ -36,7 +36,7 @@ public final class RequestFailures {
    * member that is not yet a voter counts as not responding.
    */
   public static boolean isUnreached(Throwable cause) {
-    return mayPass(cause)
+    return isRetryable(cause)
         && !(cause instanceof NoSpaceException)
         && !(cause instanceof OverloadedException);
   }

@@ -56,7 +56,7 @@ public record RecipeKeys(Bytes directory) {
 
   /** A key in this directory that is never used twice. */
   public Bytes uniqueTicket(SessionLease lease) {
-    return lease.tickets().takeForGood(number -> ticket(lease, number));
+    return lease.tickets().takePermanently(number -> ticket(lease, number));
   }
 
   private Bytes ticket(SessionLease lease, long number) {
@@ -90,11 +90,11 @@ public record RecipeKeys(Bytes directory) {
           return key;
         }
       }
-      return takeForGood(keyOf);
+      return takePermanently(keyOf);
     }
 
     /** A key that is never used twice. */
-    Bytes takeForGood(LongFunction<Bytes> keyOf) {
+    Bytes takePermanently(LongFunction<Bytes> keyOf) {
       return keyOf.apply(last.incrementAndGet());
     }
 

@@ -81,7 +81,7 @@ final class SessionGrants {
               if (cause instanceof LeaseNotFoundException) {
                 return grantNew(requests, grant.ttl); // It expired between the two requests.
               }
-              if (RequestFailures.mayPass(cause)) {
+              if (RequestFailures.isRetryable(cause)) {
                 addIndeterminate(grant);
               }
               return CompletableFuture.failedFuture(failure);

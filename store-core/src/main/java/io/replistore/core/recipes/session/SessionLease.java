@@ -191,7 +191,7 @@ public final class SessionLease {
       onRenewed(sentNanos);
     } else if (cause instanceof LeaseNotFoundException) {
       end(LossReason.EXPIRED);
-    } else if (RequestFailures.mayPass(cause)) {
+    } else if (RequestFailures.isRetryable(cause)) {
       renewIn(Backoff.jittered(ttl.dividedBy(RETRIES_PER_TTL)));
     } else {
       end(LossReason.STORE_CLOSED);

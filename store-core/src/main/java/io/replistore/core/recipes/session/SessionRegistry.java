@@ -99,7 +99,7 @@ public final class SessionRegistry implements AutoCloseable {
   public CompletableFuture<SessionLease> shared() {
     while (true) {
       CompletableFuture<SessionLease> current = shared.get();
-      if (current != null && !isUseless(current)) {
+      if (current != null && !isUnusable(current)) {
         return current;
       }
       CompletableFuture<SessionLease> next = new CompletableFuture<>();
@@ -115,7 +115,7 @@ public final class SessionRegistry implements AutoCloseable {
     }
   }
 
-  private static boolean isUseless(CompletableFuture<SessionLease> opened) {
+  private static boolean isUnusable(CompletableFuture<SessionLease> opened) {
     return opened.isCompletedExceptionally() || (opened.isDone() && !opened.join().isAlive());
   }
 
@@ -210,7 +210,7 @@ public final class SessionRegistry implements AutoCloseable {
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
     private final ReplicatedStore store;
-    private volatile boolean isFutile;
+    private volatile boolean isUnreachable;
 
     GracePeriod(ReplicatedStore store) {
       this.store = store;
@@ -218,8 +218,8 @@ public final class SessionRegistry implements AutoCloseable {
 
     /** The timeout for a release request. */
     public Duration next() {
-      isFutile = isFutile && store.cluster().leader().isEmpty();
-      return isFutile ? SHORTEST : LONGEST;
+      isUnreachable = isUnreachable && store.cluster().leader().isEmpty();
+      return isUnreachable ? SHORTEST : LONGEST;
     }
 
     /** Waits for {@code release}, and returns whether it succeeded in time. */
@@ -237,7 +237,7 @@ public final class SessionRegistry implements AutoCloseable {
 
     /** A request timed out. */
     public void onNoResponse() {
-      isFutile = true;
+      isUnreachable = true;
     }
   }
 }

@@ -31,7 +31,7 @@ final class StmTransaction implements StmContext {
    * The largest amount of data that a conflicting commit returns, so that the next attempt need not
    * read it again.
    */
-  private static final long BROUGHT_BYTES_MAX = 1 << 20;
+  private static final long PREFETCH_BYTES_MAX = 1 << 20;
 
   private final ReplicatedStore store;
   private final Isolation isolation;
@@ -142,7 +142,7 @@ final class StmTransaction implements StmContext {
     if (isAgreedOn && reader.newest().isPresent()) {
       return reader.newest();
     }
-    List<Bytes> requested = bringsLittle() ? List.copyOf(read.keySet()) : List.of();
+    List<Bytes> requested = isPrefetchSmall() ? List.copyOf(read.keySet()) : List.of();
     TxnResult result =
         store
             .txn()
@@ -177,11 +177,11 @@ final class StmTransaction implements StmContext {
     return compares;
   }
 
-  private boolean bringsLittle() {
+  private boolean isPrefetchSmall() {
     return read.values().stream()
             .mapToLong(entry -> entry.map(e -> e.value().length()).orElse(0))
             .sum()
-        <= BROUGHT_BYTES_MAX;
+        <= PREFETCH_BYTES_MAX;
   }
 
   private static KnownState responded(List<Bytes> requested, TxnResult result) {

@@ -3,7 +3,6 @@ package io.replistore.core.recipes.topic;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LimitExceededException;
@@ -66,9 +65,9 @@ public final class StoreTopic<T> implements Topic<T> {
     if (messages.isEmpty()) {
       throw new InvalidArgumentException("messages", "", "must not be empty");
     }
-    if (messages.size() > retention.togetherMax()) {
+    if (messages.size() > retention.batchSizeMax()) {
       throw new LimitExceededException(
-          "messagesTogetherMax", messages.size(), retention.togetherMax());
+          "messagesTogetherMax", messages.size(), retention.batchSizeMax());
     }
     List<Bytes> values = new ArrayList<>(messages.size());
     messages.forEach(message -> values.add(codec.encode(message)));
@@ -96,7 +95,7 @@ public final class StoreTopic<T> implements Topic<T> {
   public TopicSubscription subscribe(TopicStart start, TopicListener<T> listener) {
     TopicFeed<T> feed =
         new TopicFeed<>(store, keys, codec, context, Objects.requireNonNull(listener, "listener"));
-    StoreStatus unused = store.status(); // checks that the store is open
+    store.status(); // checks that the store is open
     if (start instanceof TopicStart.Now) {
       feed.startNow();
     } else if (start instanceof TopicStart.From from) {

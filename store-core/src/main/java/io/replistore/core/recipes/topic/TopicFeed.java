@@ -191,7 +191,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
       }
     }
     wantsAll = true; // from here on
-    deliverPiece(kept, listed);
+    deliverPage(kept, listed);
   }
 
   private boolean needsResumePoint() {
@@ -215,7 +215,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     }
   }
 
-  private void deliverPiece(RetainedMessages kept, CompletableFuture<WatchOptions> listed) {
+  private void deliverPage(RetainedMessages kept, CompletableFuture<WatchOptions> listed) {
     if (needsResumePoint()) {
       deliverKept(listed);
       return;
@@ -233,7 +233,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
       return;
     }
     deliver(piece, piece.get(piece.size() - 1).createRevision());
-    submit(() -> deliverPiece(kept, listed));
+    submit(() -> deliverPage(kept, listed));
   }
 
   private void deliver(List<KeyValue> entries, Revision covered) {

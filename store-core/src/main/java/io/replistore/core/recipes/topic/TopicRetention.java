@@ -86,7 +86,7 @@ final class TopicRetention {
   }
 
   /** How many messages may be published together, so that they can be removed together. */
-  int togetherMax() {
+  int batchSizeMax() {
     return stepMax;
   }
 

@@ -57,7 +57,7 @@ final class TreeDifference {
     if (now != null && order >= 0) {
       after.pass();
     }
-    note(order <= 0 ? old : null, order >= 0 ? now : null);
+    addChange(order <= 0 ? old : null, order >= 0 ? now : null);
   }
 
   /** Null marks the end and sorts after every key. */
@@ -68,7 +68,7 @@ final class TreeDifference {
     return old.key().compareTo(now.key());
   }
 
-  private void note(@Nullable KeyValue old, @Nullable KeyValue now) {
+  private void addChange(@Nullable KeyValue old, @Nullable KeyValue now) {
     if (old != null && now != null) {
       if (!old.equals(now)) {
         changes.add(new ViewChange.Changed(old, now));

@@ -67,7 +67,7 @@ public final class NativeLibrary {
     ClassLoader ofApplication = caller.getContextClassLoader();
     caller.setContextClassLoader(ClassLoader.getSystemClassLoader());
     try {
-      deleteLeftBehind(parent);
+      deleteStale(parent);
       own = Files.createTempDirectory(parent, PREFIX);
       presetLibc();
       if (isInstalled() || !loadCached(own)) {
@@ -148,7 +148,7 @@ public final class NativeLibrary {
   /**
    * Deletes directories left by a killed JVM, or on systems that cannot delete a loaded library.
    */
-  private static void deleteLeftBehind(Path parent) {
+  private static void deleteStale(Path parent) {
     long limit = System.currentTimeMillis() - LEFT_BEHIND.toMillis();
     File[] left = parent.toFile().listFiles((in, name) -> name.startsWith(PREFIX));
     for (File directory : left == null ? new File[0] : left) {

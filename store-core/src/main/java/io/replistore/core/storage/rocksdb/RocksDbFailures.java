@@ -20,7 +20,7 @@ public final class RocksDbFailures {
     if (isLocked(e)) {
       return new DataDirectoryInUseException(directory);
     }
-    return isOfTheMedium(e)
+    return isDiskFailure(e)
         ? new StorageException("the storage cannot be opened: " + directory, e)
         : new CorruptionException("the storage cannot be opened: " + directory, e);
   }
@@ -30,7 +30,7 @@ public final class RocksDbFailures {
     if (isOutOfMemory(e)) {
       return new MemoryExhaustedException("the storage failed: " + directory, e);
     }
-    return isOfTheMedium(e) || cannotCreateFile(e)
+    return isDiskFailure(e) || cannotCreateFile(e)
         ? new StorageException("the storage failed: " + directory, e)
         : new CorruptionException("the storage is corrupt: " + directory, e);
   }
@@ -45,7 +45,7 @@ public final class RocksDbFailures {
    * Whether this is a disk failure. A missing file is not: it means the file was deleted. RocksDB
    * has a subcode for that, but its Java API does not.
    */
-  private static boolean isOfTheMedium(Exception e) {
+  private static boolean isDiskFailure(Exception e) {
     return hasCode(e, Status.Code.IOError)
         && e instanceof RocksDBException failure
         && failure.getStatus().getSubCode() != Status.SubCode.Undefined;

@@ -83,13 +83,13 @@ public final class Authenticator implements AutoCloseable {
     this.current = new CurrentUsers(users, direct, store.async(executor), timeout, timer);
     this.known = new StartupGate(() -> users.view().ready(), timeout, timer);
     this.timer = timer;
-    Subscription unused = users.view().addListener(changes);
+    users.view().addListener(changes);
   }
 
   /** The store survives an OutOfMemoryError that only closed the view of the users. */
   private void followAgain() {
     try {
-      Subscription unused = users.reopen().addListener(changes);
+      users.reopen().addListener(changes);
     } catch (StoreException e) {
       failure = e; // it has stopped
     } catch (OutOfMemoryError e) {
@@ -235,7 +235,7 @@ public final class Authenticator implements AutoCloseable {
 
   /**
    * What a client that was admitted with the users {@code then} may do {@code now}. Its token may
-   * have expired since, which does not end a request that is under way. A revoked token does.
+   * have expired since, which does not end a request that is in progress. A revoked token does.
    */
   public Access renewed(
       Users then, Access before, Users now, Optional<String> token, List<X509Certificate> shown) {

@@ -29,7 +29,7 @@ final class StartupGate {
   private volatile boolean isReached;
 
   /**
-   * Creates a barrier.
+   * Holds requests back until the future from {@code known} completes.
    *
    * @param known returns a future of the initialization; called again only after that has failed,
    *     because each call may be retained until there is a leader
@@ -104,13 +104,13 @@ final class StartupGate {
 
   private void end(@Nullable Throwable failure) {
     if (failure == null) {
-      letPass();
+      releaseWaiters();
     } else {
       reject(failure);
     }
   }
 
-  private void letPass() {
+  private void releaseWaiters() {
     for (CompletableFuture<Boolean> turn = next(); turn != null; turn = next()) {
       turn.complete(true);
     }

@@ -27,7 +27,7 @@ final class ConcurrencyLimit {
    * <p>Call this on the connection's thread.
    */
   void take(Exchange exchange, Runnable call) {
-    exchange.whenOver(() -> leave(exchange));
+    exchange.whenDone(() -> leave(exchange));
     synchronized (this) {
       if (running.size() >= runningMax) {
         waiting.put(exchange, call);

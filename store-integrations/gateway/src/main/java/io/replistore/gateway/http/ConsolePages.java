@@ -40,7 +40,7 @@ public final class ConsolePages {
   private final Executor blocking;
 
   /**
-   * Creates the pages.
+   * Serves the console to the clients that {@code limiter} admits.
    *
    * @param limiter rejects unauthorized clients
    * @param state returns the cluster status; may query other members

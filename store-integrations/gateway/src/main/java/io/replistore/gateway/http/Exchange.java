@@ -39,15 +39,15 @@ final class Exchange {
   private final OriginCheck originCheck;
   private final Runnable onEnd;
   private final QueryStringDecoder target;
-  private final HttpHeaders further = new DefaultHttpHeaders();
+  private final HttpHeaders extraHeaders = new DefaultHttpHeaders();
   private volatile Runnable onWritable = () -> {};
-  private volatile Runnable onOver = () -> {};
+  private volatile Runnable onDone = () -> {};
 
   /** Parts queued for the connection's thread that Netty does not count yet. */
   private final AtomicInteger uncounted = new AtomicInteger();
 
   /** Only used on the thread of the connection. */
-  private boolean isOver;
+  private boolean isDone;
 
   /** An exchange that calls {@code onEnd} when the response has been written. */
   Exchange(
@@ -82,9 +82,9 @@ final class Exchange {
    * Calls {@code listener} when the response is complete or the client has disconnected, before the
    * listeners registered earlier.
    */
-  void whenOver(Runnable listener) {
-    Runnable before = onOver;
-    onOver =
+  void whenDone(Runnable listener) {
+    Runnable before = onDone;
+    onDone =
         () -> {
           listener.run();
           before.run();
@@ -94,14 +94,14 @@ final class Exchange {
   /** Runs {@code action} on the connection's thread, unless the exchange has ended by then. */
   void continueWith(Runnable action) {
     try {
-      context.executor().execute(() -> attemptUnlessOver(action));
+      context.executor().execute(() -> attemptUnlessDone(action));
     } catch (RejectedExecutionException e) {
       // The gateway has closed, and the connection with it.
     }
   }
 
-  private void attemptUnlessOver(Runnable action) {
-    if (!isOver) {
+  private void attemptUnlessDone(Runnable action) {
+    if (!isDone) {
       attempt(action);
     }
   }
@@ -119,9 +119,9 @@ final class Exchange {
     onWritable.run();
   }
 
-  void onOver() {
-    isOver = true;
-    onOver.run();
+  void onDone() {
+    isDone = true;
+    onDone.run();
   }
 
   /** Whether the connection is writable; after it was not, the listener is called. */
@@ -130,7 +130,7 @@ final class Exchange {
   }
 
   Exchange with(String header, String value) {
-    further.set(header, value);
+    extraHeaders.set(header, value);
     return this;
   }
 
@@ -206,7 +206,7 @@ final class Exchange {
   private void describe(HttpResponse response, String type) {
     response
         .headers()
-        .add(further)
+        .add(extraHeaders)
         .set(HttpHeaderNames.CONTENT_TYPE, type)
         .set("X-Content-Type-Options", "nosniff");
     originCheck.allow(requested, response.headers());
@@ -219,7 +219,7 @@ final class Exchange {
     }
     written.addListener(
         done -> {
-          onOver();
+          onDone();
           onEnd.run();
         });
   }

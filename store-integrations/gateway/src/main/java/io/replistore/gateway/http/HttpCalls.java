@@ -24,7 +24,7 @@ public final class HttpCalls {
   private final UploadLimits uploads;
 
   /**
-   * Creates the factory.
+   * The arguments are shared by all connections.
    *
    * @param json the etcd API calls
    * @param pages all other endpoints

@@ -41,7 +41,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
 
   // Confined to the connection's thread.
   private final Queue<Request> waiting = new ArrayDeque<>();
-  private @Nullable Exchange present;
+  private @Nullable Exchange current;
 
   HttpConnection(
       @Nullable JsonCalls json,
@@ -61,7 +61,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, Request request) {
-    if (present == null) {
+    if (current == null) {
       handle(context, request);
     } else if (waiting.size() < WAITING_MAX) {
       request.retain();
@@ -74,8 +74,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
 
   private void handle(ChannelHandlerContext context, Request request) {
     Exchange exchange = new Exchange(context, request, originCheck, () -> next(context));
-    present = exchange;
-    exchange.whenOver(request::free);
+    current = exchange;
+    exchange.whenDone(request::free);
     exchange.attempt(() -> route(exchange, request));
   }
 
@@ -123,7 +123,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
   }
 
   private void next(ChannelHandlerContext context) {
-    present = null;
+    current = null;
     Request request = waiting.poll();
     if (request != null) {
       try {
@@ -136,8 +136,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (present != null && context.channel().isWritable()) {
-      present.onWritable();
+    if (current != null && context.channel().isWritable()) {
+      current.onWritable();
     }
   }
 
@@ -146,8 +146,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
     waiting.forEach(Request::free);
     waiting.forEach(Request::release);
     waiting.clear();
-    if (present != null) {
-      present.onOver();
+    if (current != null) {
+      current.onDone();
     }
   }
 

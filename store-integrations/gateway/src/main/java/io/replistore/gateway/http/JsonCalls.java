@@ -82,7 +82,7 @@ public final class JsonCalls {
     CompletableFuture<A> response = limiter.respond(call, parse(call.method(), body), caller);
     PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
-    exchange.whenOver(
+    exchange.whenDone(
         () -> {
           pending.cancel();
           share.release();
@@ -112,16 +112,16 @@ public final class JsonCalls {
     ResponseQueue<A> responses = new ResponseQueue<>(new JsonSink<>(exchange), budget);
     Call.Requests<Q> requests = limiter.open(call, responses, caller);
     exchange.whenWritable(responses::drain);
-    exchange.whenOver(
+    exchange.whenDone(
         () -> {
           responses.close();
           requests.onClosed();
         });
-    handOn(call.method(), bodies, requests, responses, exchange);
+    dispatch(call.method(), bodies, requests, responses, exchange);
   }
 
   /** Dispatches the remaining requests, each after the previous one was handled. */
-  private static <Q extends Message> void handOn(
+  private static <Q extends Message> void dispatch(
       MethodDescriptor<Q, ?> method,
       Iterator<String> bodies,
       Call.Requests<Q> requests,
@@ -130,7 +130,7 @@ public final class JsonCalls {
     Runnable further =
         () -> {
           try {
-            handOn(method, bodies, requests, responses, exchange);
+            dispatch(method, bodies, requests, responses, exchange);
           } catch (StatusRuntimeException e) {
             responses.fail(e); // The response may have started.
           }

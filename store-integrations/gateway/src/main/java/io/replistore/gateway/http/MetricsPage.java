@@ -48,7 +48,7 @@ public final class MetricsPage {
       IntSupplier connections, LongSupplier receivedBytes, LongSupplier sentBytes) {}
 
   /**
-   * Creates the page.
+   * Reads its sources on each request.
    *
    * @param calls call counts
    * @param times store latencies

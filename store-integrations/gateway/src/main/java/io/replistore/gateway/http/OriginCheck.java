@@ -26,7 +26,7 @@ public final class OriginCheck {
   private final List<String> origins;
 
   /**
-   * Creates the rules.
+   * Allows the hosts of the client URLs, and those that are listed.
    *
    * @param clientUrls the advertised client URLs
    * @param hosts additional allowed host names
@@ -88,18 +88,18 @@ public final class OriginCheck {
   /** Only browsers send an origin. For the gateway's own pages it equals the request's host. */
   private boolean admitsOrigin(@Nullable String origin, String host) {
     return origin == null
-        || isWelcome(origin)
+        || isAllowed(origin)
         || origin.replaceFirst("^https?://", "").equals(host);
   }
 
-  private boolean isWelcome(String origin) {
+  private boolean isAllowed(String origin) {
     return origins.contains(ALL) || origins.contains(origin);
   }
 
   /** Adds the CORS headers that let the page read the response. */
   void allow(HttpHeaders requested, HttpHeaders responded) {
     String origin = requested.get(HttpHeaderNames.ORIGIN);
-    if (origin != null && isWelcome(origin)) {
+    if (origin != null && isAllowed(origin)) {
       responded
           .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
           .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_METHODS, "POST, GET, OPTIONS")

@@ -47,8 +47,8 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
   // Confined to the connection's thread.
   private final Reservation undecodedMemory;
   private long undecoded;
-  private @Nullable Request present;
-  private @Nullable Future<?> tooLate;
+  private @Nullable Request current;
+  private @Nullable Future<?> timeoutTask;
 
   /** A request, and the memory that it holds until {@link #free} is called. */
   static final class Request extends DefaultFullHttpRequest {
@@ -110,7 +110,7 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
     if (part instanceof HttpRequest head) {
       begin(context, head);
     }
-    Request request = present;
+    Request request = current;
     if (request != null && part instanceof HttpContent content) {
       append(context, request, content);
     }
@@ -118,9 +118,9 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
 
   private void begin(ChannelHandlerContext context, HttpRequest head) {
     Request request = new Request(head, account.reserve(0));
-    present = request;
+    current = request;
     if (head.decoderResult().isFailure()) {
-      passOn(context, request);
+      forward(context, request);
       return;
     }
     boolean queriesFirst = HttpUtil.is100ContinueExpected(head);
@@ -150,9 +150,9 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
     body.ensureWritable((int) length - body.readableBytes()).writeBytes(part.content());
     if (part.decoderResult().isFailure()) {
       request.setDecoderResult(part.decoderResult());
-      passOn(context, request);
+      forward(context, request);
     } else if (part instanceof LastHttpContent) {
-      passOn(context, request);
+      forward(context, request);
     }
   }
 
@@ -177,12 +177,12 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
     if (closes) {
       HttpUtil.setKeepAlive(request, false);
     }
-    passOn(context, request);
+    forward(context, request);
   }
 
   /** What remains of its body is dropped from now on. */
-  private void passOn(ChannelHandlerContext context, Request request) {
-    present = null;
+  private void forward(ChannelHandlerContext context, Request request) {
+    current = null;
     cancelTimeout();
     context.fireChannelRead(request);
   }
@@ -190,10 +190,10 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
   /** Most requests arrive in one read, and need no timer. */
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    if (present == null && undecoded <= IDLE_BYTES) {
+    if (current == null && undecoded <= IDLE_BYTES) {
       cancelTimeout();
-    } else if (tooLate == null) {
-      tooLate =
+    } else if (timeoutTask == null) {
+      timeoutTask =
           context
               .executor()
               .schedule(() -> onTimeout(context), timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -202,17 +202,17 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private void onTimeout(ChannelHandlerContext context) {
-    if (present == null) {
+    if (current == null) {
       context.close();
     } else {
-      reject(context, present, EtcdStatus.UPLOAD_TIMED_OUT.status(), true);
+      reject(context, current, EtcdStatus.UPLOAD_TIMED_OUT.status(), true);
     }
   }
 
   private void cancelTimeout() {
-    if (tooLate != null) {
-      tooLate.cancel(false);
-      tooLate = null;
+    if (timeoutTask != null) {
+      timeoutTask.cancel(false);
+      timeoutTask = null;
     }
   }
 
@@ -221,9 +221,9 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
     cancelTimeout();
     undecoded = 0;
     undecodedMemory.close();
-    if (present != null) {
-      present.free();
-      present = null;
+    if (current != null) {
+      current.free();
+      current = null;
     }
     context.fireChannelInactive();
   }

@@ -233,7 +233,7 @@ public final class GatewayServer implements AutoCloseable {
   }
 
   private NettyServerBuilder builder(List<ListenEndpoint> listeners, GatewayLimits limits) {
-    GrpcLog.leaveOutClosedStreams();
+    GrpcLog.suppressClosedStreams();
     NettyServerBuilder builder = NettyServerBuilder.forAddress(listeners.get(0).address());
     listeners.stream().skip(1).map(ListenEndpoint::address).forEach(builder::addListenAddress);
     return builder

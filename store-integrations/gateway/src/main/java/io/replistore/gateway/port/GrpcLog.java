@@ -13,7 +13,7 @@ final class GrpcLog {
   private GrpcLog() {}
 
   /** A client that cancels during a response is not an error, and needs no stack trace. */
-  static void leaveOutClosedStreams() {
+  static void suppressClosedStreams() {
     STREAMS.setFilter(
         entry ->
             !(entry.getThrown() instanceof Http2Exception failure

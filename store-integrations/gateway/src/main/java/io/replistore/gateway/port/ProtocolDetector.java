@@ -47,7 +47,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
   // Confined to the connection's thread.
   private ByteBuf read = Unpooled.EMPTY_BUFFER;
   private ProtocolNegotiationEvent event = InternalProtocolNegotiationEvent.getDefault();
-  private @Nullable Future<?> tooLate;
+  private @Nullable Future<?> timeoutTask;
 
   ProtocolDetector(
       GrpcHttp2ConnectionHandler grpc,
@@ -66,7 +66,8 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     count.add(context.channel());
-    tooLate = context.executor().schedule(() -> context.close(), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    timeoutTask =
+        context.executor().schedule(() -> context.close(), TIMEOUT_SECONDS, TimeUnit.SECONDS);
     ListenEndpoint listener = ListenEndpoint.of(listeners, context.channel().localAddress());
     try {
       tls.filter(used -> listener.takesTls())
@@ -85,8 +86,8 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
     read.release();
-    if (tooLate != null) {
-      tooLate.cancel(false);
+    if (timeoutTask != null) {
+      timeoutTask.cancel(false);
     }
   }
 

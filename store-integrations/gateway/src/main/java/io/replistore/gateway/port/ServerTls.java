@@ -71,13 +71,13 @@ final class ServerTls {
     SSLContext source = config.contexts().get();
     Known known = last;
     if (known == null || known.source() != source) {
-      known = new Known(source, made(source));
+      known = new Known(source, newContext(source));
       last = known;
     }
     return known.context();
   }
 
-  private SslContext made(SSLContext source) {
+  private SslContext newContext(SSLContext source) {
     return new JdkSslContext(
         source,
         false,

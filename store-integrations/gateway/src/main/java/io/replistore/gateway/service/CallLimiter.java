@@ -49,7 +49,7 @@ public final class CallLimiter implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Creates a limiter.
+   * Admits calls until it is closed.
    *
    * @param callsMax the limit on concurrent streams, and separately on lock waiters and on other
    *     calls
@@ -120,7 +120,7 @@ public final class CallLimiter implements AutoCloseable {
     CallCounts.Running running = counts.begin(call);
     Subscription place;
     try {
-      place = enterForLong(caller, streams, STREAM_BYTES);
+      place = enterLongLived(caller, streams, STREAM_BYTES);
     } catch (RuntimeException e) {
       running.end(ErrorMapping.known(e));
       throw e;
@@ -147,12 +147,12 @@ public final class CallLimiter implements AutoCloseable {
     // The request, and the store's copy of its keys and values.
     long bytes = 2L * request.getSerializedSize();
     return request instanceof LockRequest || request instanceof CampaignRequest
-        ? enterForLong(caller, waiters, WAITER_BYTES + bytes)
+        ? enterLongLived(caller, waiters, WAITER_BYTES + bytes)
         : enter(caller, requests, caller.connection().requests(), CALL_BYTES + bytes);
   }
 
   /** One connection gets at most half of the slots, so that a leak does not lock out others. */
-  private Subscription enterForLong(Caller caller, AtomicInteger open, long bytes) {
+  private Subscription enterLongLived(Caller caller, AtomicInteger open, long bytes) {
     AtomicInteger own = caller.connection().streams();
     count(own, Math.max(1, callsMax / 2));
     try {

@@ -32,7 +32,7 @@ public final class CallerFactory {
   private record Known(ReplicatedStore store, AsyncStore async, AsyncStore direct) {}
 
   /**
-   * Creates the factory.
+   * The arguments apply to every caller.
    *
    * @param stores selects the store for a certificate chain
    * @param executor builds responses

@@ -23,7 +23,7 @@ public final class EtcdIds {
   private final long clusterId;
   private final MemberId self;
   private final Map<MemberId, Long> members = new ConcurrentHashMap<>();
-  private volatile Map<MemberId, Long> given = Map.of();
+  private volatile Map<MemberId, Long> assigned = Map.of();
 
   public EtcdIds(String cluster, MemberId self) {
     this.cluster = cluster;
@@ -33,12 +33,12 @@ public final class EtcdIds {
 
   /** Sets the assigned member IDs; all others are derived from names. */
   public void assign(Map<MemberId, Long> numbers) {
-    given = Map.copyOf(numbers);
+    assigned = Map.copyOf(numbers);
   }
 
   /** A member's ID; never 0, which means none. */
   public long id(MemberId member) {
-    Long number = given.get(member);
+    Long number = assigned.get(member);
     return number != null
         ? number
         // No name has a slash.

@@ -35,7 +35,7 @@ public final class Agent implements ClassFileTransformer {
     // A class that the agent itself needs must not be loaded while it is being transformed.
     for (String name : List.of("java/lang/Thread", "java/util/concurrent/ConcurrentHashMap")) {
       try (InputStream in = ClassLoader.getSystemResourceAsStream(name + ".class")) {
-        byte[] unused = agent.rewrite(null, Depth.ofJdk(name), "", in.readAllBytes());
+        agent.rewrite(null, Depth.ofJdk(name), "", in.readAllBytes());
       }
     }
     instrumentation.addTransformer(agent, true);

@@ -14,7 +14,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
 
-/** Answers questions about classes from their class files, because an agent must not load them. */
+/** Reads facts about classes from their class files, because an agent must not load them. */
 final class TypeIndex {
   static final String THREAD = "java/lang/Thread";
 

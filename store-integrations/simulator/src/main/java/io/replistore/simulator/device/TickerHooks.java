@@ -18,7 +18,7 @@ public final class TickerHooks {
   public static void created(Object ticker) {
     Task me = Task.active();
     if (me != null && World.current().hasClockDrift()) {
-      var unused = clockOf(ticker, me);
+      clockOf(ticker, me);
     }
   }
 

@@ -24,12 +24,12 @@ public final class Timeline {
   public void add(String text) {
     events.add(new Event(clock.getAsLong(), text, false));
     int size = events.size();
-    if (size >= 6 && IntStream.range(size - 4, size).allMatch(this::repeatsTheSecondLast)) {
+    if (size >= 6 && IntStream.range(size - 4, size).allMatch(this::repeatsSecondLast)) {
       events.subList(size - 4, size - 2).clear();
     }
   }
 
-  private boolean repeatsTheSecondLast(int index) {
+  private boolean repeatsSecondLast(int index) {
     return events.get(index).text.equals(events.get(index - 2).text);
   }
 

@@ -104,7 +104,7 @@ public final class TaskGroup {
       throw e;
     } finally {
       if (me.isKilled) {
-        boolean unused = Thread.interrupted();
+        Thread.interrupted();
       }
       me.group = home;
       me.outerMonitors = outerMonitors;

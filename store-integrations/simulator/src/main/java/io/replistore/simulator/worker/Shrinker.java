@@ -49,13 +49,13 @@ final class Shrinker {
     for (int size = shrinker.kept.size(); size > 0; size = size == 1 ? 0 : (size + 1) / 2) {
       int from = 0;
       while (from < shrinker.kept.size()) {
-        from += shrinker.leaveOut(from, size) ? 0 : size;
+        from += shrinker.tryWithout(from, size) ? 0 : size;
       }
     }
     return Optional.ofNullable(shrinker.best);
   }
 
-  private boolean leaveOut(int from, int size) {
+  private boolean tryWithout(int from, int size) {
     List<Integer> rest = new ArrayList<>(kept);
     rest.subList(from, Math.min(from + size, rest.size())).clear();
     FaultSelection selection = FaultSelection.of(rest);

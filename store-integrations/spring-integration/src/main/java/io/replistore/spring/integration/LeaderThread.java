@@ -137,13 +137,13 @@ final class LeaderThread {
       log.warn(e, callee + " failed role=" + candidate.getRole());
       return false;
     } finally {
-      boolean unused = Thread.interrupted(); // It would fail the next call's requests.
+      Thread.interrupted(); // It would fail the next call's requests.
     }
   }
 
   private static void awaitQuietly(CountDownLatch latch, long seconds) {
     try {
-      boolean unused = latch.await(seconds, TimeUnit.SECONDS);
+      latch.await(seconds, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       // By Candidate's contract an interrupt ends the leadership, which the caller does next.
     }

@@ -109,13 +109,13 @@ final class RegistryLock implements Lock {
   private @Nullable HeldLock waitUntil(long deadline) throws InterruptedException {
     HeldLock held;
     do {
-      held = waitPatiently(deadline);
+      held = awaitLock(deadline);
     } while (held == null && deadline - System.nanoTime() > 0);
     return held;
   }
 
   /** Returns null if the timeout or the maximum wait of one attempt expires. */
-  private @Nullable HeldLock waitPatiently(long deadline) throws InterruptedException {
+  private @Nullable HeldLock awaitLock(long deadline) throws InterruptedException {
     try {
       HeldLock held = query(() -> request(deadline - System.nanoTime()));
       if (held != null && Thread.interrupted()) {

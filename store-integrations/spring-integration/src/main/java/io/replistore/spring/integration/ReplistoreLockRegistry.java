@@ -32,7 +32,7 @@ public final class ReplistoreLockRegistry implements LockRegistry {
   private final ConcurrentMap<String, ThreadLock> used = new ConcurrentHashMap<>();
 
   /**
-   * Creates a registry.
+   * Holds its locks with the session of {@code recipes}.
    *
    * @param recipes the coordination of the store, or a session with a different TTL
    */

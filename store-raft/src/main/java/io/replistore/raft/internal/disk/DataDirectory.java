@@ -194,7 +194,7 @@ final class DataDirectory implements AutoCloseable {
 
   /** Whether a member was opened here, but never voted or received any data. */
   private boolean isUnused() throws IOException {
-    return read(root).filter(found -> !found.hasTakenPart() && found.base() == 0).isPresent()
+    return read(root).filter(found -> !found.hasParticipated() && found.base() == 0).isPresent()
         && !hasMeta()
         && newestSnapshotIndex() == 0;
   }
@@ -346,7 +346,7 @@ final class DataDirectory implements AutoCloseable {
    */
   synchronized void record(long term, long index) {
     DirectoryIdentity next = identity.with(term, index);
-    if (next.hasTakenPart()) {
+    if (next.hasParticipated()) {
       record(next);
     }
   }
@@ -359,7 +359,7 @@ final class DataDirectory implements AutoCloseable {
    * @throws StorageException if it cannot be written
    */
   synchronized void note(long term) {
-    if (identity.hasTakenPart()) {
+    if (identity.hasParticipated()) {
       identity = identity.with(term, 0);
     } else {
       record(term, 0);
@@ -400,7 +400,7 @@ final class DataDirectory implements AutoCloseable {
    * @throws StorageException if it cannot be written
    */
   synchronized void noteDecision(UnaryOperator<DirectoryIdentity> change) {
-    if (identity.hasTakenPart()) {
+    if (identity.hasParticipated()) {
       record(change.apply(identity));
     } else {
       identity = change.apply(identity);

@@ -96,7 +96,7 @@ public final class DirectoryDisk implements MemberDisk {
     try {
       return !Files.exists(directory.resolve(DataDirectory.FILLING))
           && DataDirectory.read(directory)
-              .filter(identity -> identity.hasTakenPart() && identity.base() == 0)
+              .filter(identity -> identity.hasParticipated() && identity.base() == 0)
               .isPresent();
     } catch (IOException e) {
       throw unreadable(directory, e);
@@ -254,7 +254,7 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public int incarnation() {
     DirectoryIdentity identity = directory.identity();
-    boolean isDecided = identity.hasTakenPart() || identity.incarnation() != Incarnation.FIRST;
+    boolean isDecided = identity.hasParticipated() || identity.incarnation() != Incarnation.FIRST;
     return isDecided ? identity.incarnation() : 0;
   }
 

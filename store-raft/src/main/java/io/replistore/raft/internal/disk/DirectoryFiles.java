@@ -53,7 +53,7 @@ final class DirectoryFiles {
                 directory.metaDirectory(),
                 directory.snapshotDirectory(),
                 directory.stateDirectory()));
-    if (directory.identity().hasTakenPart()) {
+    if (directory.identity().hasParticipated()) {
       needed.add(directory.metaDirectory().resolve(VoteFile.NAME));
     }
     return needed.stream()

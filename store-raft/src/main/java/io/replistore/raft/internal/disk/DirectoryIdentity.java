@@ -226,7 +226,7 @@ record DirectoryIdentity(
   }
 
   /** Whether the member may have voted or acknowledged entries. */
-  boolean hasTakenPart() {
+  boolean hasParticipated() {
     return term > 0 || index > 0;
   }
 

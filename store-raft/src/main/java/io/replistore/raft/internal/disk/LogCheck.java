@@ -103,7 +103,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
 
   private boolean isNew(long snapshotIndex) {
     long base = directory.identity().base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
-    return !directory.identity().hasTakenPart() && Math.max(appliedIndex, snapshotIndex) <= base;
+    return !directory.identity().hasParticipated() && Math.max(appliedIndex, snapshotIndex) <= base;
   }
 
   private void checkFiles(long snapshotIndex) {

@@ -58,7 +58,7 @@ final class ReceivedSnapshot extends RetryingSnapshotStorage.Writer {
     if (checked.contains(name)) {
       return;
     }
-    if (!isAsItWas(name)) {
+    if (!matchesChecksum(name)) {
       throw new IOException(
           "checksum mismatch in received snapshot file "
               + name
@@ -71,7 +71,7 @@ final class ReceivedSnapshot extends RetryingSnapshotStorage.Writer {
     checked.add(name);
   }
 
-  private boolean isAsItWas(String name) throws IOException {
+  private boolean matchesChecksum(String name) throws IOException {
     return getFileMeta(name) instanceof LocalFileMeta meta
         && meta.getChecksum().startsWith(Checksums.of(Path.of(getPath(), name)) + ",");
   }

@@ -64,7 +64,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     try {
       LogOptions.afterOpen(database());
       database().verifyChecksum();
-      Optional<Path> unused = findMissingOf(database()); // notes the write-ahead file
+      findMissingOf(database()); // notes the write-ahead file
       isOpen = true;
       return true;
     } catch (RocksDBException e) {
@@ -113,7 +113,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     beforeNewest = unlessBefore(firstIndexKept, beforeNewest);
     boolean isCut = super.truncatePrefix(firstIndexKept);
     if (!isCut) {
-      listener.onFailure(whyNotWritten());
+      listener.onFailure(writeFailure());
     }
     return isCut;
   }
@@ -160,7 +160,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
       listener.onSyncing(false);
     }
     if (appended < entries.size()) {
-      listener.onFailure(whyNotWritten());
+      listener.onFailure(writeFailure());
     } else if (appended > 0) {
       beforeNewest = appended == 1 ? newest : new AppendedEntry(entries.get(appended - 2));
       newest = new AppendedEntry(entries.get(appended - 1));
@@ -188,7 +188,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
   }
 
   /** After a failed write, RocksDB rejects every further write with the original error. */
-  private StoreException whyNotWritten() {
+  private StoreException writeFailure() {
     try (WriteOptions options = new WriteOptions();
         WriteBatch nothing = new WriteBatch()) {
       database().write(options, nothing);

@@ -60,20 +60,20 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
     if (getLastSnapshotIndex() > 0) {
       SnapshotReader newest = open();
       if (newest == null) {
-        throw whyNotOpened();
+        throw openFailure();
       }
       Utils.closeQuietly(newest);
     }
     return true;
   }
 
-  private StoreException whyNotOpened() {
+  private StoreException openFailure() {
     Path index =
         directory
             .resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + getLastSnapshotIndex())
             .resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE);
     try {
-      byte[] unused = Files.readAllBytes(index);
+      Files.readAllBytes(index);
     } catch (NoSuchFileException e) {
       return new CorruptionException("snapshot metadata file is missing: " + index);
     } catch (IOException e) {

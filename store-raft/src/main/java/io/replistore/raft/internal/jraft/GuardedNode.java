@@ -44,7 +44,7 @@ public final class GuardedNode extends NodeImpl {
   private volatile Optional<HistoryGuard> history = Optional.empty();
 
   /**
-   * Creates the node.
+   * The node does nothing until {@link JRaftNode#start} initializes it.
    *
    * @param guard enforces leader lease promises; empty if no leader relies on them
    * @param lease ends when leadership is transferred
@@ -372,15 +372,14 @@ public final class GuardedNode extends NodeImpl {
       super.handlePreVoteResponse(peer, term, response);
       return;
     }
-    boolean unused =
-        guard
-            .get()
-            .vote(
-                () -> {
-                  super.handlePreVoteResponse(peer, term, response);
-                  return true;
-                },
-                () -> false);
+    guard
+        .get()
+        .vote(
+            () -> {
+              super.handlePreVoteResponse(peer, term, response);
+              return true;
+            },
+            () -> false);
   }
 
   /**
@@ -398,7 +397,7 @@ public final class GuardedNode extends NodeImpl {
 
   @Override
   public Status transferLeadershipTo(PeerId peer) {
-    lease.beginHandover();
+    lease.beginTransfer();
     try {
       return super.transferLeadershipTo(peer);
     } finally {

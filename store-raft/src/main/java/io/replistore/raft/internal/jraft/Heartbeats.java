@@ -113,14 +113,14 @@ final class Heartbeats implements RaftTimers.HeartbeatSender {
     long committed = options.getBallotBox().getLastCommittedIndex();
     Long before = announced.put(member, committed);
     boolean isUpToDate = committed == last && before != null && before == committed;
-    if (isUpToDate && mayWait(member, heartbeat.replicator())) {
+    if (isUpToDate && maySkip(member, heartbeat.replicator())) {
       heartbeat.skip();
     } else {
       heartbeat.send();
     }
   }
 
-  private boolean mayWait(MemberId member, ThreadId replicator) {
+  private boolean maySkip(MemberId member, ThreadId replicator) {
     long silenceMillis = Utils.monotonicMs() - Replicator.getLastRpcSendTimestamp(replicator);
     return silenceMillis < learnerMillis(interval) - interval.toMillis()
         && members.learners().contains(member)

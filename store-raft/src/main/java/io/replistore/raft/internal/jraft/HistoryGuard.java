@@ -45,7 +45,7 @@ public final class HistoryGuard {
   private volatile Runnable requestReadIndex = () -> {};
 
   /**
-   * Creates the guard.
+   * Compares the leader's history with the entry that {@code applied} returns.
    *
    * @param stop is called once, on the thread that detects the divergence
    */

@@ -275,14 +275,14 @@ public final class JRaftNode implements AutoCloseable {
     return parts().isResponding(peerId(id), timeoutMillis);
   }
 
-  /** See {@link NodeProgress#isWithinReach}. */
-  boolean isWithinReach(MemberId id) {
-    return parts().isWithinReach(peerId(id));
+  /** See {@link NodeProgress#canLockReplicator}. */
+  boolean canLockReplicator(MemberId id) {
+    return parts().canLockReplicator(peerId(id));
   }
 
   /** Starts a leadership transfer to {@code id}; returns whether it started. */
   public boolean transferLeadershipTo(MemberId id) {
-    return isWithinReach(id) && node.transferLeadershipTo(peerId(id)).isOk();
+    return canLockReplicator(id) && node.transferLeadershipTo(peerId(id)).isOk();
   }
 
   /** How many entries of this leader's log {@code id} has not acknowledged. */

@@ -26,7 +26,7 @@ public final class JRaftPort implements RaftPort {
   private volatile @Nullable ReadIndex reads;
 
   /**
-   * Creates the port.
+   * The port has no node until {@link #connect} is called.
    *
    * @param completer calls read listeners
    * @param patient may block on the node's lock

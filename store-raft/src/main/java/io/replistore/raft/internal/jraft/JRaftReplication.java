@@ -21,7 +21,7 @@ public final class JRaftReplication implements ReplicationControl {
   private final Runnable emptyEntry;
 
   /**
-   * Creates the control.
+   * May be created before the node has started.
    *
    * @param node the node, null before it has started
    * @param transfer lets the other members vote for another leader
@@ -61,7 +61,7 @@ public final class JRaftReplication implements ReplicationControl {
   @Override
   public boolean restart(MemberId id) {
     JRaftNode running = node.get();
-    if (running == null || !running.isWithinReach(id)) {
+    if (running == null || !running.canLockReplicator(id)) {
       return false;
     }
     boolean isRestarted = restart(running.node(), running.peerId(id));
@@ -85,7 +85,7 @@ public final class JRaftReplication implements ReplicationControl {
       boolean learns = raft.listLearners().contains(peer);
       ThreadId replicator = group.getReplicator(peer);
       Closure promotion = replicator == null ? null : Replicator.of(replicator).catchUpClosure();
-      boolean unused = group.stopReplicator(peer);
+      group.stopReplicator(peer);
       boolean isStarted =
           group.addReplicator(peer, learns ? ReplicatorType.Learner : ReplicatorType.Follower);
       if (promotion != null) {

@@ -82,7 +82,7 @@ public record NodeProgress(
   public void awaitCommits() {
     BallotBoxOptions options = ballots.options();
     options.setLastCommittedIndex(appliedIndex());
-    boolean unused = ballots.init(options);
+    ballots.init(options);
   }
 
   /**
@@ -91,7 +91,7 @@ public record NodeProgress(
    * votes of members that its table lacks, so this cannot wait for a leader.
    */
   public void replayMemberChanges() {
-    boolean unused = ballots.setLastCommittedIndex(committedConfigurationIndex());
+    ballots.setLastCommittedIndex(committedConfigurationIndex());
   }
 
   /**
@@ -116,7 +116,7 @@ public record NodeProgress(
    * Truncates the log up to the last snapshot, also on disk. jraft truncates after each snapshot,
    * but skips that if the node is closing by then.
    */
-  public void cutLog() {
+  public void truncateLog() {
     log.clearBufferedLogs();
   }
 
@@ -126,7 +126,7 @@ public record NodeProgress(
    */
   public void commitAll() {
     try {
-      boolean unused = ballots.setLastCommittedIndex(lastIndex());
+      ballots.setLastCommittedIndex(lastIndex());
     } catch (IllegalArgumentException e) {
       // The node is already the leader, as a sole voter is immediately, and commits them itself.
     }
@@ -268,7 +268,7 @@ public record NodeProgress(
    * entries from a stalled disk cannot, and any thread that needs it stalls too, holding the node's
    * lock if it is stopping the replicator or transferring leadership.
    */
-  boolean isWithinReach(PeerId peer) {
+  boolean canLockReplicator(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
     try {
       if (replicator != null

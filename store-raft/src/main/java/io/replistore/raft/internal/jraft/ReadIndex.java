@@ -39,7 +39,7 @@ final class ReadIndex {
   private final NavigableMap<Long, List<ReadListener>> waiting = new TreeMap<>();
 
   /**
-   * Creates the service.
+   * Serves reads at a node that has started.
    *
    * @param completer calls listeners when the current thread must not
    * @param patient sends the request when another thread holds the node's lock

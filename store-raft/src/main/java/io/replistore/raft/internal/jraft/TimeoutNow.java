@@ -27,7 +27,7 @@ public final class TimeoutNow {
     Message rejection = query(node, members, 0);
     if (rejection instanceof TimeoutNowResponse response && response.getTerm() > 0) {
       // The node rejected the term; its response contains the current one.
-      Message unused = query(node, members, response.getTerm());
+      query(node, members, response.getTerm());
     }
   }
 

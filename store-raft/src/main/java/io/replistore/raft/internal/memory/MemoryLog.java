@@ -13,7 +13,7 @@ final class MemoryLog {
   private final ConcurrentSkipListMap<Long, Stored> entries = new ConcurrentSkipListMap<>();
 
   /** The index before which entries were removed; 0 if none were. */
-  private volatile long cutAt;
+  private volatile long truncatedAt;
 
   /** The last entry that survives a crash. */
   private volatile long syncedIndex;
@@ -39,7 +39,7 @@ final class MemoryLog {
   }
 
   @Nullable Stored get(long index) {
-    return index < cutAt ? null : entries.get(index);
+    return index < truncatedAt ? null : entries.get(index);
   }
 
   /** All entries in order, provided that there is no concurrent write. */
@@ -49,7 +49,7 @@ final class MemoryLog {
 
   long firstIndex() {
     Map.Entry<Long, Stored> first = entries.firstEntry();
-    return cutAt > 0 || first == null ? Math.max(1, cutAt) : first.getKey();
+    return truncatedAt > 0 || first == null ? Math.max(1, truncatedAt) : first.getKey();
   }
 
   /** The index of the last entry, 0 without one. */
@@ -66,13 +66,13 @@ final class MemoryLog {
   }
 
   /** Removes the entries before {@code index}. */
-  void cutBefore(long index) {
-    cutAt = index;
+  void truncateBefore(long index) {
+    truncatedAt = index;
     entries.headMap(index, false).clear();
   }
 
   /** Removes the entries after {@code index}; a crash does not restore them. */
-  void cutBehind(long index) {
+  void truncateAfter(long index) {
     entries.tailMap(index, false).clear();
     syncedIndex = Math.min(syncedIndex, index);
   }
@@ -80,12 +80,12 @@ final class MemoryLog {
   /** Removes everything. */
   void clear() {
     entries.clear();
-    cutAt = 0;
+    truncatedAt = 0;
     syncedIndex = 0;
   }
 
   /** Simulates a crash: drops all entries that were not synced. Called when the node has ended. */
   void loseUnsynced() {
-    cutBehind(syncedIndex);
+    truncateAfter(syncedIndex);
   }
 }

@@ -100,13 +100,13 @@ final class MemoryLogStorage implements LogStorage {
 
   @Override
   public boolean truncatePrefix(long firstIndexKept) {
-    log.cutBefore(firstIndexKept);
+    log.truncateBefore(firstIndexKept);
     return true;
   }
 
   @Override
   public boolean truncateSuffix(long lastIndexKept) {
-    log.cutBehind(lastIndexKept);
+    log.truncateAfter(lastIndexKept);
     return true;
   }
 

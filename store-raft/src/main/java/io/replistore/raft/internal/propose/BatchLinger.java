@@ -12,18 +12,18 @@ final class BatchLinger {
   private static final long TIMEOUT_NANOS = 100_000;
 
   /** The maximum number of waits that are skipped after an unsuccessful wait. */
-  static final int RESTS_MAX = 63;
+  static final int SKIPS_MAX = 63;
 
   private final LongSupplier nanos;
   private final Runnable pause;
 
   /** The current backoff, in skipped waits; reset when most callers return in time. */
-  private int rests;
+  private int skips;
 
-  private int restsLeft;
+  private int skipsLeft;
 
   /**
-   * Creates the helper.
+   * Polls instead of parking, because the waits are very short.
    *
    * @param nanos the clock
    * @param pause called between polls, to let the awaited threads run
@@ -37,18 +37,18 @@ final class BatchLinger {
    * Returns when as many items have arrived as callers were notified, or after a short timeout.
    *
    * @param reported the number of notified callers
-   * @param came the number of items that have arrived since
+   * @param arrived the number of items that have arrived since
    */
-  synchronized void await(int reported, LongSupplier came) {
-    if (restsLeft > 0) {
-      restsLeft--;
+  synchronized void await(int reported, LongSupplier arrived) {
+    if (skipsLeft > 0) {
+      skipsLeft--;
       return;
     }
     long end = nanos.getAsLong() + TIMEOUT_NANOS;
-    while (came.getAsLong() < reported && end - nanos.getAsLong() > 0) {
+    while (arrived.getAsLong() < reported && end - nanos.getAsLong() > 0) {
       pause.run();
     }
-    rests = 4 * came.getAsLong() >= 3L * reported ? 0 : Math.min(RESTS_MAX, 2 * rests + 1);
-    restsLeft = rests;
+    skips = 4 * arrived.getAsLong() >= 3L * reported ? 0 : Math.min(SKIPS_MAX, 2 * skips + 1);
+    skipsLeft = skips;
   }
 }

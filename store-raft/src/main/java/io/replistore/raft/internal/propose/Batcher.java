@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects items into batches and dispatches each batch as a whole. An item is sent immediately
- * while there is {@link PipelineDepth} in flight. Otherwise it waits until a batch completes or a
- * full batch has accumulated. So the busier the member is, the larger the batches and the lower the
- * cost per item (compare Nagle's algorithm, RFC 896).
+ * while the in-flight window ({@link PipelineDepth}) has space. Otherwise it waits until a batch
+ * completes or a full batch has accumulated. So the busier the member is, the larger the batches
+ * and the lower the cost per item (compare Nagle's algorithm, RFC 896).
  *
  * <p>The queue is bounded by the member's limits on pending requests.
  */
@@ -41,14 +41,14 @@ public final class Batcher<T extends Batcher.Item<T>> {
 
   // All guarded by waiting.
   private final Queue<T> waiting = new ArrayDeque<>();
-  private final List<OpenBatch> onTheWay = new ArrayList<>();
+  private final List<OpenBatch> openBatches = new ArrayList<>();
   private long waitingBytes;
 
   /** The number of items added so far; written under the lock, read without it. */
-  private volatile long came;
+  private volatile long addedCount;
 
   /** Whether a thread is dispatching, or about to, and will check for more items afterwards. */
-  private boolean isHandingOn;
+  private boolean isDispatching;
 
   /**
    * The in-flight window: new items are sent while fewer than {@code items} items or fewer than
@@ -92,7 +92,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
      * @param batch the items in arrival order; never empty
      * @param inFlight must be ended, on any thread, when the batch is no longer in flight
      */
-    void carry(List<T> batch, InFlightBatch inFlight);
+    void send(List<T> batch, InFlightBatch inFlight);
   }
 
   /** A batch in flight. */
@@ -117,7 +117,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   }
 
   /**
-   * Creates a batcher.
+   * Dispatches on the threads that add items or end batches.
    *
    * @param depth the current in-flight window
    * @param executor dispatches further batches, so that the current thread does only its own; may
@@ -142,15 +142,15 @@ public final class Batcher<T extends Batcher.Item<T>> {
     this.linger = linger;
   }
 
-  public void add(T one) {
+  public void add(T item) {
     OpenBatch next;
     synchronized (waiting) {
-      waiting.add(one);
-      came++;
-      waitingBytes += one.length();
+      waiting.add(item);
+      addedCount++;
+      waitingBytes += item.length();
       next = nextBatch();
     }
-    handOn(next);
+    dispatch(next);
   }
 
   private int waitingCount() {
@@ -166,79 +166,78 @@ public final class Batcher<T extends Batcher.Item<T>> {
   public void addTogether(Runnable adds) {
     boolean isFirst;
     synchronized (waiting) {
-      isFirst = !isHandingOn;
-      isHandingOn = true;
+      isFirst = !isDispatching;
+      isDispatching = true;
     }
     try {
       adds.run();
     } finally {
       if (isFirst) {
-        handOn(batchAfterHandingOn());
+        dispatch(finishDispatch());
       }
     }
   }
 
   /** Runs on the thread that made the batch possible; waking another one would cost more. */
-  private void handOn(@Nullable OpenBatch first) {
+  private void dispatch(@Nullable OpenBatch first) {
     for (OpenBatch inFlight = first; inFlight != null; inFlight = nextBatchHere()) {
-      carry(inFlight);
+      send(inFlight);
     }
   }
 
-  private void carry(OpenBatch inFlight) {
+  private void send(OpenBatch inFlight) {
     try {
-      sender.carry(inFlight.batch, inFlight);
+      sender.send(inFlight.batch, inFlight);
     } catch (RuntimeException | Error e) {
       synchronized (waiting) {
         // No method call here, because the stack may be full.
-        inFlight.isOver = true;
-        isHandingOn = false;
+        inFlight.isComplete = true;
+        isDispatching = false;
       }
-      Tasks.executeOrRun(executor, () -> onOver(inFlight));
+      Tasks.executeOrRun(executor, () -> onComplete(inFlight));
       throw e;
     }
   }
 
   /** The next batch for this thread; null if there is none or the executor took it. */
   private @Nullable OpenBatch nextBatchHere() {
-    OpenBatch next = batchAfterHandingOn();
-    return next == null || Tasks.isTaken(executor, () -> handOn(next)) ? null : next;
+    OpenBatch next = finishDispatch();
+    return next == null || Tasks.isTaken(executor, () -> dispatch(next)) ? null : next;
   }
 
   private final class OpenBatch implements InFlightBatch {
     final List<T> batch;
-    private final long begunAt = nanos.getAsLong();
+    private final long startNanos = nanos.getAsLong();
     private final Runnable end =
         Tasks.onlyOnce(
             () -> {
               awaitCallers();
-              onOver(this);
+              onComplete(this);
             });
     private volatile int callers;
-    private volatile long cameBefore;
+    private volatile long addedBefore;
 
     /** Guarded by waiting. */
-    private boolean isOver;
+    private boolean isComplete;
 
-    /** A trip with capacity for {@code items}. */
-    OpenBatch(int items) {
-      batch = new ArrayList<>(items);
+    OpenBatch(int capacity) {
+      batch = new ArrayList<>(capacity);
     }
 
     boolean isLost() {
-      return nanos.getAsLong() - begunAt > TIMEOUT.toNanos();
+      return nanos.getAsLong() - startNanos > TIMEOUT.toNanos();
     }
 
     @Override
     public void expect(int callers) {
-      cameBefore = came;
+      addedBefore = addedCount;
       this.callers = callers;
     }
 
     private void awaitCallers() {
       // A single caller with an empty queue has nothing to be batched with.
       if (callers > 1 || (callers == 1 && waitingCount() > 0)) {
-        linger.await(callers, () -> came - cameBefore);
+        linger.await(callers, () -> addedCount - addedBefore);
       }
     }
 
@@ -246,7 +245,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     public boolean endIfAlone() {
       synchronized (waiting) {
         boolean isAlone = batch.size() == 1 && waiting.isEmpty();
-        isOver |= isAlone;
+        isComplete |= isAlone;
         return isAlone;
       }
     }
@@ -257,54 +256,56 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
-  private void onOver(OpenBatch inFlight) {
+  private void onComplete(OpenBatch inFlight) {
     OpenBatch next;
     synchronized (waiting) {
-      inFlight.isOver = true;
+      inFlight.isComplete = true;
       next = nextBatch();
     }
-    handOn(next);
+    dispatch(next);
   }
 
-  private @Nullable OpenBatch batchAfterHandingOn() {
+  /** Ends this thread's dispatch, and returns as {@link #nextBatch}. */
+  private @Nullable OpenBatch finishDispatch() {
     synchronized (waiting) {
-      isHandingOn = false;
+      isDispatching = false;
       return nextBatch();
     }
   }
 
   /** The batch to dispatch now, or null. The caller holds the lock, and must dispatch the batch. */
   private @Nullable OpenBatch nextBatch() {
-    forgetThoseOver();
-    if (isHandingOn || waiting.isEmpty() || isWorthWaiting()) {
+    removeCompleted();
+    if (isDispatching || waiting.isEmpty() || mustWait()) {
       return null;
     }
     // Allocate first, so that no item is lost if memory runs out.
     OpenBatch next = new OpenBatch(Math.min(waiting.size(), COUNT_MAX));
-    onTheWay.add(next);
+    openBatches.add(next);
     take(next.batch);
-    isHandingOn = true;
+    isDispatching = true;
     return next;
   }
 
-  private void forgetThoseOver() {
-    onTheWay.removeIf(inFlight -> inFlight.isOver);
-    if (!onTheWay.isEmpty() && onTheWay.get(0).isLost()) {
-      onTheWay.remove(0);
+  /** Also drops the oldest batch if it has exceeded {@link #TIMEOUT}. */
+  private void removeCompleted() {
+    openBatches.removeIf(inFlight -> inFlight.isComplete);
+    if (!openBatches.isEmpty() && openBatches.get(0).isLost()) {
+      openBatches.remove(0);
       // It may never have been dispatched. Only the newest batch can be in that state.
-      isHandingOn &= !onTheWay.isEmpty();
+      isDispatching &= !openBatches.isEmpty();
     }
   }
 
-  private boolean isWorthWaiting() {
+  private boolean mustWait() {
     boolean isFull = waiting.size() >= COUNT_MAX || waitingBytes >= BYTES_MAX;
     PipelineDepth now = depth.get();
-    return !isFull && onTheWay.size() >= now.batches && itemsOnTheWay() >= now.items;
+    return !isFull && openBatches.size() >= now.batches && itemsInFlight() >= now.items;
   }
 
-  private int itemsOnTheWay() {
+  private int itemsInFlight() {
     int items = 0;
-    for (OpenBatch inFlight : onTheWay) {
+    for (OpenBatch inFlight : openBatches) {
       items += inFlight.batch.size();
     }
     return items;
@@ -312,14 +313,14 @@ public final class Batcher<T extends Batcher.Item<T>> {
 
   private void take(List<T> batch) {
     long bytes = 0;
-    for (T one = waiting.peek(); one != null; one = waiting.peek()) {
-      bytes += one.length();
+    for (T item = waiting.peek(); item != null; item = waiting.peek()) {
+      bytes += item.length();
       boolean fits = batch.size() < COUNT_MAX && bytes <= BYTES_MAX;
-      if (!batch.isEmpty() && !(fits && one.goesWith(batch.get(0)))) {
+      if (!batch.isEmpty() && !(fits && item.goesWith(batch.get(0)))) {
         break;
       }
       batch.add(waiting.remove());
-      waitingBytes -= one.length();
+      waitingBytes -= item.length();
     }
   }
 }

@@ -19,7 +19,7 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
 
   private final byte[] bytes;
   private final long onlyInTerm;
-  private final AtomicBoolean over = new AtomicBoolean();
+  private final AtomicBoolean isDone = new AtomicBoolean();
 
   LeaderProposal(RaftProposer proposer, byte[] bytes, long onlyInTerm, Duration timeout) {
     super(proposer, timeout);
@@ -80,7 +80,7 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   }
 
   private void end(@Nullable Outcome outcome, @Nullable Exception failure) {
-    if (over.compareAndSet(false, true)) {
+    if (isDone.compareAndSet(false, true)) {
       finish(outcome, failure);
     }
   }

@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class LocalProposal extends PendingProposal {
   private final Command command;
   private final Attempt waiting = new Attempt(null);
-  private final Attempt over = new Attempt(null);
+  private final Attempt finished = new Attempt(null);
 
-  /** The current attempt; {@link #waiting} between attempts, {@link #over} at the end. */
+  /** The current attempt; {@link #waiting} between attempts, {@link #finished} at the end. */
   private final AtomicReference<Attempt> current = new AtomicReference<>(waiting);
 
   /** Whether an earlier attempt may be in a log. Once true, it stays true. */
-  private volatile boolean isDoubtful;
+  private volatile boolean mayBeAppended;
 
   // Only changed between attempts, which are made one after the other.
   private volatile RequestId requestId;
@@ -68,7 +68,7 @@ final class LocalProposal extends PendingProposal {
   }
 
   private void attempt() {
-    if (current.get() == over) {
+    if (current.get() == finished) {
       return;
     }
     LeaderTracker leadership = proposer.leadership();
@@ -89,7 +89,9 @@ final class LocalProposal extends PendingProposal {
       // batch.
       proposer
           .forwards()
-          .add(new ForwardQueue.Forwarded(leader, bytes, deadline(), next::onResponse), isDoubtful);
+          .add(
+              new ForwardQueue.Forwarded(leader, bytes, deadline(), next::onResponse),
+              mayBeAppended);
     }
     // The leader may have changed between reading the view and setting this attempt.
     onLeadership(leadership.view());
@@ -101,12 +103,12 @@ final class LocalProposal extends PendingProposal {
   @Override
   void onLeadership(LeaderTracker.View view) {
     Attempt attempt = current.get();
-    if (attempt != null && attempt.isWithAnotherThan(view.leader())) {
+    if (attempt != null && attempt.wasSentToOtherThan(view.leader())) {
       attempt.onUnknown("the leader changed");
     }
   }
 
-  private void tryAgain() {
+  private void retry() {
     StoreException rejected = proposer.rejection();
     if (rejected != null) {
       abandon(rejected, RaftProposer.stopped(rejected));
@@ -120,11 +122,11 @@ final class LocalProposal extends PendingProposal {
 
   @Override
   void abandon(StoreException cause, IndeterminateException unknown) {
-    Attempt was = current.getAndSet(over);
-    if (was == over) {
+    Attempt was = current.getAndSet(finished);
+    if (was == finished) {
       return;
     }
-    boolean isInNoLog = was == waiting && !isDoubtful;
+    boolean isInNoLog = was == waiting && !mayBeAppended;
     finish(null, isInNoLog ? cause : unknown);
   }
 
@@ -134,30 +136,30 @@ final class LocalProposal extends PendingProposal {
   }
 
   private void end(@Nullable Outcome outcome, @Nullable Exception failure) {
-    if (current.getAndSet(over) != over) {
+    if (current.getAndSet(finished) != finished) {
       finish(outcome, failure);
     }
   }
 
   /** Completes with an outcome from a remote leader, once this member has applied the write. */
   private void endWhenReadable(Outcome.Done outcome) {
-    if (current.getAndSet(over) != over) {
+    if (current.getAndSet(finished) != finished) {
       Duration left = deadline().left();
       CompletableFuture<?> unused =
           proposer.readYourWrites().outcome(outcome, left).whenComplete(this::finish);
     }
   }
 
-  /** One copy of the command on its way into the log of a leader. */
+  /** One attempt to append the command to the log of a leader. */
   private final class Attempt implements LogQueue.Listener {
-    /** The member that the attempt was sent to; null for {@link #waiting} and {@link #over}. */
+    /** The member that the attempt was sent to; null for {@link #waiting} and {@link #finished}. */
     private final @Nullable MemberId leader;
 
     Attempt(@Nullable MemberId leader) {
       this.leader = leader;
     }
 
-    boolean isWithAnotherThan(@Nullable MemberId leaderNow) {
+    boolean wasSentToOtherThan(@Nullable MemberId leaderNow) {
       return leader != null && leaderNow != null && !leader.equals(leaderNow);
     }
 
@@ -181,7 +183,7 @@ final class LocalProposal extends PendingProposal {
       } else {
         onNotProposed(null);
       }
-      return current.get() == over ? future() : CompletableFuture.completedFuture(null);
+      return current.get() == finished ? future() : CompletableFuture.completedFuture(null);
     }
 
     private void onOutcome(byte[] encoded) {
@@ -224,7 +226,7 @@ final class LocalProposal extends PendingProposal {
     }
 
     private void onForgotten(long index) {
-      if (isDoubtful) {
+      if (mayBeAppended) {
         end(
             null,
             new IndeterminateException(
@@ -234,26 +236,26 @@ final class LocalProposal extends PendingProposal {
         // retry gets a newer index in its origin, so it will be accepted.
         requestId = new RequestId(requestId.session(), requestId.sequence(), index);
         bytes = CommandCodec.encode(new CommandCodec.Proposed(command, requestId));
-        tryAgain();
+        retry();
       }
     }
 
     @Override
     public void onNotProposed(@Nullable StoreException failure) {
-      if (failure == null || isDoubtful) {
+      if (failure == null || mayBeAppended) {
         if (current.compareAndSet(this, waiting)) {
-          tryAgain();
+          retry();
         }
-      } else if (current.compareAndSet(this, over)) {
+      } else if (current.compareAndSet(this, finished)) {
         finish(null, failure);
       }
     }
 
     @Override
     public void onUnknown(String reason) {
-      isDoubtful = true;
+      mayBeAppended = true;
       if (current.compareAndSet(this, waiting)) {
-        tryAgain();
+        retry();
       }
     }
   }

@@ -76,7 +76,7 @@ abstract class PendingProposal implements OpenRequests.Request {
 
   /** Frees its place among the pending proposals, then completes the future. Called once. */
   final void finish(@Nullable Outcome outcome, @Nullable Throwable failure) {
-    proposer.onOver(this);
+    proposer.onFinished(this);
     if (outcome != null) {
       future.complete(outcome);
     } else if (failure != null) {

@@ -53,7 +53,7 @@ public final class RaftProposer implements Proposer {
   private volatile @Nullable StoreException rejection;
 
   /**
-   * Creates a proposer.
+   * Subscribes to leadership changes, which retry the pending proposals.
    *
    * @param port this member's log
    * @param appliedIndex the newest log entry known to be committed
@@ -89,7 +89,7 @@ public final class RaftProposer implements Proposer {
     this.log = new LogQueue(port, context.timing(), retries.executor());
     this.forwards = new ForwardQueue(context.calls(), context.timing(), retries.executor());
     this.pendingMax = context.config().limits().pendingRequestsMax();
-    Runnable unused = leadership.addListener(this::onLeadership);
+    leadership.addListener(this::onLeadership);
   }
 
   /** Notifies the pending proposals, on a thread that may send. */
@@ -235,7 +235,7 @@ public final class RaftProposer implements Proposer {
   }
 
   /** Releases the capacity that {@code one} held. */
-  void onOver(PendingProposal one) {
+  void onFinished(PendingProposal one) {
     pending.remove(one);
     pendingBytes.release(one.bytesTaken);
     pendingCount.decrementAndGet();

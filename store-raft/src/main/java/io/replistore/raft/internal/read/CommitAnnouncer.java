@@ -40,7 +40,7 @@ public final class CommitAnnouncer {
   private Ticker.Timer repeat = () -> {};
 
   /**
-   * Creates the announcer.
+   * Announces to the members in {@code members} while this one leads.
    *
    * @param completer notifies callers of applied entries, and then proposes the queued commands
    */

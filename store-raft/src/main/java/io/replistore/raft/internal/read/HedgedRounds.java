@@ -24,7 +24,7 @@ final class HedgedRounds {
   private final WaitingReads reads;
   private final LeaderTracker leadership;
   private final Ticker ticker;
-  private final AtomicBoolean isWatching = new AtomicBoolean();
+  private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
   HedgedRounds(
       ReadIndexRounds rounds, WaitingReads reads, LeaderTracker leadership, Ticker ticker) {
@@ -44,7 +44,7 @@ final class HedgedRounds {
   }
 
   private void checkAfter(Duration delay) {
-    if (isWatching.get() || !isWatching.compareAndSet(false, true)) {
+    if (isCheckScheduled.get() || !isCheckScheduled.compareAndSet(false, true)) {
       return;
     }
     try {
@@ -52,16 +52,16 @@ final class HedgedRounds {
       ticker.schedule(delay, () -> check(oldest, delay));
     } catch (RuntimeException | Error e) {
       // Out of memory or stack overflow. The next read must retry.
-      isWatching.set(false);
+      isCheckScheduled.set(false);
       throw e;
     }
   }
 
   private void check(long oldestBefore, Duration delay) {
     // Reset before checking, so that a round that starts afterwards is watched too.
-    isWatching.set(false);
+    isCheckScheduled.set(false);
     long oldest = reads.oldest();
-    if (oldest == WaitingReads.NONE || !rounds.isUnderWay()) {
+    if (oldest == WaitingReads.NONE || !rounds.isInFlight()) {
       return;
     }
     if (oldest != oldestBefore) {
@@ -69,7 +69,7 @@ final class HedgedRounds {
       checkAfter(firstDelay());
     } else {
       checkAfter(delay.compareTo(LEADER_DELAY) < 0 ? delay.multipliedBy(2) : delay);
-      rounds.beginAnother();
+      rounds.beginExtraRound();
     }
   }
 }

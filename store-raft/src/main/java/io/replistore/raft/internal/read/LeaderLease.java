@@ -24,10 +24,10 @@ public final class LeaderLease {
   private final LeaderTracker leadership;
   private final RaftPort port;
   private final Ticker ticker;
-  private final boolean isWanted;
+  private final boolean isEnabled;
   private final long nanos;
   private volatile Renewal held;
-  private volatile boolean isHandingOver;
+  private volatile boolean isTransferring;
   private volatile long abandonedTerm;
 
   /**
@@ -47,7 +47,7 @@ public final class LeaderLease {
     this.leadership = leadership;
     this.port = port;
     this.ticker = ticker;
-    this.isWanted = on;
+    this.isEnabled = on;
     this.nanos = electionTimeout.toNanos() / 100 * PERCENT;
     this.held = new Renewal(new LeaderTracker.View(null, 0, false), ticker.nanos());
   }
@@ -62,14 +62,14 @@ public final class LeaderLease {
     // This member was the leader in the same term before and after the round, so it was confirmed.
     boolean isOurs =
         renewal.view().isLeading() && renewal.view().equals(leadership.view()) && port.isLeading();
-    if (isWanted && isOurs && renewal.begin() - held.begin() >= 0) {
+    if (isEnabled && isOurs && renewal.begin() - held.begin() >= 0) {
       held = renewal;
     }
   }
 
   /** Whether this member may serve a read from its applied state now. */
   public boolean covers() {
-    if (!isWanted) {
+    if (!isEnabled) {
       return false;
     }
     // Read before checking the lease: while it lasts, no other leader can have committed more.
@@ -79,24 +79,24 @@ public final class LeaderLease {
         && renewal.view().isLeading()
         && renewal.view().equals(leadership.view())
         && renewal.view().term() > abandonedTerm
-        && !isHandingOver
+        && !isTransferring
         && port.isLeading()
         && port.appliedIndex() >= committed;
   }
 
   /** Whether the lease should be renewed now, so that later reads find one as well. */
-  boolean isHalfOver() {
+  boolean needsRenewal() {
     return ticker.nanos() - held.begin() > nanos / 2;
   }
 
   /** Suspends all leases until {@link #abandonThrough} is called. */
-  public void beginHandover() {
-    isHandingOver = true;
+  public void beginTransfer() {
+    isTransferring = true;
   }
 
   /** Permanently ends all leases of {@code term} and earlier terms. */
   public void abandonThrough(long term) {
     abandonedTerm = Math.max(abandonedTerm, term);
-    isHandingOver = false;
+    isTransferring = false;
   }
 }

@@ -47,7 +47,7 @@ public final class RaftReadBarrier implements ReadBarrier {
   @Override
   public CompletableFuture<Void> await(Duration timeout) {
     if (lease.covers()) {
-      if (lease.isHalfOver()) {
+      if (lease.needsRenewal()) {
         StackGuard.check();
         rounds.beginIfIdle();
       }

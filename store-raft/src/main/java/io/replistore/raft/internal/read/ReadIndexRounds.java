@@ -25,7 +25,7 @@ final class ReadIndexRounds {
   private final HedgedRounds hedge;
 
   // All guarded by this.
-  private final List<Round> underWay = new ArrayList<>();
+  private final List<Round> inFlight = new ArrayList<>();
   private boolean isRetrying;
   private final Backoff backoff = Retries.backoff();
 
@@ -55,7 +55,7 @@ final class ReadIndexRounds {
     this.reads = reads;
     this.retries = timing.retries();
     this.hedge = new HedgedRounds(this, reads, leadership, timing.ticker());
-    leadership.addListener(view -> forgetRounds());
+    leadership.addListener(view -> abandonRounds());
   }
 
   /** Starts a round unless one is in progress or about to start. */
@@ -72,27 +72,27 @@ final class ReadIndexRounds {
   }
 
   /** Starts an extra round alongside those in progress. */
-  void beginAnother() {
-    run(another());
+  void beginExtraRound() {
+    run(extraRound());
   }
 
-  synchronized boolean isUnderWay() {
-    underWay.removeIf(round -> round.hasFailed);
-    return !underWay.isEmpty();
+  synchronized boolean isInFlight() {
+    inFlight.removeIf(round -> round.hasFailed);
+    return !inFlight.isEmpty();
   }
 
   private synchronized @Nullable Round nextIfIdle() {
-    return !isUnderWay() && !isRetrying ? newRound() : null;
+    return !isInFlight() && !isRetrying ? newRound() : null;
   }
 
-  private synchronized @Nullable Round another() {
-    return underWay.size() < ROUNDS_MAX ? newRound() : null;
+  private synchronized @Nullable Round extraRound() {
+    return inFlight.size() < ROUNDS_MAX ? newRound() : null;
   }
 
   /** A round for all reads that wait now. The caller holds the lock. */
   private Round newRound() {
     Round round = new Round(reads.newest());
-    underWay.add(round);
+    inFlight.add(round);
     return round;
   }
 
@@ -141,11 +141,11 @@ final class ReadIndexRounds {
   /** Decides what follows {@code ended}: the next round now, a delayed retry, or nothing. */
   private synchronized @Nullable Round next(
       Round ended, boolean success, LeaderTracker.View requested) {
-    underWay.remove(ended);
+    inFlight.remove(ended);
     if (success) {
       backoff.reset();
     }
-    if (reads.count() == 0 || isUnderWay() || isRetrying) {
+    if (reads.count() == 0 || isInFlight() || isRetrying) {
       return null;
     }
     if (success) {
@@ -156,8 +156,8 @@ final class ReadIndexRounds {
   }
 
   /** The leader has changed. Rounds with the former one may never end, so they no longer count. */
-  private synchronized void forgetRounds() {
-    underWay.clear();
+  private synchronized void abandonRounds() {
+    inFlight.clear();
     if (reads.count() > 0 && !isRetrying) {
       retryBy(() -> retries.soon(this::retry));
     }

@@ -92,10 +92,10 @@ final class WaitingReads {
       long now = ticker.nanos();
       reads.removeIf(read -> read.deadline.nanos() <= now && expired.add(read));
     }
-    expired.forEach(read -> read.future.completeExceptionally(whyLate(read)));
+    expired.forEach(read -> read.future.completeExceptionally(timeoutFailure(read)));
   }
 
-  private StoreException whyLate(Read read) {
+  private StoreException timeoutFailure(Read read) {
     return leadership.view().leader() == null
         ? leadership.noLeader()
         : new DeadlineExceededException(read.deadline.timeout());

@@ -32,7 +32,11 @@ public final class FirstSnapshot {
         SnapshotMeta.newBuilder().setLastIncludedIndex(index).setLastIncludedTerm(term);
     for (MemberEntry member : members.members()) {
       String peer = PeerIds.of(member.present()).toString();
-      SnapshotMeta.Builder unused = member.voter() ? about.addPeers(peer) : about.addLearners(peer);
+      if (member.voter()) {
+        about.addPeers(peer);
+      } else {
+        about.addLearners(peer);
+      }
     }
     SnapshotMeta meta = about.build();
     LocalSnapshotStorage snapshots =

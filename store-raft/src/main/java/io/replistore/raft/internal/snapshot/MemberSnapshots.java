@@ -31,7 +31,7 @@ public final class MemberSnapshots {
   private final SnapshotPolicy policy;
 
   /**
-   * Creates the trigger.
+   * Takes its thresholds from {@code config}.
    *
    * @param counts counts the snapshots that are taken and installed
    * @param node the Raft node, null until it has started
@@ -75,7 +75,7 @@ public final class MemberSnapshots {
     // These entries were not read, so their size is estimated from that of the whole log.
     count(skipped, (long) ((double) skipped / Math.max(1, parts.logEntries()) * logBytes));
     if (logBytes / LOG_SNAPSHOTS_MAX > config.snapshotLogBytes()) {
-      parts.cutLog();
+      parts.truncateLog();
     }
   }
 

@@ -28,7 +28,7 @@ final class SnapshotPolicy {
   private boolean running;
 
   /**
-   * Creates the policy.
+   * A snapshot is due when either limit is reached.
    *
    * @param isLogNeeded whether another member still needs the entries that would be truncated;
    *     fast, never blocks
@@ -57,14 +57,14 @@ final class SnapshotPolicy {
    * directly: jraft blocks until the apply thread's queue has space.
    */
   void check() {
-    if (begins() && !Tasks.isTaken(executor, this::begin)) {
+    if (tryBegin() && !Tasks.isTaken(executor, this::begin)) {
       // No thread is available. The next check finds the snapshot still due.
       onFinished();
     }
   }
 
   private void begin() {
-    countAnew();
+    resetCounts();
     try {
       trigger.run();
     } catch (RuntimeException | Error e) {
@@ -74,7 +74,7 @@ final class SnapshotPolicy {
     }
   }
 
-  private synchronized boolean begins() {
+  private synchronized boolean tryBegin() {
     boolean isDue = entries >= entriesMax || bytes >= bytesMax;
     if (!isDue || running || (bytes / HELD_BACK_MAX < bytesMax && isLogNeeded.getAsBoolean())) {
       return false;
@@ -83,7 +83,7 @@ final class SnapshotPolicy {
     return true;
   }
 
-  private synchronized void countAnew() {
+  private synchronized void resetCounts() {
     entries = 0;
     bytes = 0;
   }

@@ -18,11 +18,7 @@ public final class SnapshotReads implements AutoCloseable {
   private final Set<Thread> readers = new HashSet<>();
   private boolean closed;
 
-  /**
-   * Creates the reader.
-   *
-   * @param executor runs the reads that the apply thread need not wait for
-   */
+  /** Uses {@code executor} for the reads that the apply thread need not wait for. */
   public SnapshotReads(Executor executor) {
     this.executor = executor;
   }
@@ -39,7 +35,7 @@ public final class SnapshotReads implements AutoCloseable {
 
   /** Reads on this thread; returns true if completed, false if aborted. */
   boolean complete(Reading reading) throws IOException {
-    if (!begins()) {
+    if (!tryBegin()) {
       return false;
     }
     try {
@@ -60,7 +56,7 @@ public final class SnapshotReads implements AutoCloseable {
     return complete(() -> SnapshotFiles.verify(snapshot));
   }
 
-  private synchronized boolean begins() {
+  private synchronized boolean tryBegin() {
     return !closed && readers.add(Thread.currentThread());
   }
 
@@ -68,7 +64,7 @@ public final class SnapshotReads implements AutoCloseable {
     readers.remove(Thread.currentThread());
     if (closed) {
       // The interrupt was only meant for the read. The apply thread must still shut down the node.
-      boolean unused = Thread.interrupted();
+      Thread.interrupted();
     }
   }
 

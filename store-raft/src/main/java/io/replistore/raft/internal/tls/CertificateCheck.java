@@ -14,13 +14,13 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * application accepts the peer's certificate.
  */
 final class CertificateCheck extends X509ExtendedTrustManager {
-  private final X509ExtendedTrustManager others;
+  private final X509ExtendedTrustManager delegate;
   private final List<CRL> revoked;
   private final Predicate<X509Certificate> accepted;
 
   CertificateCheck(
-      X509ExtendedTrustManager others, List<CRL> revoked, Predicate<X509Certificate> accepted) {
-    this.others = others;
+      X509ExtendedTrustManager delegate, List<CRL> revoked, Predicate<X509Certificate> accepted) {
+    this.delegate = delegate;
     this.revoked = revoked;
     this.accepted = accepted;
   }
@@ -51,34 +51,34 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-    others.checkClientTrusted(chain, kind);
+    delegate.checkClientTrusted(chain, kind);
     check(chain);
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String kind, Socket socket)
       throws CertificateException {
-    others.checkClientTrusted(chain, kind, socket);
+    delegate.checkClientTrusted(chain, kind, socket);
     check(chain);
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
       throws CertificateException {
-    others.checkClientTrusted(chain, kind, engine);
+    delegate.checkClientTrusted(chain, kind, engine);
     check(chain);
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-    others.checkServerTrusted(chain, kind);
+    delegate.checkServerTrusted(chain, kind);
     check(chain);
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket)
       throws CertificateException {
-    others.checkServerTrusted(chain, kind, socket);
+    delegate.checkServerTrusted(chain, kind, socket);
     check(chain);
   }
 
@@ -86,13 +86,13 @@ final class CertificateCheck extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
       throws CertificateException {
     try {
-      others.checkServerTrusted(chain, kind, engine);
+      delegate.checkServerTrusted(chain, kind, engine);
     } catch (CertificateException e) {
       if (!UnderscoreNames.isCause(engine.getPeerHost(), e)) {
         throw e;
       }
       // Do not rely on the JDK having validated the chain before it looked at the name.
-      others.checkServerTrusted(chain, kind);
+      delegate.checkServerTrusted(chain, kind);
       UnderscoreNames.requireMatch(engine.getPeerHost(), chain[0]);
     }
     check(chain);
@@ -100,6 +100,6 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return others.getAcceptedIssuers();
+    return delegate.getAcceptedIssuers();
   }
 }

@@ -60,11 +60,7 @@ public final class Frame {
     }
   }
 
-  /**
-   * Creates a frame.
-   *
-   * @param body not copied; must not be modified
-   */
+  /** Does not copy {@code body}, which must not be modified afterwards. */
   public Frame(Kind kind, int type, long id, byte[] body) {
     this.kind = kind;
     this.type = type;

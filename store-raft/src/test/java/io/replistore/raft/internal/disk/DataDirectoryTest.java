@@ -69,14 +69,14 @@ class DataDirectoryTest {
   @Test
   void record_isPersisted_andNeverDecreases() throws IOException {
     try (DataDirectory directory = open()) {
-      assertThat(directory.identity().hasTakenPart()).isFalse();
+      assertThat(directory.identity().hasParticipated()).isFalse();
       directory.record(3, 0);
       directory.record(0, 70);
       directory.record(2, 60);
     }
     try (DataDirectory directory = open()) {
       assertThat(directory.identity()).isEqualTo(new DirectoryIdentity("orders", "node-a", 3, 70));
-      assertThat(directory.identity().hasTakenPart()).isTrue();
+      assertThat(directory.identity().hasParticipated()).isTrue();
     }
     assertThat(Files.readString(root().resolve("IDENTITY")))
         .contains("\nterm=3\nindex=70\nchecksum=");

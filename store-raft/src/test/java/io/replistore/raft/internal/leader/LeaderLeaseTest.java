@@ -196,7 +196,7 @@ class LeaderLeaseTest {
   @Test
   void handover_givesTheLeaseUpForTheRestOfTheTerm() {
     leadWithALease(4);
-    lease.beginHandover();
+    lease.beginTransfer();
     assertThat(lease.covers()).isFalse();
     lease.abandonThrough(4);
 

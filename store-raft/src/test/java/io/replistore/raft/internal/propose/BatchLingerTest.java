@@ -34,7 +34,7 @@ class BatchLingerTest {
     for (int waits = 0; waits < 10; waits++) {
       awaitNobody(2);
       assertThat(checks).hasPositiveValue();
-      rests = Math.min(BatchLinger.RESTS_MAX, 2 * rests + 1);
+      rests = Math.min(BatchLinger.SKIPS_MAX, 2 * rests + 1);
       for (int i = 0; i < rests; i++) {
         awaitNobody(2);
         assertThat(checks).hasValue(0);

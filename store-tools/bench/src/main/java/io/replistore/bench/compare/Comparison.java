@@ -60,13 +60,13 @@ final class Comparison implements AutoCloseable {
             .collect(Collectors.groupingBy(Run::shape, LinkedHashMap::new, Collectors.toList()));
     for (List<Run> together : runs.values()) {
       // Processes that are started for each run do not get warm.
-      boolean opensAnew = together.stream().anyMatch(run -> run.workload().opensAnew());
-      warmUp(together, millis, opensAnew ? 1 : turnsMax);
+      boolean reopensPerRun = together.stream().anyMatch(run -> run.workload().reopensPerRun());
+      warmUp(together, millis, reopensPerRun ? 1 : turnsMax);
       for (Set<Run> done : warm.values()) {
         // Another shape or a restart has replaced the members in other processes.
         done.removeIf(run -> !run.shape().equals(together.get(0).shape()));
         done.addAll(together);
-        done.removeIf(run -> opensAnew);
+        done.removeIf(run -> reopensPerRun);
       }
     }
   }

@@ -40,7 +40,7 @@ final class EtcdClient implements Client {
   /** Creates a client that owns {@code servers}. Requests use jetcd's default round robin. */
   EtcdClient(EtcdServers servers) throws Exception {
     this.servers = servers;
-    String unused = leader(servers.endpoints()); // waits for a leader
+    leader(servers.endpoints()); // waits for a leader
     client = connect(servers.endpoints());
     operator = connect(servers.endpoints());
     kv = client.getKVClient();

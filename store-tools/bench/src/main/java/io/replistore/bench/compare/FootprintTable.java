@@ -87,7 +87,7 @@ final class FootprintTable implements AutoCloseable {
       child.send(Replistore.PUT);
     }
     for (ChildProcess child : children) {
-      String unused = child.receive();
+      child.receive();
     }
     return new Cluster(
         "Replistore",
@@ -117,7 +117,7 @@ final class FootprintTable implements AutoCloseable {
 
   private Cluster emptyJvm() throws IOException {
     ChildProcess child = java(Empty.class, List.of());
-    String unused = child.receive();
+    child.receive();
     Member member = new Member(child.handle(), cpuMillis(child.handle()), null);
     return new Cluster("empty JVM", List.of(member), () -> 0);
   }

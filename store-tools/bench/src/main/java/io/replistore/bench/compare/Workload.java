@@ -62,11 +62,11 @@ enum Workload {
 
   /** Whether warm-up may use more clients than the measurement, to finish sooner. */
   boolean warmsUpWithMany() {
-    return !opensAnew() && this != FAN_OUT;
+    return !reopensPerRun() && this != FAN_OUT;
   }
 
   /** Whether the target is opened again for each run, which then is never warm. */
-  boolean opensAnew() {
+  boolean reopensPerRun() {
     return this == FAIL_OVER || this == RESTART;
   }
 

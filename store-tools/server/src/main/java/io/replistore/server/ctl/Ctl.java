@@ -61,16 +61,16 @@ public final class Ctl {
         return new MemberCommands(arguments, out).endpoints() ? 0 : 1;
       }
       case "get", "put", "del", "watch" ->
-          atFirst(endpoint -> new KeyCommands(arguments, out, endpoint).run(command));
+          onFirstReachable(endpoint -> new KeyCommands(arguments, out, endpoint).run(command));
       case "member", "alarm", "move-leader", "snapshot" ->
-          atFirst(endpoint -> new MemberCommands(arguments, out).run(command, endpoint));
+          onFirstReachable(endpoint -> new MemberCommands(arguments, out).run(command, endpoint));
       default -> throw new CtlException("unknown command " + command + "; see --help");
     }
     return 0;
   }
 
   /** Tries the endpoints in order until one is reachable. */
-  private void atFirst(Consumer<Endpoint> action) {
+  private void onFirstReachable(Consumer<Endpoint> action) {
     List<String> addresses = Endpoint.addresses(arguments);
     for (int i = 0; i < addresses.size(); i++) {
       try (Endpoint endpoint = Endpoint.open(addresses.get(i), arguments)) {

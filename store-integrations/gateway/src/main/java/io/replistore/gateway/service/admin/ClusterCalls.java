@@ -167,7 +167,7 @@ public final class ClusterCalls {
   }
 
   private MemberId member(long id, Caller caller) {
-    Known unused = context.metadata().read(o -> o);
+    context.metadata().read(o -> o);
     return numbered(id, caller.store().cluster());
   }
 

@@ -34,7 +34,7 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   private final AtomicInteger checks = new AtomicInteger();
 
   /** Whether there is no watcher: not yet, or because its events were compacted. */
-  private volatile boolean isBlind = true;
+  private volatile boolean needsWatcher = true;
 
   private volatile @Nullable Permit permit;
   private volatile @Nullable Watcher watcher;
@@ -63,7 +63,7 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
     if (signal instanceof WatchSignal.Events) {
       check(queue);
     } else if (signal instanceof WatchSignal.Compacted) {
-      isBlind = true;
+      needsWatcher = true;
       check(queue);
     } else if (signal instanceof WatchSignal.Closed && !isClosed) {
       responses.fail(new StoreClosedException());
@@ -100,8 +100,8 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
 
   /** Opens a watcher if there is none, so that no change after the read is missed. */
   private void watch(KeyQueue queue) {
-    if (isBlind) {
-      isBlind = false;
+    if (needsWatcher) {
+      needsWatcher = false;
       watcher = caller.store().watch().watch(queue.range(), o -> o, signal -> on(signal, queue));
       if (isClosed) {
         onClosed();

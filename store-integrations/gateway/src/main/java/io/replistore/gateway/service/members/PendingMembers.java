@@ -45,21 +45,21 @@ public final class PendingMembers {
 
   /** Announces a member at {@code address}, unless another one is pending. */
   public Invitation invite(String address, boolean isLearner, Cluster cluster) {
-    requireWhole(cluster);
+    requireUnrestricted(cluster);
     requireFree(address, cluster);
     if (metadata.read(o -> o).invited().filter(o -> o.address().equals(address)).isPresent()) {
       throw EtcdStatus.MEMBER_URLS_TAKEN.exception();
     }
-    Invitation made = new Invitation(random.nextLong(Long.MAX_VALUE), address, isLearner);
-    if (!metadata.invite(made)) {
+    Invitation announced = new Invitation(random.nextLong(Long.MAX_VALUE), address, isLearner);
+    if (!metadata.invite(announced)) {
       throw EtcdStatus.NOT_ENOUGH_STARTED.exception();
     }
     delayed.in(POLL_MILLIS, () -> check(cluster));
-    return made;
+    return announced;
   }
 
   /** Rejects a client that is restricted to a view, and so cannot act for the member either. */
-  private static void requireWhole(Cluster cluster) {
+  private static void requireUnrestricted(Cluster cluster) {
     cluster.setAttribute(ATTRIBUTE, "");
   }
 
@@ -75,18 +75,19 @@ public final class PendingMembers {
 
   /** Changes an announced member's address; false if there is none. */
   public boolean changeAddress(long id, String address, Cluster cluster) {
-    requireWhole(cluster);
-    Optional<Invitation> made = open(id);
-    if (made.isEmpty() || made.get().address().equals(address)) {
-      return made.isPresent();
+    requireUnrestricted(cluster);
+    Optional<Invitation> announced = open(id);
+    if (announced.isEmpty() || announced.get().address().equals(address)) {
+      return announced.isPresent();
     }
     requireFree(address, cluster);
-    return metadata.replace(made.get(), new Invitation(id, address, made.get().isLearner()));
+    return metadata.replace(
+        announced.get(), new Invitation(id, address, announced.get().isLearner()));
   }
 
   /** Withdraws an invitation; false if there is none. */
   public boolean withdraw(long id, Cluster cluster) {
-    requireWhole(cluster);
+    requireUnrestricted(cluster);
     return open(id).filter(metadata::withdraw).isPresent();
   }
 
@@ -94,14 +95,14 @@ public final class PendingMembers {
   public void requireNone(long id) {
     open(id)
         .ifPresent(
-            made -> {
-              throw (made.isLearner() ? EtcdStatus.LEARNER_BEHIND : EtcdStatus.NOT_LEARNER)
+            announced -> {
+              throw (announced.isLearner() ? EtcdStatus.LEARNER_BEHIND : EtcdStatus.NOT_LEARNER)
                   .exception();
             });
   }
 
   private Optional<Invitation> open(long id) {
-    return metadata.read(o -> o).invited().filter(made -> made.id() == id);
+    return metadata.read(o -> o).invited().filter(announced -> announced.id() == id);
   }
 
   /** Polls for the announced member until no invitation is pending. */
@@ -111,23 +112,23 @@ public final class PendingMembers {
       if (open.isEmpty()) {
         return;
       }
-      welcome(open.get(), cluster);
+      admit(open.get(), cluster);
     } catch (StoreException e) {
       log.debug("cannot check for an announced member yet", e);
     }
     delayed.in(POLL_MILLIS, () -> check(cluster));
   }
 
-  private void welcome(Invitation invitation, Cluster cluster) {
+  private void admit(Invitation invitation, Cluster cluster) {
     // An earlier attempt may have added it and timed out.
-    Optional<MemberId> there =
+    Optional<MemberId> existing =
         cluster.members().stream()
             .filter(member -> member.address().equals(invitation.address()))
             .map(Member::id)
             .findFirst();
     try {
-      if (there.isPresent()) {
-        boolean unused = settle(there.get(), invitation, cluster);
+      if (existing.isPresent()) {
+        settle(existing.get(), invitation, cluster);
       } else {
         addOneOf(cluster.membership().arrangement().waiting(), invitation, cluster);
       }
@@ -225,7 +226,7 @@ public final class PendingMembers {
   }
 
   private void forget(MemberId member, Cluster cluster) {
-    List<Member> unused = cluster.membership().forget(member);
+    cluster.membership().forget(member);
     metadata.remove(member);
   }
 

@@ -45,10 +45,10 @@ final class ClientWatch {
 
   // Guarded by this. The lock is held while a response is queued, so that none follows the final
   // one.
-  private boolean isOver;
+  private boolean isEnded;
 
   private volatile boolean wantsProgress;
-  private volatile @Nullable WatchSegment present;
+  private volatile @Nullable WatchSegment current;
 
   /**
    * Prepares a watch.
@@ -83,7 +83,7 @@ final class ClientWatch {
   }
 
   private void follow(WatchSegment next) {
-    present = next;
+    current = next;
     try {
       next.open();
     } catch (StoreException e) {
@@ -94,7 +94,7 @@ final class ClientWatch {
 
   /** Holds no lock: a store without threads calls listeners while it resumes. */
   void onFlow(boolean full) {
-    WatchSegment stretch = present;
+    WatchSegment stretch = current;
     if (stretch != null) {
       stretch.onFlow(full);
     }
@@ -102,7 +102,7 @@ final class ClientWatch {
 
   void requestProgress() {
     wantsProgress = true;
-    WatchSegment stretch = present;
+    WatchSegment stretch = current;
     if (stretch != null) {
       stretch.requestProgress();
     }
@@ -111,8 +111,8 @@ final class ClientWatch {
   /** Cancels at the client's request, or by the server, which then reports the {@code reason}. */
   void cancel(ResponseHeader header, String reason) {
     synchronized (this) {
-      if (!isOver) {
-        isOver = true;
+      if (!isEnded) {
+        isEnded = true;
         responses.send(
             WatchResponse.newBuilder()
                 .setHeader(header)
@@ -128,9 +128,9 @@ final class ClientWatch {
   /** Called when the responses are no longer read. */
   void close() {
     synchronized (this) {
-      isOver = true;
+      isEnded = true;
     }
-    WatchSegment stretch = present;
+    WatchSegment stretch = current;
     if (stretch != null) {
       stretch.leave();
     }
@@ -157,18 +157,18 @@ final class ClientWatch {
 
   private void endStream(Throwable cause) {
     synchronized (this) {
-      if (isOver) {
+      if (isEnded) {
         return;
       }
-      isOver = true;
+      isEnded = true;
     }
     responses.fail(cause);
   }
 
   private void end(WatchResponse.Builder last, Revision revision) {
     synchronized (this) {
-      if (!isOver) {
-        isOver = true;
+      if (!isEnded) {
+        isEnded = true;
         responses.send(addressed(last.setCanceled(true), revision));
       }
     }
@@ -181,8 +181,8 @@ final class ClientWatch {
     return response.setWatchId(id).setHeader(header).build();
   }
 
-  private synchronized boolean isOver() {
-    return isOver;
+  private synchronized boolean isEnded() {
+    return isEnded;
   }
 
   /** One of this watch's successive watchers. */
@@ -192,7 +192,7 @@ final class ClientWatch {
     private final Revision start;
     private final Subscription space;
     private volatile @Nullable Watcher watcher;
-    private volatile boolean isLeft;
+    private volatile boolean isAbandoned;
 
     /**
      * Prepares a watcher.
@@ -226,7 +226,7 @@ final class ClientWatch {
       if (wantsProgress) {
         opened.requestProgress();
       }
-      if (isLeft || isOver()) {
+      if (isAbandoned || isEnded()) {
         leave();
       }
     }
@@ -258,7 +258,7 @@ final class ClientWatch {
     }
 
     void leave() {
-      isLeft = true;
+      isAbandoned = true;
       space.close();
       Watcher opened = watcher;
       if (opened != null) {
@@ -316,8 +316,8 @@ final class ClientWatch {
       synchronized (ClientWatch.this) {
         // Contiguously: a client reassembles the fragments of a revision, and drops them if
         // anything else arrives in between.
-        return isOver
-            || isLeft
+        return isEnded
+            || isAbandoned
             || responses.sendAll(
                 parts.stream().map(part -> addressed(part.response(), part.revision())).toList());
       }
@@ -326,7 +326,7 @@ final class ClientWatch {
     @Override
     public void onProgress(WatchSignal.Progress progress) {
       synchronized (ClientWatch.this) {
-        if (!isOver && !isLeft) {
+        if (!isEnded && !isAbandoned) {
           wantsProgress = false;
           responses.send(addressed(WatchResponse.newBuilder(), progress.revision()));
         }
@@ -344,7 +344,7 @@ final class ClientWatch {
     @Override
     public void onClosed(WatchSignal.Closed closed) {
       space.close();
-      if (!isLeft) {
+      if (!isAbandoned) {
         Throwable cause = closed.cause();
         fail(cause == null ? new StoreClosedException() : cause);
       }

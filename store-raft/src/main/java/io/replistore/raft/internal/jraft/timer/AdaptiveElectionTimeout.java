@@ -110,7 +110,7 @@ public final class AdaptiveElectionTimeout {
       }
       respondedAt = now;
     }
-    note(now - sentAt);
+    addSample(now - sentAt);
   }
 
   /**
@@ -137,10 +137,10 @@ public final class AdaptiveElectionTimeout {
       silence = longestSilence;
       longestSilence = 0;
     }
-    note(Math.max(0, silence - heartbeatNanos));
+    addSample(Math.max(0, silence - heartbeatNanos));
   }
 
-  private void note(long nanos) {
+  private void addSample(long nanos) {
     Runnable changed;
     synchronized (this) {
       long now = ticker.nanos();

@@ -206,14 +206,14 @@ final class ClientConnection implements ConnectionListener {
    */
   void sweep() {
     long now = end.nanos();
-    List<PendingCall> over = new ArrayList<>();
+    List<PendingCall> expired = new ArrayList<>();
     try {
       synchronized (this) {
-        pending.values().removeIf(call -> call.isOver(now) && over.add(call));
+        pending.values().removeIf(call -> call.isExpired(now) && expired.add(call));
         checkLiveness(now);
       }
     } finally {
-      fail(over, Reason.TIMED_OUT, "the request timed out");
+      fail(expired, Reason.TIMED_OUT, "the request timed out");
     }
   }
 

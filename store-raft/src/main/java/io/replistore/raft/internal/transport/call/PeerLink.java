@@ -63,15 +63,15 @@ final class PeerLink {
     if (closed || retryNanos - ticker.nanos() > 0) {
       throw new CallFailedException(Reason.NOT_SENT, "not connected: " + lastReason);
     }
-    RemoteMember there = addresses.find(member).orElse(null);
-    if (there == null) {
+    RemoteMember remote = addresses.find(member).orElse(null);
+    if (remote == null) {
       failure = ConnectFailure.NOT_RUNNING; // discovery finds no address for it
       throw new CallFailedException(Reason.NOT_SENT, "not a member");
     }
-    ConnectionAttempt attempt = new ConnectionAttempt(there);
+    ConnectionAttempt attempt = new ConnectionAttempt(remote);
     current = attempt.connection;
     try {
-      port.connect(there, attempt.connection);
+      port.connect(remote, attempt.connection);
     } catch (OutOfMemoryError e) {
       // The system may be out of threads. Retry as after any other failure.
       attempt.connection.onClosed("cannot open a connection now: " + e.getMessage());
@@ -135,11 +135,11 @@ final class PeerLink {
   /** Reports a connection's events to its link. */
   private final class ConnectionAttempt implements ClientConnection.End {
     final ClientConnection connection = new ClientConnection(this);
-    private final RemoteMember there;
+    private final RemoteMember remote;
     private boolean opened;
 
-    ConnectionAttempt(RemoteMember there) {
-      this.there = there;
+    ConnectionAttempt(RemoteMember remote) {
+      this.remote = remote;
     }
 
     @Override
@@ -151,8 +151,8 @@ final class PeerLink {
         failure = ConnectFailure.INCONCLUSIVE;
         backoff.reset();
       }
-      addresses.onReached(member, there);
-      log.debug("connected other={} address={}", member, there.address());
+      addresses.onReached(member, remote);
+      log.debug("connected other={} address={}", member, remote.address());
     }
 
     @Override
@@ -177,7 +177,7 @@ final class PeerLink {
       synchronized (PeerLink.this) {
         if (!opened) {
           // Before the next attempt can start, or this miss could be recorded after its success.
-          addresses.onMissed(member, there);
+          addresses.onMissed(member, remote);
         }
         if (current == connection) {
           current = null;
@@ -189,7 +189,7 @@ final class PeerLink {
       }
       // Do not log the same reason again and again.
       if (isChange) {
-        log.debug("not connected other={} address={} reason={}", member, there.address(), reason);
+        log.debug("not connected other={} address={} reason={}", member, remote.address(), reason);
       }
     }
 

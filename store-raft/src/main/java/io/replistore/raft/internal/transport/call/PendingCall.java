@@ -18,7 +18,7 @@ final class PendingCall {
   }
 
   /** Whether the call has timed out. Not thread-safe. */
-  boolean isOver(long nanos) {
+  boolean isExpired(long nanos) {
     if (deadlineNanos - nanos <= 0) {
       deadlineNanos = nanos + listener.moreTime().toNanos();
     }

@@ -20,11 +20,11 @@ final class InProcessConnection {
   private volatile boolean ended;
 
   /** Whether a frame was lost. Nothing more is delivered then, because a stream has no gaps. */
-  private volatile boolean torn;
+  private volatile boolean hasLostFrame;
 
   private @Nullable InProcessPort server;
-  private @Nullable Direction there;
-  private @Nullable Direction back;
+  private @Nullable Direction requests;
+  private @Nullable Direction responses;
 
   InProcessConnection(
       InProcessNetwork network, InProcessPort from, RemoteMember to, ConnectionListener caller) {
@@ -57,7 +57,7 @@ final class InProcessConnection {
   }
 
   private void open() {
-    if (ended || there != null || network.faults().isFrozen(fromAddress(), to.address())) {
+    if (ended || requests != null || network.faults().isFrozen(fromAddress(), to.address())) {
       // The member is frozen. Connect when it is thawed.
       return;
     }
@@ -88,15 +88,15 @@ final class InProcessConnection {
     ConnectionListener accepted = called.accept(from.local().name());
     Direction request = new Direction(this, fromAddress(), to.address(), accepted);
     Direction response = new Direction(this, to.address(), fromAddress(), caller);
-    there = request;
-    back = response;
+    requests = request;
+    responses = response;
     accepted.onOpen(new Side(response, request));
     caller.onOpen(new Side(request, response));
   }
 
   /** Continues after a fault has ended. */
   void resume() {
-    network.loop().schedule(this::carryOn, 0);
+    network.loop().schedule(this::proceed, 0);
   }
 
   /**
@@ -106,20 +106,20 @@ final class InProcessConnection {
    *     ends
    */
   void onLost(boolean isCut) {
-    torn = true;
+    hasLostFrame = true;
     if (!isCut) {
       resume();
     }
   }
 
-  private void carryOn() {
-    if (torn) {
+  private void proceed() {
+    if (hasLostFrame) {
       end("a frame was lost");
-    } else if (there == null || back == null) {
+    } else if (requests == null || responses == null) {
       open();
     } else {
-      there.deliver();
-      back.deliver();
+      requests.deliver();
+      responses.deliver();
     }
   }
 
@@ -141,13 +141,13 @@ final class InProcessConnection {
     }
     ended = true;
     network.onEnded(this);
-    if (!from.isClosed() && there == null) {
+    if (!from.isClosed() && requests == null) {
       caller.onConnectFailed(failure, reason);
     } else if (!from.isClosed()) {
       caller.onClosed(reason);
     }
-    if (there != null && server != null && !server.isClosed()) {
-      there.listener().onClosed(reason);
+    if (requests != null && server != null && !server.isClosed()) {
+      requests.listener().onClosed(reason);
     }
   }
 

@@ -55,7 +55,7 @@ final class ClientHandshake extends HandshakeHandler {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    port.noteMemory(context.channel(), cause);
+    port.logIfOutOfMemory(context.channel(), cause);
     super.exceptionCaught(context, cause);
   }
 

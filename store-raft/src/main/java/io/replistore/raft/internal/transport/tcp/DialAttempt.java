@@ -8,8 +8,8 @@ import io.replistore.raft.internal.transport.tcp.Destinations.Destination;
 /**
  * One attempt to connect, which reports its failure to {@code listener}.
  *
- * <p>Only success counts at a fallback address. If the name is gone for good, that IP address may
- * drop packets or belong to another process, and neither shows that the member is running.
+ * <p>Only success counts at a fallback address. If the name is permanently gone, that IP address
+ * may drop packets or belong to another process, and neither shows that the member is running.
  */
 record DialAttempt(TcpPort port, Destination destination, ConnectionListener listener) {
   void onRejected(HandshakeRejection rejection) {

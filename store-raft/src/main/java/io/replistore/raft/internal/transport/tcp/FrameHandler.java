@@ -50,7 +50,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
 
   private void endAfter(ChannelHandlerContext context, Throwable cause) {
     String text = Causes.describe(cause);
-    port.noteMemory(context.channel(), cause);
+    port.logIfOutOfMemory(context.channel(), cause);
     if (!ended && cause instanceof DecoderException) {
       rejections.accept(Causes.kindOf(cause), text);
     }

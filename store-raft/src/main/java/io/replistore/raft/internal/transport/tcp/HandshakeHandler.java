@@ -23,7 +23,7 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
   private final TcpLimits limits;
   private @Nullable Future<?> timeout;
   private boolean ready;
-  private boolean over;
+  private boolean isDone;
 
   HandshakeHandler(TcpLimits limits) {
     this.limits = limits;
@@ -84,7 +84,7 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (over) {
+    if (isDone) {
       return;
     }
     try {
@@ -147,10 +147,10 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
   }
 
   private boolean finish() {
-    if (over) {
+    if (isDone) {
       return false;
     }
-    over = true;
+    isDone = true;
     if (timeout != null) {
       timeout.cancel(false);
     }

@@ -17,7 +17,7 @@ final class TcpConnection implements Connection {
 
   private static final long SPACE_FOR_SHORT_BYTES = 1 << 20;
 
-  /** Tells the handler of a connection to close it, and why. */
+  /** The event that makes the handler of a connection close it, with the reason. */
   record CloseRequest(String reason) {}
 
   private final Channel channel;
@@ -25,7 +25,7 @@ final class TcpConnection implements Connection {
   private final AtomicLong unsent = new AtomicLong();
 
   /** The number of frames queued for the network thread and not written yet. */
-  private final AtomicInteger handedOver = new AtomicInteger();
+  private final AtomicInteger queuedFrames = new AtomicInteger();
 
   TcpConnection(Channel channel, TcpLimits limits) {
     this.channel = channel;
@@ -44,7 +44,7 @@ final class TcpConnection implements Connection {
             .put(frame.head())
             .array();
     ByteBuf bytes = Unpooled.wrappedBuffer(head, frame.body());
-    inTurn(() -> Pipelines.send(channel, bytes, done -> unsent.addAndGet(-length)));
+    writeInOrder(() -> Pipelines.send(channel, bytes, done -> unsent.addAndGet(-length)));
     return true;
   }
 
@@ -52,15 +52,15 @@ final class TcpConnection implements Connection {
    * Preserves order: Netty would let its own thread overtake earlier writes from other threads. A
    * follower rejects entries that arrive out of order, and all of them would be resent.
    */
-  private void inTurn(Runnable write) {
-    if (channel.eventLoop().inEventLoop() && handedOver.get() == 0) {
+  private void writeInOrder(Runnable write) {
+    if (channel.eventLoop().inEventLoop() && queuedFrames.get() == 0) {
       write.run();
       return;
     }
-    handedOver.incrementAndGet();
+    queuedFrames.incrementAndGet();
     onLoop(
         () -> {
-          handedOver.decrementAndGet();
+          queuedFrames.decrementAndGet();
           write.run();
         });
   }

@@ -23,7 +23,7 @@ public final class TcpNetwork implements Network {
   private final ByteCounts counts = new ByteCounts();
 
   /**
-   * Creates a network.
+   * Binds nothing until a member opens its port.
    *
    * @param tls secures the connections; without it nothing is encrypted
    */

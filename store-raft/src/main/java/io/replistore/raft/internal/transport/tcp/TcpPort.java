@@ -138,7 +138,7 @@ final class TcpPort implements NetworkPort {
   }
 
   /** Logs it if a connection, in either direction, closes because this member is out of memory. */
-  void noteMemory(Channel channel, Throwable cause) {
+  void logIfOutOfMemory(Channel channel, Throwable cause) {
     if (cause instanceof OutOfMemoryError) {
       rejected(channel, OutOfMemoryError.class, Causes.describe(cause));
     }
