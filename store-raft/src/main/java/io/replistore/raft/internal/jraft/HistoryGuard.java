@@ -44,11 +44,7 @@ public final class HistoryGuard {
   private final AtomicBoolean hasDiverged = new AtomicBoolean();
   private volatile Runnable requestReadIndex = () -> {};
 
-  /**
-   * Compares the leader's history with the entry that {@code applied} returns.
-   *
-   * @param stop is called once, on the thread that detects the divergence
-   */
+  /** Calls {@code stop} once, on the thread that detects the divergence. */
   public HistoryGuard(
       Supplier<AppliedEntry> applied,
       NodeProgress parts,

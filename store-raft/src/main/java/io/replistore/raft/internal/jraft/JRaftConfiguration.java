@@ -25,11 +25,7 @@ public final class JRaftConfiguration implements LogConfiguration {
   private final Ticker ticker;
   private final Runnable emptyEntry;
 
-  /**
-   * The configuration of {@code node}, which is null before it has started.
-   *
-   * @param emptyEntry proposes an entry that changes nothing
-   */
+  /** {@code node} is null before it has started; {@code emptyEntry} proposes a no-op entry. */
   public JRaftConfiguration(
       Supplier<@Nullable JRaftNode> node, Ticker ticker, Runnable emptyEntry) {
     this.node = node;

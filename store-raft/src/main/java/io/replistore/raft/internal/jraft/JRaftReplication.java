@@ -17,16 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Restarts the replicators of a Raft node, for which jraft has no API. */
 public final class JRaftReplication implements ReplicationControl {
   private final Supplier<@Nullable JRaftNode> node;
+
+  /** Lets the other members vote for another leader. */
   private final LeadershipTransfer transfer;
+
   private final Runnable emptyEntry;
 
-  /**
-   * May be created before the node has started.
-   *
-   * @param node the node, null before it has started
-   * @param transfer lets the other members vote for another leader
-   * @param emptyEntry proposes a no-op entry
-   */
+  /** {@code node} is null before it has started; {@code emptyEntry} proposes a no-op entry. */
   public JRaftReplication(
       Supplier<@Nullable JRaftNode> node, LeadershipTransfer transfer, Runnable emptyEntry) {
     this.node = node;

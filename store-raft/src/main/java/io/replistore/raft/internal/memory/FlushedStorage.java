@@ -14,11 +14,7 @@ final class FlushedStorage implements OrderedStorage {
   private final InMemoryStorage live;
   private final Consumer<InMemoryStorage> durable;
 
-  /**
-   * Begins with the content of {@code kept}, which it does not change.
-   *
-   * @param durable is given the content at each flush
-   */
+  /** Starts with a copy of {@code kept}; each flush passes the content to {@code durable}. */
   FlushedStorage(InMemoryStorage kept, Consumer<InMemoryStorage> durable) {
     this.live = kept.copy();
     this.durable = durable;

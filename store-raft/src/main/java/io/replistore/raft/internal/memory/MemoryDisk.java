@@ -24,11 +24,7 @@ public final class MemoryDisk implements MemberDisk {
   private volatile ClusterId clusterId = ClusterId.NONE;
   private volatile int incarnation;
 
-  /**
-   * An empty disk.
-   *
-   * @param snapshots a directory for snapshots, which the caller removes in the end
-   */
+  /** An empty disk that keeps snapshots in {@code snapshots}, which the caller removes. */
   public MemoryDisk(Path snapshots) {
     this.snapshots = snapshots;
   }

@@ -24,11 +24,7 @@ final class MemoryLogStorage implements LogStorage {
   private final LogEntryEncoder encoder = LogEntryV2CodecFactory.getInstance().encoder();
   private final LogEntryDecoder decoder = LogEntryV2CodecFactory.getInstance().decoder();
 
-  /**
-   * Opens {@code log}.
-   *
-   * @param sync whether appended entries survive a crash
-   */
+  /** Opens {@code log}. Appended entries survive a crash only if {@code sync} is set. */
   MemoryLogStorage(MemoryLog log, boolean sync) {
     this.log = log;
     this.sync = sync;

@@ -22,12 +22,7 @@ final class BatchLinger {
 
   private int skipsLeft;
 
-  /**
-   * Polls instead of parking, because the waits are very short.
-   *
-   * @param nanos the clock
-   * @param pause called between polls, to let the awaited threads run
-   */
+  /** Calls {@code pause} between polls, to let the awaited threads run. */
   BatchLinger(LongSupplier nanos, Runnable pause) {
     this.nanos = nanos;
     this.pause = pause;

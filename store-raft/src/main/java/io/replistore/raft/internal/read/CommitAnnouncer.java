@@ -39,11 +39,7 @@ public final class CommitAnnouncer {
   /** Only used on the thread of the ticker. */
   private Ticker.Timer repeat = () -> {};
 
-  /**
-   * Announces to the members in {@code members} while this one leads.
-   *
-   * @param completer notifies callers of applied entries, and then proposes the queued commands
-   */
+  /** {@code completer} notifies callers of applied entries, then proposes queued commands. */
   public CommitAnnouncer(
       LeaderTracker leadership, RaftPort port, Members members, Ticker ticker, Executor completer) {
     this.leadership = leadership;

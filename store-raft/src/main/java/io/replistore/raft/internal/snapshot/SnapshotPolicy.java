@@ -18,7 +18,10 @@ final class SnapshotPolicy {
 
   private final long entriesMax;
   private final long bytesMax;
+
+  /** Whether another member still needs the entries that would be truncated. Never blocks. */
   private final BooleanSupplier isLogNeeded;
+
   private final Executor executor;
   private volatile Runnable trigger = () -> {};
 
@@ -27,13 +30,7 @@ final class SnapshotPolicy {
   private long bytes;
   private boolean running;
 
-  /**
-   * A snapshot is due when either limit is reached.
-   *
-   * @param isLogNeeded whether another member still needs the entries that would be truncated;
-   *     fast, never blocks
-   * @param executor starts snapshots
-   */
+  /** Starts snapshots on {@code executor}. */
   SnapshotPolicy(long entriesMax, long bytesMax, BooleanSupplier isLogNeeded, Executor executor) {
     this.entriesMax = entriesMax;
     this.bytesMax = bytesMax;

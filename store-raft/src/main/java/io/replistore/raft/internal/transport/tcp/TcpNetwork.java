@@ -22,11 +22,7 @@ public final class TcpNetwork implements Network {
   private final Consumer<String> rejections;
   private final ByteCounts counts = new ByteCounts();
 
-  /**
-   * Binds nothing until a member opens its port.
-   *
-   * @param tls secures the connections; without it nothing is encrypted
-   */
+  /** Without {@code tls}, nothing is encrypted. */
   public TcpNetwork(TcpLimits limits, Optional<Tls> tls) {
     this(limits, tls, List.of());
   }
