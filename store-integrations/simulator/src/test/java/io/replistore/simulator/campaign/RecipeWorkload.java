@@ -82,7 +82,8 @@ abstract class RecipeWorkload {
             NumberWorkload::new,
             TopicWorkload::new,
             ViewWorkload::new,
-            BarrierWorkload::new);
+            BarrierWorkload::new,
+            InspectionWorkload::new);
     List<RecipeWorkload> drawn = new ArrayList<>();
     dice.some(all, dice.oneOf(0, 0, 1, 1, 1, 1, 1, 2))
         .forEach(kind -> drawn.add(kind.apply(simulation)));
