@@ -102,9 +102,9 @@ final class Replica {
     return new StoreEngine.Seams(
         (command, timeout) -> CompletableFuture.failedFuture(new UnavailableException("unused")),
         timeout -> CompletableFuture.completedFuture(null),
-        new LessorAuthority(state, lessor, () -> new Term(promotedTerm)),
+        () -> new LessorAuthority(state, lessor, () -> new Term(promotedTerm)),
         new SimulatedMember(self),
-        new LocalMetrics(state, () -> 0),
+        () -> new LocalMetrics(state, () -> 0),
         Runnable::run,
         Runnable::run,
         Duration.ofSeconds(1),

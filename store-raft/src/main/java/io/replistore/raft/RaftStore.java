@@ -57,8 +57,9 @@ public final class RaftStore {
    *     loaded; the message names the directory and the remedy
    */
   public static ReplicatedStore open(RaftStoreConfig config) {
-    ForcedRecovery.applyTo(config);
-    return RaftMember.openStore(config, () -> LoopbackName.alsoBind(config));
+
+    return RaftMember.openStore(
+        config, () -> LoopbackName.alsoBind(config), ForcedRecovery.of(config));
   }
 
   /**

@@ -15,6 +15,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.Architectures;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import io.replistore.core.PublicSignatures;
+import io.replistore.core.members.MemberChange;
+import io.replistore.raft.internal.membership.change.MembershipLeader;
+import io.replistore.raft.internal.membership.control.MembershipController;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,20 +42,22 @@ class ArchitectureTest {
           entry("tls", Set.of()),
           entry("transport", Set.of()),
           entry("context", Set.of("wire")),
-          entry("clones", Set.of("context", "bootstrap", "wire")),
-          entry("bootstrap", Set.of("context", "wire")),
+          entry("lifecycle", Set.of()),
+          entry("peers", Set.of("context", "wire")),
+          entry("clones", Set.of("context", "peers", "wire")),
+          entry("bootstrap", Set.of("context", "lifecycle", "peers", "wire")),
           entry("propose", Set.of("context", "wire")),
           entry("corruption", Set.of("context", "wire")),
-          entry("repair", Set.of("context", "bootstrap", "disk", "wire")),
+          entry("repair", Set.of("context", "bootstrap", "disk", "lifecycle", "peers", "wire")),
           entry("read", Set.of("context", "wire")),
           entry("leader", Set.of("context", "propose", "read", "wire")),
-          entry("membership", Set.of("context", "propose", "wire")),
+          entry("membership", Set.of("context", "peers", "propose", "wire")),
           entry("jraft", Set.of("context", "bootstrap", "corruption", "read")),
-          entry("disk", Set.of("bootstrap", "corruption", "jraft")),
-          entry("memory", Set.of("bootstrap", "jraft")),
+          entry("disk", Set.of("bootstrap", "corruption", "jraft", "wire")),
+          entry("memory", Set.of("bootstrap", "jraft", "wire")),
           entry("snapshot", Set.of("context", "disk", "jraft")),
           entry("apply", Set.of("context", "jraft", "snapshot", "wire")),
-          entry("rpc", Set.of("context", "bootstrap", "jraft", "transport", "wire")),
+          entry("rpc", Set.of("context", "bootstrap", "jraft", "peers", "transport", "wire")),
           entry(
               "recovery",
               Set.of(
@@ -61,6 +67,7 @@ class ArchitectureTest {
                   "disk",
                   "bootstrap",
                   "jraft",
+                  "peers",
                   "rpc",
                   "transport",
                   "wire")));
@@ -129,6 +136,33 @@ class ArchitectureTest {
             SHADED + "caucho..",
             "java..",
             "org.jspecify.annotations..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void peers_areProbedByOneClass() {
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("Prober")
+        .and()
+        .resideOutsideOfPackages(INTERNAL + ".rpc", INTERNAL + ".wire")
+        .and()
+        .doNotHaveSimpleName("PeerRoutes")
+        .should()
+        .accessField(PeerCall.class, "REPORT")
+        .check(CLASSES);
+  }
+
+  /** The other callers pass on what an application has requested. */
+  @Test
+  void membershipChanges_areStartedByOneClass() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(MembershipController.class, MembershipLeader.class)
+        .should()
+        .callMethod(MembershipLeader.class, "change", MemberChange.class)
+        .orShould()
+        .callMethod(MembershipLeader.class, "admit", MemberChange.AddLearner.class)
         .check(CLASSES);
   }
 

@@ -16,6 +16,11 @@ import java.util.List;
  * stop every member at every start.
  */
 public sealed interface Command {
+  /** A command without effect. The log has no code for one, and all releases read this. */
+  static Command noOp() {
+    return new LeaseCheckpoint(List.of());
+  }
+
   /** This command without its condition, if it has one. */
   default Command unconditional() {
     return this;

@@ -37,7 +37,7 @@ final class EngineLeases implements Leases {
   private final LocalState state;
   private final LocalReader reader;
   private final RequestProposer requests;
-  private final LeaseAuthority authority;
+  private final Supplier<LeaseAuthority> authority;
   private final ReadYourWrites readYourWrites;
   private final Duration timeout;
   private final Admissions admissions;
@@ -54,7 +54,7 @@ final class EngineLeases implements Leases {
       LocalState state,
       LocalReader reader,
       RequestProposer requests,
-      LeaseAuthority authority,
+      Supplier<LeaseAuthority> authority,
       Duration timeout) {
     this(
         state,
@@ -69,7 +69,7 @@ final class EngineLeases implements Leases {
       LocalState state,
       LocalReader reader,
       RequestProposer requests,
-      LeaseAuthority authority,
+      Supplier<LeaseAuthority> authority,
       Duration timeout,
       Admissions admissions) {
     this.state = state;
@@ -111,14 +111,14 @@ final class EngineLeases implements Leases {
     return queryAuthority(
         Operation.LEASE_KEEP_ALIVE,
         admissions.renewals,
-        () -> readYourWrites.renewal(authority.keepAlive(id, timeout), RENEWAL_TIMEOUT));
+        () -> readYourWrites.renewal(authority.get().keepAlive(id, timeout), RENEWAL_TIMEOUT));
   }
 
   private CompletableFuture<LeaseStatus> status(LeaseId id) {
     return queryAuthority(
         Operation.LEASE_TIME_TO_LIVE,
         admissions.questions,
-        () -> readYourWrites.result(authority.timeToLive(id, timeout), timeout));
+        () -> readYourWrites.result(authority.get().timeToLive(id, timeout), timeout));
   }
 
   /** Queries the lease authority, unless the store has stopped serving. */

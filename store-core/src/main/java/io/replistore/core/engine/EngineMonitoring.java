@@ -22,7 +22,10 @@ import javax.net.ssl.SSLContext;
 
 /** The metrics derived from the local state. */
 record EngineMonitoring(
-    LocalState state, BackupJobs backups, ClusterState cluster, StoreEngine.Metrics metrics)
+    LocalState state,
+    BackupJobs backups,
+    ClusterState cluster,
+    Supplier<StoreEngine.Metrics> metrics)
     implements Monitoring {
   @Override
   public Subscription addTimingListener(TimingListener listener) {
@@ -71,7 +74,7 @@ record EngineMonitoring(
 
   @Override
   public PeerTraffic peerTraffic() {
-    return metrics.peerTraffic();
+    return metrics.get().peerTraffic();
   }
 
   @Override

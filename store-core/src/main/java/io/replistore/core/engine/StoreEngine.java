@@ -53,6 +53,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -96,9 +97,9 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
   public record Seams(
       Proposer proposer,
       ReadBarrier barrier,
-      LeaseAuthority leases,
+      Supplier<LeaseAuthority> leases,
       ClusterState cluster,
-      Metrics metrics,
+      Supplier<Metrics> metrics,
       Executor callbacks,
       Executor ownCallbacks,
       Duration requestTimeout,
@@ -277,7 +278,10 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     if (closing.hasBegun()) {
       throw new StoreClosedException();
     }
-    return seams.metrics().with(new Load(state.gate().readsCount(), state.hub().watchersCount()));
+    return seams
+        .metrics()
+        .get()
+        .with(new Load(state.gate().readsCount(), state.hub().watchersCount()));
   }
 
   @Override

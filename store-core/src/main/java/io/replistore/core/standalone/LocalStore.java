@@ -11,9 +11,11 @@ import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.engine.LocalMetrics;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.compaction.QuotaManager;
+import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.engine.request.LessorAuthority;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StateThreads;
@@ -30,6 +32,7 @@ import io.replistore.core.util.ThreadFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -81,7 +84,8 @@ public final class LocalStore {
               threads
                   .map(StoreThreads::ofState)
                   .orElseGet(() -> new StateThreads(dispatcher, afterApply)),
-              new LessorListener(lessor));
+              new LessorListener(lessor),
+              Host.NONE);
       closer.add(state::close);
       log = new LocalLog(state, afterApply);
       // Runs before the watchers end: closing waits for running listeners, and any writes they make
@@ -89,12 +93,12 @@ public final class LocalStore {
       closer.add(log::stop);
       closer.add(lessor::close);
       lessor.promote(LessorListener.leaseStates(state), Duration.ZERO);
-      QuotaManager space =
+      QuotaManager quota =
           new QuotaManager(
               autoCompaction, state, log, NO_BARRIER, lessor::isInCharge, REQUEST_TIMEOUT);
-      closer.add(space::close);
+      closer.add(quota::close);
       closer.add(() -> threads.ifPresent(StoreThreads::beginClosing));
-      engine = newEngine(space.writes(), sessionTtl);
+      engine = newEngine(quota.writes(), sessionTtl);
       closer.add(failures::close);
       failures.stopBy(state::stopAfterError);
     } catch (RuntimeException | Error e) {
@@ -139,14 +143,16 @@ public final class LocalStore {
     Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
     Executor listeners =
         threads.<Executor>map(t -> t.ofState().listeners()).orElse(this::callInline);
+    LeaseAuthority leases = new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM));
+    StoreEngine.Metrics metrics = new LocalMetrics(state, log::pendingCount);
     return new StoreEngine(
         state,
         new StoreEngine.Seams(
             writes,
             NO_BARRIER,
-            new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM)),
+            () -> leases,
             new SingleMemberCluster(state, listeners),
-            new LocalMetrics(state, log::pendingCount),
+            () -> metrics,
             callbacks,
             ownCallbacks,
             REQUEST_TIMEOUT,

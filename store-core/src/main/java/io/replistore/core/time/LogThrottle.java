@@ -10,11 +10,6 @@ public final class LogThrottle {
   private final long intervalNanos;
   private final AtomicLong dueNanos;
 
-  /** Allows one line per minute of real time. */
-  public LogThrottle() {
-    this(System::nanoTime, Duration.ofMinutes(1));
-  }
-
   /** Allows one line per {@code interval} on the clock {@code nanos}. */
   public LogThrottle(LongSupplier nanos, Duration interval) {
     this.nanos = nanos;

@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
@@ -38,7 +39,7 @@ public final class RepairableStore implements AutoCloseable {
   }
 
   public void beginRepair() {
-    state().suspend(new CorruptionException("damaged"));
+    state().suspend(ServingState.Suspension.REPAIR, new CorruptionException("damaged"));
     state().threads().dispatcher().settle();
   }
 

@@ -16,6 +16,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.command.Command;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
@@ -42,7 +43,7 @@ class SuspendedStateTest {
     next = Revision.of(state.store().revision()).next();
     state.hub().register(KeyRange.single(KEY), WatchOptions.DEFAULT, ofApplication::add);
     state.hub().registerOwn(KeyRange.single(KEY), WatchOptions.DEFAULT, ofLibrary::add);
-    state.suspend(new CorruptionException("damaged"));
+    state.suspend(ServingState.Suspension.REPAIR, new CorruptionException("damaged"));
   }
 
   @AfterEach

@@ -3,10 +3,14 @@ package io.replistore.core.engine;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StateThreads;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.threads.Dispatcher;
+import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
 
 /** States of members that do everything on the thread of the test. */
@@ -17,13 +21,33 @@ public final class TestState {
 
   /** One with what {@code storage} holds, which is closed with it. */
   public static LocalState open(OrderedStorage storage, Ticker ticker) {
+    return open(storage, ticker, StoreLimits.DEFAULT, Host.NONE);
+  }
+
+  public static LocalState open(
+      OrderedStorage storage, Ticker ticker, StoreLimits limits, Host host) {
     return new LocalState(
         MemberId.of("here"),
-        StoreLimits.DEFAULT,
+        limits,
         storage,
-        CACHE_BYTES,
+        MemoryBudget.onHeap().withCacheBytes(CACHE_BYTES),
         ticker,
         new StateThreads(Dispatcher.on(Runnable::run), Runnable::run),
-        LeaseListener.NONE);
+        LeaseListener.NONE,
+        host);
+  }
+
+  /** An empty one, whose requests all run {@code gate} first. */
+  public static LocalState gatedBy(StoreLimits limits, Runnable gate) {
+    return open(
+        new InMemoryStorage(),
+        new ManualTicker(),
+        limits,
+        new Host() {
+          @Override
+          public void admit() {
+            gate.run();
+          }
+        });
   }
 }

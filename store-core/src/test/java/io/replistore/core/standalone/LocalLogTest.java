@@ -6,17 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
-import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.command.Command;
+import io.replistore.core.engine.TestState;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.engine.state.StateThreads;
-import io.replistore.core.storage.memory.InMemoryStorage;
-import io.replistore.core.threads.Dispatcher;
-import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,29 +30,17 @@ class LocalLogTest {
   private final List<String> applied = Collections.synchronizedList(new ArrayList<>());
   private final CountDownLatch resume = new CountDownLatch(1);
 
-  private static LocalState newState(StoreLimits limits) {
-    return new LocalState(
-        MemberId.of("here"),
-        limits,
-        new InMemoryStorage(),
-        1 << 20,
-        new ManualTicker(),
-        new StateThreads(Dispatcher.on(Runnable::run), Runnable::run),
-        LeaseListener.NONE);
-  }
-
   @Test
   void propose_tooManyWait_isRejectedUntilOneIsApplied() throws InterruptedException {
-    try (LocalState state = newState(StoreLimits.builder().pendingRequestsMax(1).build())) {
+    CountDownLatch begun = new CountDownLatch(1);
+    Runnable gate =
+        () -> {
+          begun.countDown();
+          waitToResume();
+        };
+    try (LocalState state =
+        TestState.gatedBy(StoreLimits.builder().pendingRequestsMax(1).build(), gate)) {
       LocalLog log = new LocalLog(state, new AfterApply());
-      CountDownLatch begun = new CountDownLatch(1);
-      state
-          .serving()
-          .admitThrough(
-              () -> {
-                begun.countDown();
-                waitToResume();
-              });
       Thread first = start("first", log, 1);
       begun.await();
 
@@ -73,9 +56,8 @@ class LocalLogTest {
 
   @Test
   void propose_besideABusyWriter_isNextInTurn() throws InterruptedException {
-    try (LocalState state = newState(StoreLimits.DEFAULT)) {
+    try (LocalState state = TestState.gatedBy(StoreLimits.DEFAULT, this::recordAndWait)) {
       LocalLog log = new LocalLog(state, new AfterApply());
-      state.serving().admitThrough(this::recordAndWait); // with the log held
       Thread busy = start("busy", log, 2 * BEFORE);
       await().until(() -> applied.size() == BEFORE);
       Thread other = start("other", log, 1);

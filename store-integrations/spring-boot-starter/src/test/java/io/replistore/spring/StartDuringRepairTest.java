@@ -9,6 +9,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.gateway.EtcdGateway;
@@ -30,7 +31,7 @@ class StartDuringRepairTest {
     Field field = store.getClass().getDeclaredField("state");
     field.setAccessible(true);
     LocalState state = (LocalState) field.get(store);
-    state.suspend(new CorruptionException("damaged"));
+    state.suspend(ServingState.Suspension.REPAIR, new CorruptionException("damaged"));
 
     ReplistoreAutoConfigurationTest.MEMORY
         .withBean(ReplicatedStore.class, () -> store)

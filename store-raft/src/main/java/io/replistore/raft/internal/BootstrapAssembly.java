@@ -10,23 +10,20 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.BackupStage;
 import io.replistore.raft.internal.bootstrap.Bootstrap;
-import io.replistore.raft.internal.bootstrap.BootstrapPolicy;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
-import io.replistore.raft.internal.bootstrap.HeaderProbe;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.bootstrap.Listening;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
+import io.replistore.raft.internal.peers.HeaderProbe;
 import io.replistore.raft.internal.recovery.StagedRestore;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,25 +34,12 @@ import org.slf4j.LoggerFactory;
 final class BootstrapAssembly implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BootstrapAssembly.class);
 
-  private static final Pattern LOOPBACK = Pattern.compile("(localhost|127\\..*|\\[::1]):\\d+");
-
-  /** Members on one machine. Other loopback addresses usually stand in for several machines. */
-  private static final Pattern LOCALHOST =
-      Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1]):\\d+");
-
-  private static final Pattern NOT_IN_DNS = Pattern.compile("(localhost|[0-9.]+|\\[.*]):\\d+");
-
-  /** How long a JVM remembers by default that a host name did not resolve. */
-  private static final Duration NEGATIVE_DNS_TTL = Duration.ofSeconds(10);
-
-  /** The listening period in election timeouts. Members poll a missing one once per timeout. */
-  private static final int LISTENING_TIMEOUTS = 5;
-
   private final MemberContext context;
   private final RaftStoreConfig config;
   private final Members members;
   private final MemberDisk disk;
-  private final PeerIdentities others;
+  private final ClusterIdGuard clusterId;
+  private final Lifecycle lifecycle;
   private final HeaderProbe probe;
   private final StoreThreads threads;
   private final Optional<BackupTarget> backups;
@@ -68,14 +52,16 @@ final class BootstrapAssembly implements AutoCloseable {
   BootstrapAssembly(
       MemberContext context,
       MemberDisk disk,
-      PeerIdentities others,
+      ClusterIdGuard clusterId,
+      Lifecycle lifecycle,
       HeaderProbe probe,
       StoreThreads threads) {
     this.context = context;
     this.config = context.config();
     this.members = context.members();
     this.disk = disk;
-    this.others = others;
+    this.clusterId = clusterId;
+    this.lifecycle = lifecycle;
     this.probe = probe;
     this.threads = threads;
     backups = config.restoreFrom().filter(target -> disk.base() == 0);
@@ -93,7 +79,7 @@ final class BootstrapAssembly implements AutoCloseable {
   boolean beginsAtOnce() {
     boolean isIsolated =
         rule() == Rule.ALONE
-            && LOOPBACK.matcher(config.selfAddress()).matches()
+            && Listening.isLoopback(config)
             && config.discovery().isEmpty()
             && backups.isEmpty();
     if (isIsolated) {
@@ -117,18 +103,25 @@ final class BootstrapAssembly implements AutoCloseable {
         new Bootstrap.Settings(
             rule,
             disk.base(),
-            listeningPeriod(rule, listens),
+            rule == Rule.ALONE || (listens && disk.base() == 0)
+                ? Listening.of(config, rule)
+                : Listening.NONE,
             probes ? Optional.of(probe) : Optional.empty(),
             backups.map(target -> stageOf(target, directory(disk))));
-    return new Bootstrap(
-        members, context.timing(), settings, new Decisions(node, executor, onFailure));
+    Bootstrap created =
+        new Bootstrap(
+            members,
+            context.timing(),
+            settings,
+            new Decisions(node, executor, onFailure),
+            lifecycle);
+    undecided = created;
+    return created;
   }
 
-  /** Passes the peers' responses and the application's requests to {@code bootstrap}. */
-  void connect(Bootstrap bootstrap) {
-    undecided = bootstrap;
-    others.notifyListener(bootstrap);
-    context.leadership().onRequestWithoutLeader(bootstrap::onRequest);
+  /** The decision, for as long as it can change. */
+  Optional<Bootstrap> tentative() {
+    return lifecycle.state().isTentative() ? Optional.ofNullable(undecided) : Optional.empty();
   }
 
   private BackupStage stageOf(BackupTarget target, DirectoryDisk directory) {
@@ -172,25 +165,6 @@ final class BootstrapAssembly implements AutoCloseable {
         : Rule.MAJORITY;
   }
 
-  private Duration listeningPeriod(Rule rule, boolean listens) {
-    Duration polls = config.electionTimeout().multipliedBy(LISTENING_TIMEOUTS);
-    if (rule == Rule.ALONE) {
-      return Collections.max(List.of(polls, BootstrapPolicy.WAIT_MIN));
-    }
-    String address = config.selfAddress();
-    if (!listens
-        || disk.base() != 0
-        || (rule == Rule.MAJORITY && LOCALHOST.matcher(address).matches())) {
-      return Duration.ZERO;
-    }
-    Duration period = Collections.max(List.of(polls, BootstrapPolicy.LISTENING_MIN));
-    // The name of a pod does not resolve while the pod is gone.
-    boolean mayBeCached =
-        (config.voters().isPresent() || backups.isPresent())
-            && !NOT_IN_DNS.matcher(address).matches();
-    return mayBeCached ? period.plus(NEGATIVE_DNS_TTL) : period;
-  }
-
   /** Starts and stops the Raft node, in the order of the decisions. */
   private final class Decisions implements Bootstrap.Node {
     private final NodeStart node;
@@ -222,7 +196,7 @@ final class BootstrapAssembly implements AutoCloseable {
 
     @Override
     public boolean hasEntries() {
-      return others.guard().hasEntries();
+      return clusterId.hasEntries();
     }
 
     @Override
@@ -239,7 +213,7 @@ final class BootstrapAssembly implements AutoCloseable {
         return false;
       }
       try {
-        others.guard().onWithdrawn();
+        clusterId.onWithdrawn();
       } catch (StoreException e) {
         onFailure.accept(e);
         return false;
@@ -250,11 +224,6 @@ final class BootstrapAssembly implements AutoCloseable {
           members.cluster(),
           members.self());
       return true;
-    }
-
-    @Override
-    public void onFinal() {
-      others.notifyListener(null);
     }
   }
 
@@ -284,20 +253,11 @@ final class BootstrapAssembly implements AutoCloseable {
     }
   }
 
-  /** Why this member is not participating yet; empty if it is. */
-  Optional<String> reason() {
-    return Optional.ofNullable(undecided).flatMap(Bootstrap::reason);
-  }
-
-  /** Starts the node without querying peers, if it is still waiting for them. */
-  void beginAlone() {
-    Optional.ofNullable(undecided).ifPresent(Bootstrap::beginAlone);
-  }
-
   /** Discards a backup that was prepared but not used. */
   @Override
   public synchronized void close() {
     isClosed = true;
+    Optional.ofNullable(undecided).ifPresent(Bootstrap::close);
     endStaging(false);
   }
 }

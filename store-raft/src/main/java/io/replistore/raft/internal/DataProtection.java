@@ -7,6 +7,7 @@ import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.repair.KeptDataAlarm;
+import java.util.Optional;
 
 /** Tracks whether a member's data is a copy, and keeps data that may be the best one. */
 final class DataProtection implements AutoCloseable {
@@ -19,15 +20,24 @@ final class DataProtection implements AutoCloseable {
     disk = base.disk();
     state = base.state();
     standing = new Standing(disk);
-    if (base.damage() == null && state.machine().appliedIndex() <= restoredIndex()) {
-      standing.onEmpty();
-    }
+
     kept = new KeptDataAlarm(config, state);
     kept.refresh();
   }
 
+  /** Called unless the data is damaged, which also makes it look empty. */
+  void onOpened() {
+    if (state.machine().appliedIndex() <= restoredIndex()) {
+      standing.onEmpty();
+    }
+  }
+
   Standing standing() {
     return standing;
+  }
+
+  Optional<String> keptDataAlarm() {
+    return kept.alarm();
   }
 
   /** Runs on the apply thread, before the snapshot that ends at {@code index} replaces the data. */

@@ -1,10 +1,11 @@
 package io.replistore.raft.internal;
 
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.members.Incarnation;
@@ -15,14 +16,12 @@ import io.replistore.raft.internal.apply.RaftStateMachine;
 import io.replistore.raft.internal.bootstrap.Bootstrap;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.bootstrap.MissingQuorum;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.bootstrap.RestoredMembers;
 import io.replistore.raft.internal.clones.CloneCheck;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.AppliedEntry;
 import io.replistore.raft.internal.jraft.Divergence;
 import io.replistore.raft.internal.jraft.GuardedNode;
@@ -33,75 +32,86 @@ import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.leader.LeaderAges;
 import io.replistore.raft.internal.leader.LeaseClockSwitch;
-import io.replistore.raft.internal.membership.ClusterView;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
+import io.replistore.raft.internal.lifecycle.Lifecycle.Event;
+import io.replistore.raft.internal.membership.ClusterParts;
 import io.replistore.raft.internal.membership.health.OperatorEvents;
+import io.replistore.raft.internal.peers.KnownPeers;
+import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.repair.PeerReportCollector;
 import io.replistore.raft.internal.repair.PeerReports;
+import io.replistore.raft.internal.rpc.PeerService;
 import io.replistore.raft.internal.rpc.RaftRpcClient;
 import io.replistore.raft.internal.rpc.RpcCalls;
 import io.replistore.raft.internal.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.snapshot.RejectedSnapshots;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.snapshot.SnapshotReads;
+import io.replistore.raft.internal.transport.call.Peers;
+import io.replistore.raft.internal.wire.MessageHeader;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates and wires the components of one incarnation of a member, and closes them in reverse
- * order. {@link MemberStore} owns what outlasts them.
+ * Creates the components of one incarnation of a member, starts them, and closes them in reverse
+ * order. {@link MemberStore} owns what outlasts them. Components that need each other get method
+ * references, which nothing calls before {@link #start}.
  */
-final class MemberAssembly implements AutoCloseable {
+final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MemberAssembly.class);
 
   private final RaftStoreConfig config;
+  private final MemberEnvironment environment;
+  private final Base base;
   private final Closer closer = new Closer();
-  private final PauseGate gate;
   private final Members members;
-  private final LeaderTracker leadership;
-  private final AdaptiveElectionTimeout electionTimeout;
   private final MemberDisk disk;
-  private final RaftThreads threads;
   private final LocalState state;
+  private final AdaptiveElectionTimeout electionTimeout;
   private final ClusterIdGuard clusterId;
-  private final PeerIdentities others;
+  private final KnownPeers peers;
   private final MemberContext context;
   private final MemberNode node;
+  private final Prober prober;
+  private final BootstrapAssembly bootstrap;
   private final MemberSnapshots snapshots;
   private final SnapshotReads snapshotReads;
-  private final RaftStateMachine machine;
+  private final DataProtection protection;
   private final RequestServices requests;
-  private final ClusterServices clusterParts;
-  private final ClusterView cluster;
-  private final BootstrapAssembly bootstrap;
   private final MemberMetrics metrics;
+  private final ControlPlane control;
+  private final LeaderTransfers transfers;
+  private final ClusterParts cluster;
   private final PeerReportCollector collector;
+  private volatile @Nullable MemberConnections connections;
 
   /**
    * What the components are built on. The caller closes it after them.
    *
    * @param threads run this incarnation's tasks
    * @param storeThreads run application code
-   * @param leases receives the listener for applied lease changes
-   * @param damage what kept the disk or the state from opening; the Raft node then does not start
+   * @param onObsolete returns whether the member will repair itself
    */
   record Base(
-      Members members,
       MemberDisk disk,
       LocalState state,
       RaftThreads threads,
       StoreThreads storeThreads,
-      Consumer<LeaseListener> leases,
-      @Nullable CorruptionException damage) {}
+      LeaseClockSwitch leaseClock,
+      LocalAttributes attributes,
+      Lifecycle lifecycle,
+      Predicate<MemberRemovedException> onObsolete) {}
 
   /**
-   * Creates and starts the components. On failure, closes everything that was already opened.
+   * On failure, closes everything that was already opened.
    *
    * @param counts creates the snapshot counter from the index of the newest snapshot
    */
@@ -111,27 +121,33 @@ final class MemberAssembly implements AutoCloseable {
       LongFunction<SnapshotCounts> counts,
       Base base) {
     this.config = config;
-    gate = environment.gate();
-    members = base.members();
+    this.environment = environment;
+    this.base = base;
+    members = Members.of(config);
     disk = base.disk();
     state = base.state();
-    threads = base.threads();
-    leadership = new LeaderTracker(config.self());
+    RaftThreads threads = base.threads();
     electionTimeout = new AdaptiveElectionTimeout(threads.ticker(), config.electionTimeout());
     try {
-      LeaseClockSwitch leaseClock = new LeaseClockSwitch(threads.ticker(), config);
-      base.leases().accept(leaseClock.listener());
-      closer.add(leaseClock::close);
       clusterId = new ClusterIdGuard(disk);
       joinTable();
-      others = new PeerIdentities(members, clusterId, threads.ticker());
-      RpcCalls calls = new RpcCalls(members, others, threads.calls(), threads.urgent());
-      MemberClock timing = MemberClock.of(threads.ticker(), threads.calls());
-      context = new MemberContext(config, members, leadership, timing, calls);
-      bootstrap = new BootstrapAssembly(context, disk, others, calls, base.storeThreads());
+      peers = new KnownPeers(members, this::header, this::tentative, threads.ticker());
+      context =
+          new MemberContext(
+              config,
+              members,
+              new LeaderTracker(
+                  config.self(),
+                  this::reasonWithoutLeader,
+                  timeout -> tentative().ifPresent(undecided -> undecided.onRequest(timeout))),
+              MemberClock.of(threads.ticker(), threads.calls()),
+              new RpcCalls(members, peers, this::transport, threads.calls(), threads.urgent()));
+      node = new MemberNode(context, state, base.onObsolete());
+      prober = new Prober(context, peers, node);
+      bootstrap =
+          new BootstrapAssembly(
+              context, disk, clusterId, base.lifecycle(), prober, base.storeThreads());
       closer.add(bootstrap::close);
-      leadership.explainBy(this::reasonWithoutLeader);
-      node = new MemberNode(context, state);
       snapshots =
           new MemberSnapshots(
               config,
@@ -141,57 +157,71 @@ final class MemberAssembly implements AutoCloseable {
               () -> state.store().flush(),
               threads.snapshots());
       snapshotReads = new SnapshotReads(threads.snapshots());
-      machine = newStateMachine();
-      DataProtection protection = new DataProtection(config, base);
+      protection = new DataProtection(config, base);
       closer.add(protection::close);
-      machine.beforeSnapshotLoad(protection::beforeSnapshotLoad);
       requests =
-          new RequestServices(context, state, leaseClock, threads.completer(), threads.raft());
+          new RequestServices(
+              context, state, base.leaseClock(), threads.completer(), threads.raft());
+      closer.add(base.leaseClock().follow(state, context.leadership(), requests.proposer()));
       metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
-      countApplied(metrics);
-      clusterParts =
-          new ClusterServices(
-              context,
-              state,
-              requests,
-              node,
-              others,
-              calls,
-              protection.standing(),
-              base.storeThreads().events());
-      PeerRequestHandler handler =
-          new PeerRequestHandler(context, state, requests, clusterParts, node);
-      cluster =
-          new ClusterView(
-              context,
-              handler,
-              clusterParts.membership(),
-              clusterParts.health(),
-              clusterParts.attributes(),
-              base.storeThreads().events());
-      collector = new PeerReportCollector(context, others);
-      state.whenFailed(this::onFailure);
-      CloneCheck clones = new CloneCheck(context, disk::recordClone);
-      MemberConnections connections =
-          new MemberConnections(context, others, handler, threads, environment.network());
-      closer.add(connections::close);
-      calls.connect(connections.peers());
-      if (base.damage() != null) {
-        state.fail(base.damage());
-      }
-      closer.add(clones::close);
-      clones.start(
-          failure -> {
-            state.fail(failure);
-            connections.onClone();
-          },
-          () -> start(connections, environment.listens()));
-
-      closer.add(LeaderAges.start(context, state.ages())::close);
+      control =
+          new ControlPlane(context, base, requests, node, prober, clusterId, protection.standing());
+      transfers = new LeaderTransfers(context, state, requests, node);
+      cluster = control.parts(requests, transfers);
+      collector = new PeerReportCollector(context, prober);
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;
     }
+  }
+
+  private MessageHeader header() {
+    MessageHeader own = clusterId.header(members);
+    return tentative().map(undecided -> undecided.complete(own)).orElse(own);
+  }
+
+  private Optional<Bootstrap> tentative() {
+    return bootstrap.tentative();
+  }
+
+  private @Nullable Peers transport() {
+    MemberConnections opened = connections;
+    return opened == null ? null : opened.peers();
+  }
+
+  /**
+   * Opens the port and starts the member. The caller closes it on failure.
+   *
+   * @param damage what kept the disk or the state from opening; the Raft node then does not start
+   */
+  void start(@Nullable CorruptionException damage) {
+    if (damage == null) {
+      protection.onOpened();
+    }
+    CloneCheck clones = new CloneCheck(context, prober, disk::recordClone, this::onClone);
+    PeerRoutes routes =
+        new PeerRoutes(context, state, requests, control, transfers, base.attributes());
+    MemberConnections opened =
+        new MemberConnections(
+            context,
+            peers,
+            clusterId,
+            new PeerService(members, routes.all()),
+            base.threads(),
+            environment.network());
+    closer.add(opened::close);
+    connections = opened;
+    if (damage != null) {
+      state.fail(damage);
+    }
+    closer.add(clones::close);
+    clones.start(() -> startConnected(opened));
+    closer.add(LeaderAges.start(context, state.ages())::close);
+  }
+
+  private void onClone(StoreException failure) {
+    state.fail(failure);
+    Optional.ofNullable(connections).ifPresent(MemberConnections::onClone);
   }
 
   /** Follows the replicated member table; throws if this member was removed from it. */
@@ -203,24 +233,16 @@ final class MemberAssembly implements AutoCloseable {
           disk.recordVersion(members.table().version());
         };
     record.run();
-    Runnable unused = members.addListener(record);
+    members.addListener(record);
     if (members.isRemoved()) {
       throw new MemberRemovedException(config.self());
     }
     members.otherAddress().ifPresent(known -> OperatorEvents.logMove(log, config, known));
   }
 
-  private RaftStateMachine newStateMachine() {
-    return new RaftStateMachine(
-        state.machine(),
-        leadership,
-        new RaftStateMachine.Executors(threads.completer(), snapshotReads),
-        snapshots.counts(),
-        this::stop);
-  }
-
   /** Stops this member. A divergence is recorded first, so that a restart cannot forget it. */
-  private void stop(StoreException cause) {
+  @Override
+  public void onFailure(StoreException cause) {
     try {
       if (cause instanceof CorruptionException damage && Divergence.isCauseOf(damage)) {
         disk.recordDivergence(damage.finding());
@@ -231,17 +253,19 @@ final class MemberAssembly implements AutoCloseable {
     state.fail(cause);
   }
 
-  private void countApplied(MemberMetrics metrics) {
-    machine.reportTimes(state.timings());
-    machine.whenApplied(
-        (entries, passedOver, bytes) -> {
-          metrics.onApplied(entries);
-          snapshots.count(entries + passedOver, bytes);
-          requests.onApplied();
-        });
+  @Override
+  public void onApplied(long entries, long skipped, long bytes) {
+    metrics.onApplied(entries);
+    snapshots.count(entries + skipped, bytes);
+    requests.onApplied();
   }
 
-  private void start(MemberConnections connections, boolean listens) {
+  @Override
+  public void beforeSnapshotLoad(long index) {
+    protection.beforeSnapshotLoad(index);
+  }
+
+  private void startConnected(MemberConnections connections) {
     // Nothing that can fail may come between starting the node and registering its shutdown.
     NodeStart nodeStart =
         new NodeStart(
@@ -249,22 +273,22 @@ final class MemberAssembly implements AutoCloseable {
             started -> connect(connections, started),
             started -> withdraw(connections, started),
             started -> end(connections, started));
-    closer.add(clusterParts.watch(disk, state)::close);
+    closer.add(control.directory()::close);
     closer.add(nodeStart::close);
     closer.add(this::leave);
     closer.add(this::reject);
-    Runnable unused = clusterParts.health().addListener(snapshots::check);
-    Runnable unusedToo = clusterParts.health().addListener(this::checkSuperseded);
+    control.health().addListener(snapshots::check);
+    control.health().addListener(this::checkSuperseded);
     int incarnation = incarnationOnDisk();
     if (state.serving().failure() != null) {
       standBy(incarnation);
     } else {
-      startOrDecide(incarnation, nodeStart, listens);
+      startOrDecide(incarnation, nodeStart);
     }
     closer.add(
-        new MemberObserver(context, state, clusterParts.health(), snapshots.counts())
-            .begin(threads.calls(), gate::isEnded));
-    clusterParts.start();
+        new MemberObserver(context, state, control.health(), snapshots.counts())
+            .begin(base.threads().calls(), environment.gate()::isEnded));
+    control.start();
     StoreException failure = state.serving().reportedFailure();
     if (failure != null) {
       throw failure;
@@ -278,27 +302,35 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   private void checkSuperseded() {
-    if (!members.isVoter() && state.serving().failure() == null && !cluster.isReady()) {
-      collector.checkSuperseded(state::fail);
+    if (!members.isVoter()
+        && state.serving().failure() == null
+        && !control.health().readiness().state().isReady()) {
+      collector.checkSuperseded(
+          removal -> {
+            if (!base.onObsolete().test(removal)) {
+              state.fail(removal);
+            }
+          });
     }
   }
 
-  private void startOrDecide(int onDisk, NodeStart nodeStart, boolean listens) {
+  private void startOrDecide(int onDisk, NodeStart nodeStart) {
     if (onDisk == 0 && disk.base() != 0 && !members.table().isEmpty()) {
       RestoredMembers.check(members.table(), config.peers().keySet());
     }
     if (hasData() || (onDisk == 0 && bootstrap.beginsAtOnce())) {
+      base.lifecycle().fire(Event.FIND_DATA);
       startAs(Math.max(onDisk, Incarnation.FIRST), nodeStart);
       return;
     }
-    Bootstrap decision = bootstrap.prepare(listens, nodeStart, threads.calls(), state::fail);
+    Bootstrap decision =
+        bootstrap.prepare(environment.listens(), nodeStart, base.threads().calls(), state::fail);
     if (onDisk == 0) {
-      bootstrap.connect(decision);
+
       decision.start();
     } else if (startAs(onDisk, nodeStart)) {
       // Only the node can find out whether the log is empty.
       decision.resume(onDisk);
-      bootstrap.connect(decision);
     }
   }
 
@@ -315,12 +347,12 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   private Optional<String> reasonWithoutLeader() {
-    return others
+    return peers
         .foreignPeers()
         .map(this::withOwnData)
-        .or(context.calls()::rejection)
-        .or(bootstrap::reason)
-        .or(() -> MissingQuorum.explain(members, others, isDamaged()))
+        .or(context::handshakeFailure)
+        .or(() -> tentative().flatMap(Bootstrap::reason))
+        .or(() -> MissingQuorum.explain(members, peers, clusterId.lastIndex(), isDamaged()))
         .or(electionTimeout::slowness);
   }
 
@@ -336,7 +368,9 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   private boolean isDamaged() {
-    return state.serving().failure() instanceof CorruptionException;
+    StoreException failure = state.serving().failure();
+    return failure instanceof CorruptionException
+        || (failure != null && state.serving().isRepairing());
   }
 
   /** Whether the state or a snapshot has more than the cluster's initial state. */
@@ -351,12 +385,12 @@ final class MemberAssembly implements AutoCloseable {
 
   /** See {@link LeaderTracker#needLeaderWithin}. */
   void needLeaderWithin(Duration timeout) {
-    leadership.needLeaderWithin(timeout);
+    context.leadership().needLeaderWithin(timeout);
   }
 
   /** Starts the node without querying peers, if it is still waiting for them. */
   void beginAlone() {
-    bootstrap.beginAlone();
+    tentative().ifPresent(Bootstrap::beginAlone);
   }
 
   private void connect(MemberConnections connections, JRaftNode started) {
@@ -364,15 +398,22 @@ final class MemberAssembly implements AutoCloseable {
     snapshots.counts().onStarted();
     requests.connect(started);
     // A snapshot covers the node's applied index, which the node updates after each batch.
-    started.parts().whenApplied(snapshots::check);
-    RejectedSnapshots.follow(started, snapshotReads, clusterParts::transfer);
+    started.progress().whenApplied(snapshots::check);
+    RejectedSnapshots.follow(started, snapshotReads, control.replication()::transfer);
     node.onStarted(started);
   }
 
   private JRaftNode startNode(MemberConnections connections) {
 
-    RaftRpcClient client = connections.client(electionTimeout);
-    client.reportTimes(state.timings());
+    RaftRpcClient client = connections.client(electionTimeout, state.timings());
+    RaftStateMachine machine =
+        new RaftStateMachine(
+            state.machine(),
+            context.leadership(),
+            new RaftStateMachine.Executors(base.threads().completer(), snapshotReads),
+            snapshots.counts(),
+            state.timings(),
+            this);
     GuardedNode created = requests.newNode(electionTimeout);
     try {
       return JRaftNode.start(
@@ -381,7 +422,11 @@ final class MemberAssembly implements AutoCloseable {
           state.machine().appliedIndex(),
           created,
           new JRaftNode.Environment(
-              disk, gate, client, loaded -> onLoaded(loaded, created, client), node.logListener()));
+              disk,
+              environment.gate(),
+              client,
+              loaded -> onLoaded(loaded, created, client),
+              node.logListener()));
     } catch (CorruptionException e) {
       // The state may have the root cause. The node only reports that it did not start.
       StoreException cause = state.serving().failure();
@@ -412,7 +457,25 @@ final class MemberAssembly implements AutoCloseable {
     return requests;
   }
 
-  ClusterView cluster() {
+  Members members() {
+    return members;
+  }
+
+  ControlPlane control() {
+    return control;
+  }
+
+  Recovery.Survivor survivor() {
+    return new Recovery.Survivor(context, prober, clusterId::lastIndex, isDamaged());
+  }
+
+  Map<Alarm, String> alarms() {
+    Map<Alarm, String> alarms = control.alarms();
+    protection.keptDataAlarm().ifPresent(text -> alarms.put(Alarm.DATA_SET_ASIDE, text));
+    return alarms;
+  }
+
+  ClusterParts cluster() {
     return cluster;
   }
 
@@ -421,7 +484,7 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   boolean isLeading() {
-    return leadership.view().isLeading();
+    return context.leadership().view().isLeading();
   }
 
   CompletableFuture<PeerReports> collectReports() {
@@ -444,15 +507,15 @@ final class MemberAssembly implements AutoCloseable {
 
   /** Prepares a graceful shutdown, while this member still takes part in the cluster. */
   void transferVote() {
-    if (!gate.isEnded() && state.serving().failure() == null) {
-      clusterParts.transferVote();
+    if (!environment.gate().isEnded() && state.serving().failure() == null) {
+      cluster.autopilot().transferVote();
     }
   }
 
   /** Rejects new requests and fails pending ones. */
   void reject() {
-    clusterParts.close();
-    requests.close(state.serving().isRepairing() ? rejection() : new StoreClosedException());
+    control.close();
+    requests.close(state.serving().isSuspended() ? rejection() : new StoreClosedException());
   }
 
   /**
@@ -460,7 +523,7 @@ final class MemberAssembly implements AutoCloseable {
    * that member can only win once the leader lease promises have been released.
    */
   private void leave() {
-    if (!gate.isEnded()) {
+    if (!environment.gate().isEnded()) {
       requests.transfer().prepareAndWait();
     }
   }
@@ -469,7 +532,10 @@ final class MemberAssembly implements AutoCloseable {
   private void onLoaded(NodeProgress loaded, GuardedNode created, RaftRpcClient client) {
     HistoryGuard history =
         new HistoryGuard(
-            () -> AppliedEntry.of(state.store().meta()), loaded, created::currentTerm, this::stop);
+            () -> AppliedEntry.of(state.store().meta()),
+            loaded,
+            created::currentTerm,
+            this::onFailure);
     created.guardHistory(history);
     client.guardHistory(history);
     clusterId.onLoaded(
@@ -487,18 +553,11 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   /** Stops the rest of this member after its state has failed. Any thread; called once. */
-  private void onFailure(StoreException cause) {
+  void halt() {
     requests.fail(rejection());
-    clusterParts.fail(rejection());
+    control.fail(rejection());
     if (!node.isRemoved()) {
-      log.error(
-          state.serving().isRepairing()
-              ? "store suspended for self-repair; intervene only if it does not resume store={} member={}"
-              : "store stopped store={} member={}",
-          members.cluster(),
-          members.self(),
-          cause);
-      Tasks.executeOrRun(threads.calls(), node::fail);
+      Tasks.executeOrRun(base.threads().calls(), node::fail);
     }
   }
 }

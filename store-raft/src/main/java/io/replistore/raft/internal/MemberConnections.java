@@ -1,15 +1,17 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.TimingListener;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.context.MemberAddresses;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
-import io.replistore.raft.internal.rpc.LeaderService;
+import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.rpc.OfferedSnapshots;
+import io.replistore.raft.internal.rpc.PeerService;
 import io.replistore.raft.internal.rpc.RaftRequests;
 import io.replistore.raft.internal.rpc.RaftRpcClient;
 import io.replistore.raft.internal.transport.LocalMember;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** A member's connections to its peers, in both directions. */
 final class MemberConnections implements AutoCloseable {
   private final MemberContext context;
-  private final PeerIdentities others;
+  private final KnownPeers known;
+  private final ClusterIdGuard clusterId;
   private final OfferedSnapshots offers = new OfferedSnapshots();
   private final RaftRequests incoming;
   private final Peers peers;
@@ -38,23 +41,26 @@ final class MemberConnections implements AutoCloseable {
   /**
    * Opens the connections. Raft requests are rejected until the node is connected.
    *
-   * @param handler executes requests from other members
+   * @param service handles the calls of other members
    */
   MemberConnections(
       MemberContext context,
-      PeerIdentities others,
-      PeerRequestHandler handler,
+      KnownPeers known,
+      ClusterIdGuard clusterId,
+      PeerService service,
       RaftThreads threads,
       Network network) {
     this.context = context;
     Members members = context.members();
-    this.others = others;
+    this.known = known;
+    this.clusterId = clusterId;
     incoming =
         new RaftRequests(
             members,
-            new LeaderService(members, handler),
+            service,
             offers,
-            others,
+            known,
+            clusterId,
             new RaftRequests.Executors(threads.raft(), threads.serve(), threads.urgent()));
     RaftStoreConfig config = context.config();
     LocalMember local =
@@ -73,9 +79,9 @@ final class MemberConnections implements AutoCloseable {
   }
 
   /** The RPC client for a Raft node. */
-  RaftRpcClient client(AdaptiveElectionTimeout electionTimeout) {
+  RaftRpcClient client(AdaptiveElectionTimeout electionTimeout, TimingListener timings) {
     return new RaftRpcClient(
-        peers, context, offers, others, electionTimeout, this::isHandledInline);
+        peers, context, offers, known, clusterId, timings, electionTimeout, this::isHandledInline);
   }
 
   private boolean isHandledInline(MemberId from, Object request, Object response) {

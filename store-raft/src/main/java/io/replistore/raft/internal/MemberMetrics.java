@@ -100,6 +100,6 @@ final class MemberMetrics implements StoreEngine.Metrics {
       return StoreMetrics.Log.NONE;
     }
     return new StoreMetrics.Log(
-        running.parts().logEntries(), running.parts().lastIndex(), snapshots.logBytes());
+        running.progress().logEntries(), running.progress().lastIndex(), snapshots.logBytes());
   }
 }

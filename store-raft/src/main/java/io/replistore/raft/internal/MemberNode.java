@@ -1,5 +1,7 @@
 package io.replistore.raft.internal;
 
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.TimingListener.LogStep;
 import io.replistore.api.error.MemberRemovedException;
@@ -11,31 +13,36 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.jraft.TimeoutNow;
-import io.replistore.raft.internal.repair.Repairer;
+import io.replistore.raft.internal.peers.Prober;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A member's Raft node as other components see it: absent until it has started. */
-final class MemberNode implements Supplier<@Nullable JRaftNode> {
+final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
   private static final Logger log = LoggerFactory.getLogger(MemberNode.class);
   private static final long SYNC_POLL_NANOS = 100_000_000;
 
   private final MemberContext context;
   private final LocalState state;
+  private final Predicate<MemberRemovedException> onObsolete;
   private final AtomicBoolean isRemoved = new AtomicBoolean();
   private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
   private final AtomicLong slowestReadNanos = new AtomicLong();
   private volatile @Nullable JRaftNode started;
   private volatile OptionalLong syncBeganNanos = OptionalLong.empty();
 
-  MemberNode(MemberContext context, LocalState state) {
+  /** {@code onObsolete} returns whether the member will repair itself. */
+  MemberNode(
+      MemberContext context, LocalState state, Predicate<MemberRemovedException> onObsolete) {
+    this.onObsolete = onObsolete;
     this.context = context;
     this.state = state;
   }
@@ -81,15 +88,27 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     return running == null ? Role.LEARNER : running.idleRole();
   }
 
-  long committedIndex() {
+  @Override
+  public MemberReport report() {
+    return state.report(
+        role(), new Term(context.leadership().view().term()), committedIndex(), stateIndex());
+  }
+
+  /** Like {@link #appliedIndex}, but also before the node has caught up with the stored state. */
+  long stateIndex() {
+    return Math.max(state.machine().appliedIndex(), appliedIndex());
+  }
+
+  @Override
+  public long committedIndex() {
     JRaftNode running = started;
-    return running == null ? 0 : running.parts().committedIndex();
+    return running == null ? 0 : running.progress().committedIndex();
   }
 
   /** The newest entry that was applied, whether it changes the data or not. */
   long appliedIndex() {
     JRaftNode running = started;
-    return running == null ? 0 : running.parts().appliedIndex();
+    return running == null ? 0 : running.progress().appliedIndex();
   }
 
   /** Starts an election immediately instead of waiting for the election timeout. */
@@ -111,7 +130,8 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
   }
 
   /** Stops this member because it was removed from the cluster. Any thread; idempotent. */
-  void onRemoved() {
+  @Override
+  public void onRemoved() {
     if (isRemoved.compareAndSet(false, true)) {
       Members members = context.members();
       members.onRemoved();
@@ -121,9 +141,9 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
   }
 
   /** Suspends this member for a repair, or else stops it. Any thread; idempotent. */
-  void onReplaced() {
-    state.fail(Repairer.asDamage(removal()));
-    if (!state.serving().isRepairing()) {
+  @Override
+  public void onReplaced() {
+    if (!onObsolete.test(removal())) {
       onRemoved();
     }
   }

@@ -44,7 +44,7 @@ final class MemberObserver {
         new StateNotifier<>(
             new StateNotifier.Source<>(executor, this::check, (reported, now) -> false, isOver),
             lines::check);
-    Runnable unused = health.addListener(notifier::signal);
+    health.addListener(notifier::signal);
     return notifier::close;
   }
 

@@ -1,14 +1,19 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.compaction.QuotaManager;
+import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.engine.state.Host;
+import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StoreThreads;
+import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
@@ -19,12 +24,19 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.disk.DamagedDirectory;
 import io.replistore.raft.internal.jraft.MemberDisk;
-import io.replistore.raft.internal.membership.ForwardingCluster;
+import io.replistore.raft.internal.leader.LeaseClockSwitch;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
+import io.replistore.raft.internal.lifecycle.Lifecycle.Event;
+import io.replistore.raft.internal.membership.ClusterView;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.repair.PeerReports;
-import io.replistore.raft.internal.repair.Repairer;
+import io.replistore.raft.internal.repair.Supervisor;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -34,29 +46,34 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The components that last as long as the application's handle: the local state, the engine and the
- * threads that run application code. A repair replaces the disk and the {@link MemberAssembly}
- * beneath them.
+ * threads that run application code. The {@link Supervisor} replaces the disk and the {@link
+ * MemberAssembly} beneath them.
  */
-final class MemberStore implements Repairer.Member, AutoCloseable {
+final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MemberStore.class);
 
   private final RaftStoreConfig config;
   private final MemberEnvironment environment;
   private final LongFunction<SnapshotCounts> counts;
-  private final boolean repairs;
+  private final boolean survivesDamage;
   private final Closer closer = new Closer();
   private final CloseDeadline deadline;
-  private final ForwardingServices current = new ForwardingServices();
   private final ThreadFailures failures = new ThreadFailures();
+  private final LocalAttributes attributes = new LocalAttributes();
+  private final Lifecycle lifecycle;
   private final StoreThreads threads;
+  private final LeaseClockSwitch leaseClock;
   private final LocalState state;
-  private final ForwardingCluster cluster;
+  private final Supervisor supervisor;
+  private final ClusterView cluster;
   private final ReplicatedStore store;
 
-  // Replaced by the repair thread.
+  // Replaced by the supervisor's thread.
   private volatile MemberDisk disk;
   private volatile RaftThreads raftThreads;
-  private volatile Members members;
+
+  /** Null only until the first one has been created. */
+  private volatile @Nullable MemberAssembly assembly;
 
   /** What kept the disk or the state from opening. */
   private @Nullable CorruptionException damage;
@@ -73,12 +90,13 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       MemberEnvironment environment,
       LongFunction<SnapshotCounts> counts,
       boolean repairs,
+      Optional<Recovery> recovery,
       Runnable onClose) {
     this.config = config;
     this.environment = environment;
     this.counts = counts;
-    this.repairs = repairs;
-    members = Members.of(config);
+    survivesDamage = repairs || recovery.isPresent();
+    lifecycle = new Lifecycle(config.self());
     deadline = new CloseDeadline(threadPrefix(), this::progress);
     try (ThreadFailures.Scope unused = failures.enter()) {
       disk = openDisk();
@@ -87,36 +105,29 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       closer.add(() -> deadline.runInOrder(threads::close));
       raftThreads = newRaftThreads();
       addLimited(() -> raftThreads.close());
+      leaseClock = new LeaseClockSwitch(threads.ticker(), config);
       state = openState();
       closer.add(this::closeState);
-      state.serving().admitThrough(environment.gate()::pass);
+      closer.add(leaseClock::close);
       config.tls().ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
       config
           .tls()
           .flatMap(tls -> tls.outgoing())
           .ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
-      Repairer repairer = new Repairer(config, repairs, state, this);
-      current.set(newParts(damage));
-      addLimited(() -> current.get().close());
-      cluster = new ForwardingCluster(current.get().cluster());
+      supervisor = new Supervisor(config, repairs, recovery.isPresent(), state, lifecycle, this);
+      assembly = newAssembly();
+      addLimited(() -> assembly().close());
+      cluster = new ClusterView(assembly().cluster(), attributes, threads.events());
+      assembly().start(damage);
       closer.add(cluster::close);
-      QuotaManager space =
-          new QuotaManager(
-              config.autoCompaction(),
-              state,
-              current,
-              current,
-              () -> current.get().isLeading(),
-              config.requestTimeout());
-      closer.add(space::close);
-      store = newStore(space, onClose);
-      addLimited(repairer::close);
+      store = newStore(onClose);
+      addLimited(supervisor::close);
       closer.add(failures::close);
       failures.stopBy(state::stopAfterError);
-      repairer.start();
+      supervisor.start(recovery.flatMap(forced -> forced.plan(assembly().survivor())));
     } catch (CorruptionException e) {
       closer.run();
-      throw Repairer.withRemedy(e, config);
+      throw Supervisor.withRemedy(e, config);
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;
@@ -146,7 +157,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       return environment.disks().apply(config);
     } catch (CorruptionException e) {
       DamagedDirectory directory = new DamagedDirectory(config);
-      if (!repairs || !directory.isOfMember()) {
+      if (!survivesDamage || !directory.isOfMember()) {
         throw e;
       }
       damage = e;
@@ -160,12 +171,16 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
     try {
       return newState(disk.openState());
     } catch (CorruptionException e) {
-      if (!repairs) {
-        throw e;
-      }
-      damage = e;
-      return newState(new InMemoryStorage());
+      return newState(standIn(e));
     }
+  }
+
+  private OrderedStorage standIn(CorruptionException found) {
+    if (!survivesDamage) {
+      throw found;
+    }
+    damage = found;
+    return new InMemoryStorage();
   }
 
   private LocalState newState(OrderedStorage storage) {
@@ -176,27 +191,45 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
         MemoryBudget.ofMember(config.memoryBytes()).withCacheBytes(config.cacheBytes()),
         threads.ticker(),
         threads.ofState(),
-        current);
+        leaseClock.listener(),
+        this);
   }
 
-  private MemberAssembly newParts(@Nullable CorruptionException found) {
+  private MemberAssembly newAssembly() {
     return new MemberAssembly(
         config,
         environment,
         counts,
         new MemberAssembly.Base(
-            members, disk, state, raftThreads, threads, current::notifyLeases, found));
+            disk,
+            state,
+            raftThreads,
+            threads,
+            leaseClock,
+            attributes,
+            lifecycle,
+            supervisor::onObsolete));
   }
 
-  private StoreEngine newStore(QuotaManager space, Runnable onClose) {
+  private StoreEngine newStore(Runnable onClose) {
+    ReadBarrier barrier = timeout -> assembly().requests().await(timeout);
+    QuotaManager quota =
+        new QuotaManager(
+            config.autoCompaction(),
+            state,
+            (command, timeout) -> assembly().requests().propose(command, timeout),
+            barrier,
+            () -> assembly().isLeading(),
+            config.requestTimeout());
+    closer.add(quota::close);
     return new StoreEngine(
         state,
         new StoreEngine.Seams(
-            space.writes(),
-            current,
-            current,
+            quota.writes(),
+            barrier,
+            () -> assembly().requests(),
             cluster,
-            current,
+            () -> assembly().metrics(),
             threads.callbacks(),
             threads.dispatch(),
             config.requestTimeout(),
@@ -209,18 +242,56 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
     return store;
   }
 
-  MemberAssembly parts() {
-    return current.get();
+  MemberAssembly assembly() {
+    return Objects.requireNonNull(assembly, "not started");
+  }
+
+  @Override
+  public void admit() {
+    environment.gate().pass();
+  }
+
+  @Override
+  public Duration stalledFor() {
+    return assembly().control().stalledFor();
+  }
+
+  @Override
+  public void onFailure(LocalState failed, StoreException cause) {
+    if (assembly == null) {
+      failed.stop(cause);
+    } else {
+      supervisor.onFailure(cause);
+    }
+  }
+
+  @Override
+  public void onHalted(StoreException cause) {
+    if (assembly != null) {
+      assembly().halt();
+      supervisor.onHalted(cause, assembly().node().isRemoved());
+    }
+  }
+
+  @Override
+  public Map<Alarm, String> alarms() {
+    return assembly().alarms();
+  }
+
+  @Override
+  public DataCheck dataCheck() {
+    return assembly().control().corruptionCheck();
   }
 
   /** Rejects new requests and fails pending ones. */
   void reject() {
     cluster.close();
-    parts().reject();
+    assembly().reject();
   }
 
   @Override
   public List<MemberId> voters() {
+    Members members = assembly().members();
     Stream<MemberId> returning =
         members.table().members().stream().filter(MemberEntry::returning).map(MemberEntry::id);
     return Stream.concat(members.voters().stream(), returning).distinct().toList();
@@ -228,25 +299,45 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
 
   @Override
   public CompletableFuture<PeerReports> collectReports() {
-    return parts().collectReports();
+    return assembly().collectReports();
   }
 
   @Override
   public void restartEmpty(long clusterRevision) {
-    parts().close();
-    raftThreads.close();
+    stopAssembly();
     long revision = state.machine().appliedIndex() == 0 ? 0 : state.store().revision();
+    restart(() -> new DamagedDirectory(config).setAside(revision, clusterRevision));
+  }
+
+  @Override
+  public void reopen(Runnable whileClosed) {
+    stopAssembly();
+    restart(whileClosed);
+  }
+
+  private void stopAssembly() {
+    assembly().close();
+    raftThreads.close();
+  }
+
+  private void restart(Runnable whileClosed) {
     state.restartOn(
         () -> {
           disk.close();
-          new DamagedDirectory(config).setAside(revision, clusterRevision);
-          disk = environment.disks().apply(config);
-          return disk.openState();
+          whileClosed.run();
+          damage = null;
+          disk = openDisk();
+          try {
+            return disk.openState();
+          } catch (CorruptionException e) {
+            return standIn(e);
+          }
         });
-    members = Members.of(config);
+    lifecycle.fire(Event.REOPEN);
     raftThreads = newRaftThreads();
-    current.set(newParts(null));
-    cluster.switchTo(parts().cluster());
+    assembly = newAssembly();
+    cluster.switchTo(assembly().cluster());
+    assembly().start(damage);
   }
 
   @Override
@@ -255,15 +346,16 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       disk.recordReplacement(
           "this data directory is obsolete: the member now uses a newer one. Delete this one, and start it empty only if the other instance is gone");
     } finally {
-      parts().node().onRemoved();
+      assembly().node().onRemoved();
     }
   }
 
   @Override
   public CompletableFuture<Void> catchUp() {
+    Members members = assembly().members();
     return members.table().isEmpty() || members.present().isEmpty()
         ? CompletableFuture.failedFuture(new UnavailableException("not readmitted yet"))
-        : current.await(config.requestTimeout());
+        : assembly().requests().await(config.requestTimeout());
   }
 
   private void closeState() {
@@ -284,10 +376,11 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       deadline.begin();
     }
     try {
-      deadline.runLimited(() -> parts().transferVote());
+      deadline.runLimited(() -> assembly().transferVote());
     } finally {
       threads.beginClosing();
       closer.run();
+      lifecycle.fire(Event.CLOSE);
     }
     if (!deadline.end()) {
       log.error(

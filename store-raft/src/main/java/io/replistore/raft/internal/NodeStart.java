@@ -18,7 +18,7 @@ final class NodeStart implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Creates the starter.
+   * A starter that has not run yet.
    *
    * @param start starts the node
    * @param onStarted wires the node to the other components

@@ -3,10 +3,10 @@ package io.replistore.raft.internal;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.wire.ClusterId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,10 +35,11 @@ public final class RaftMember {
       RaftStoreConfig config,
       MemberEnvironment environment,
       LongFunction<SnapshotCounts> counts,
-      boolean repairs) {
+      boolean repairs,
+      Optional<Recovery> recovery) {
     this.config = config;
     gate = environment.gate();
-    member = new MemberStore(config, environment, counts, repairs, this::close);
+    member = new MemberStore(config, environment, counts, repairs, recovery, this::close);
   }
 
   /**
@@ -47,12 +48,14 @@ public final class RaftMember {
    *
    * @param alsoBind finds addresses to listen on in addition to the configured ones
    */
-  public static ReplicatedStore openStore(RaftStoreConfig config, Supplier<List<String>> alsoBind) {
+  public static ReplicatedStore openStore(
+      RaftStoreConfig config, Supplier<List<String>> alsoBind, Optional<Recovery> recovery) {
     return open(
             config,
             MemberEnvironment.real(config, alsoBind),
             SnapshotCounts::new,
-            config.selfRepair())
+            config.selfRepair(),
+            recovery)
         .store();
   }
 
@@ -68,16 +71,17 @@ public final class RaftMember {
    */
   static RaftMember open(
       RaftStoreConfig config, MemberEnvironment environment, LongFunction<SnapshotCounts> counts) {
-    return open(config, environment, counts, false);
+    return open(config, environment, counts, false, Optional.empty());
   }
 
   private static RaftMember open(
       RaftStoreConfig config,
       MemberEnvironment environment,
       LongFunction<SnapshotCounts> counts,
-      boolean repairs) {
+      boolean repairs,
+      Optional<Recovery> recovery) {
     long begin = System.nanoTime();
-    RaftMember member = newMember(config, environment, counts, repairs);
+    RaftMember member = newMember(config, environment, counts, repairs, recovery);
     log.info(
         "store opened store={} member={} millis={}",
         config.clusterName(),
@@ -94,9 +98,10 @@ public final class RaftMember {
       RaftStoreConfig config,
       MemberEnvironment environment,
       LongFunction<SnapshotCounts> counts,
-      boolean repairs) {
+      boolean repairs,
+      Optional<Recovery> recovery) {
     try {
-      return new RaftMember(config, environment, counts, repairs);
+      return new RaftMember(config, environment, counts, repairs, recovery);
     } catch (RuntimeException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw new UnavailableException("interrupted while opening", e);
@@ -112,7 +117,7 @@ public final class RaftMember {
 
   /** Its Raft node, for tests. */
   MemberNode node() {
-    return member.parts().node();
+    return member.assembly().node();
   }
 
   /**
@@ -122,13 +127,13 @@ public final class RaftMember {
    * @return the last entry
    */
   public LastEntry applyAll() {
-    member.parts().beginAlone();
+    member.assembly().beginAlone();
     awaitUnlessStopped(() -> node().whenStarted().isDone());
-    NodeProgress nodeParts = node().whenStarted().join().parts();
-    nodeParts.commitAll();
-    long last = nodeParts.lastIndex();
-    awaitUnlessStopped(() -> nodeParts.appliedIndex() >= last);
-    return new LastEntry(nodeParts.termOf(last), last);
+    NodeProgress progress = node().whenStarted().join().progress();
+    progress.commitAll();
+    long last = progress.lastIndex();
+    awaitUnlessStopped(() -> progress.appliedIndex() >= last);
+    return new LastEntry(progress.termOf(last), last);
   }
 
   /** Waits for {@code condition}; throws the member's failure if it stops first. */
@@ -141,7 +146,7 @@ public final class RaftMember {
 
   /** The cluster ID of this member's data, formatted for display; empty if it has none. */
   public Optional<String> clusterId() {
-    long id = member.parts().clusterId();
+    long id = member.assembly().clusterId();
     return id == 0 ? Optional.empty() : Optional.of(ClusterId.text(id));
   }
 
@@ -150,7 +155,7 @@ public final class RaftMember {
 
   /** Ends the wait for unreachable initial members, as a request that needs a leader does. */
   public void needLeader() {
-    member.parts().needLeaderWithin(Duration.ZERO);
+    member.assembly().needLeaderWithin(Duration.ZERO);
   }
 
   public boolean isClosed() {
@@ -159,7 +164,7 @@ public final class RaftMember {
 
   /** Bootstraps without waiting for the other initial members, if this one has no data. */
   public void beginAlone() {
-    member.parts().beginAlone();
+    member.assembly().beginAlone();
   }
 
   /**
@@ -175,7 +180,7 @@ public final class RaftMember {
             .map(voter -> voter.node().whenStarted())
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture<Void> unused =
-        CompletableFuture.allOf(started).thenRun(member.parts().node()::campaign);
+        CompletableFuture.allOf(started).thenRun(member.assembly().node()::campaign);
   }
 
   /**

@@ -34,6 +34,7 @@ final class RaftThreads implements AutoCloseable {
   private final Executor serve;
   private final Executor urgent;
   private final ExecutorService snapshots;
+  private final Executor control;
 
   /** Creates the pools, whose threads pass {@code gate} before each task. Owns {@code ticker}. */
   RaftThreads(String prefix, ScopedTicker ticker, PauseGate gate) {
@@ -44,6 +45,7 @@ final class RaftThreads implements AutoCloseable {
     serve = rejecting(pool(prefix + "serve", 4, gate));
     urgent = rejecting(pool(prefix + "urgent", 2, gate));
     snapshots = pool(prefix + "snapshot", 2, gate);
+    control = pool(prefix + "control", 1, gate);
   }
 
   private ExecutorService pool(String name, int size, PauseGate gate) {
@@ -108,6 +110,11 @@ final class RaftThreads implements AutoCloseable {
   /** Handles requests that other members forward for their applications. */
   Executor serve() {
     return serve;
+  }
+
+  /** Runs the control loop. */
+  Executor control() {
+    return control;
   }
 
   /** Starts snapshots and reads their files, which may take minutes. */

@@ -6,12 +6,12 @@ import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
-import io.replistore.raft.internal.context.LeaderCalls;
+import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.jraft.JRaftNode;
-import io.replistore.raft.internal.membership.autopilot.AutopilotView;
+import io.replistore.raft.internal.membership.AutopilotView;
 import io.replistore.raft.internal.membership.autopilot.SettingsReporter;
 import io.replistore.raft.internal.membership.health.Readiness;
+import io.replistore.raft.internal.peers.KnownPeers;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 record ReadinessSources(
     LocalState state,
     MemberNode node,
-    PeerIdentities others,
-    LeaderCalls calls,
+    KnownPeers peers,
+    MemberContext context,
     SettingsReporter reporter,
     AutopilotView autopilot)
     implements Readiness.Sources {
@@ -36,6 +36,11 @@ record ReadinessSources(
   }
 
   @Override
+  public boolean isSuspended() {
+    return state.serving().isSuspended();
+  }
+
+  @Override
   public Set<Alarm> alarms() {
     return state.alarms();
   }
@@ -47,13 +52,13 @@ record ReadinessSources(
 
   @Override
   public long appliedIndex() {
-    return Math.max(state.machine().appliedIndex(), node.appliedIndex());
+    return node.stateIndex();
   }
 
   @Override
   public long lastIndex() {
     JRaftNode running = node.get();
-    return running == null ? 0 : running.parts().lastIndex();
+    return running == null ? 0 : running.progress().lastIndex();
   }
 
   @Override
@@ -63,12 +68,12 @@ record ReadinessSources(
 
   @Override
   public Set<MemberId> withData() {
-    return others.withData();
+    return peers.withData();
   }
 
   @Override
   public boolean isRejected() {
-    return others.foreignPeers().or(calls::rejection).isPresent();
+    return peers.foreignPeers().or(context::handshakeFailure).isPresent();
   }
 
   @Override

@@ -60,17 +60,17 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
   private final CommitAnnouncer announcer;
 
   /**
-   * Creates the components.
+   * Requests wait until a node is connected.
    *
    * @param completer completes the futures of requests
-   * @param patient may block on the Raft node's lock
+   * @param blocking may block on the Raft node's lock
    */
   RequestServices(
       MemberContext context,
       LocalState state,
       LeaseClockSwitch leaseClock,
       Executor completer,
-      Executor patient) {
+      Executor blocking) {
     RaftStoreConfig config = context.config();
     leadership = context.leadership();
     MemberClock timing = context.timing();
@@ -78,7 +78,7 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
     port =
         new JRaftPort(
             completer,
-            patient,
+            blocking,
             MemoryBudget.ofMember(config.memoryBytes()).bytes(Row.UNAPPLIED_LOG));
     proposer =
         new RaftProposer(
@@ -86,7 +86,7 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
             port,
             state.machine()::appliedIndex,
             new ReadYourWrites(state.self(), state.gate(), timing.ticker()));
-    leaseClock.connect(state, leadership, proposer);
+
     readLease =
         new LeaderLease(
             leadership, port, timing.ticker(), config.electionTimeout(), config.leaderLeaseReads());

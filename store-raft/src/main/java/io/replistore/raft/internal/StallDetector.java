@@ -25,7 +25,7 @@ final class StallDetector {
   private record Lag(long applied, long nanos) {}
 
   /**
-   * Creates the detector.
+   * A detector that reads {@code node}.
    *
    * @param appliedElsewhere the highest applied index that another member reports
    */

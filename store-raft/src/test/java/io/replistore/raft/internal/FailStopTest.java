@@ -63,7 +63,7 @@ class FailStopTest {
   @Test
   void put_noMemoryToAppendIt_memberStops() {
     RaftMember member = open();
-    member.node().get().parts().log().addLastLogIndexListener(this::allocate);
+    member.node().get().progress().log().addLastLogIndexListener(this::allocate);
 
     assertStopsWithNextPut(member);
   }
@@ -71,7 +71,7 @@ class FailStopTest {
   @Test
   void put_noMemoryToReportThatItIsApplied_memberStops() {
     RaftMember member = open();
-    member.node().get().parts().applier().addLastAppliedLogIndexListener(this::allocate);
+    member.node().get().progress().applier().addLastAppliedLogIndexListener(this::allocate);
 
     assertStopsWithNextPut(member);
   }
@@ -162,21 +162,21 @@ class FailStopTest {
   void put_noMemoryToCountWhoHasIt_anotherMemberLeads() {
     try (ChangingCluster cluster = ChangingCluster.calm(directory, "a", "b", "c")) {
       String former = cluster.leader();
-      NodeProgress parts = cluster.member(former).node().get().parts();
+      NodeProgress progress = cluster.member(former).node().get().progress();
       cluster.member(former).store().kv().put("k", "v");
-      BallotBoxOptions options = parts.ballots().options();
-      options.setLastCommittedIndex(parts.committedIndex());
+      BallotBoxOptions options = progress.ballots().options();
+      options.setLastCommittedIndex(progress.committedIndex());
       options.setWaiter(
           Proxies.of(
               FSMCaller.class,
-              parts.applier(),
+              progress.applier(),
               (method, args) -> {
                 if (method.getName().equals("onCommitted") && !isWriter()) {
                   allocate((Long) args[0]);
                 }
-                return Proxies.call(parts.applier(), method, args);
+                return Proxies.call(progress.applier(), method, args);
               }));
-      assertThat(parts.ballots().init(options)).isTrue();
+      assertThat(progress.ballots().init(options)).isTrue();
 
       isExhausted.set(true);
       ReplicatedStore leader = cluster.member(former).store();

@@ -155,8 +155,8 @@ class FailedLogTest {
   }
 
   private static AppendEntriesRequest entryOfAnotherLeader(JRaftNode node) {
-    long last = node.parts().lastIndex();
-    long term = node.parts().termOf(last);
+    long last = node.progress().lastIndex();
+    long term = node.progress().termOf(last);
     ByteString data = ByteString.copyFromUtf8("entry");
     return AppendEntriesRequest.newBuilder()
         .setGroupId("failed-log")

@@ -51,7 +51,7 @@ class FullApplyQueueTest {
     private volatile CompletableFuture<Void> filling = CompletableFuture.completedFuture(null);
 
     Filler(RaftMember member, Runnable whenFull) {
-      this.applier = member.node().get().parts().applier();
+      this.applier = member.node().get().progress().applier();
       this.whenFull = whenFull;
     }
 

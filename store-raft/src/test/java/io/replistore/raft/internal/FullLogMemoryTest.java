@@ -75,6 +75,6 @@ class FullLogMemoryTest {
   }
 
   private LogManager log(String member) {
-    return cluster.member(member).node().get().parts().log();
+    return cluster.member(member).node().get().progress().log();
   }
 }

@@ -49,7 +49,7 @@ class InlineAppendTest {
     store = member.store();
     store.kv().put("k", "first");
     node = member.node().get();
-    node.parts()
+    node.progress()
         .log()
         .addLastLogIndexListener(index -> appenders.add(Thread.currentThread().getName()));
   }
@@ -116,7 +116,7 @@ class InlineAppendTest {
   /** The entry was counted, but would never be written. */
   @Test
   void put_noMemoryToAppendIt_memberStops() {
-    node.parts()
+    node.progress()
         .log()
         .addLastLogIndexListener(
             index -> {

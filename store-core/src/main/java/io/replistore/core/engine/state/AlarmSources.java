@@ -13,25 +13,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The conditions behind a member's alarms. They are evaluated on each query and must not block. */
 public final class AlarmSources {
+  private final Host host;
   private final ServingState serving;
   private final QuotaAlarm quota;
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs;
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
-  private final Map<Alarm, Supplier<String>> explanations = new ConcurrentHashMap<>();
-  private volatile DataCheck dataCheck = DataCheck.NONE;
 
   AlarmSources(
+      Host host,
       ServingState serving,
       QuotaAlarm quota,
       CertificateMonitor certificates,
       RejectedConfigs rejectedConfigs) {
+    this.host = host;
     this.serving = serving;
     this.quota = quota;
     this.certificates = certificates;
@@ -43,15 +43,10 @@ public final class AlarmSources {
     conditions.put(alarm, condition);
   }
 
-  /** Sets the text that local health adds while {@code alarm} is raised. It may be empty. */
-  public void explain(Alarm alarm, Supplier<String> explanation) {
-    explanations.put(alarm, explanation);
-  }
-
   /** {@code health} with the explanations of {@code alarms} added to its reason. */
   public LocalHealth explained(LocalHealth health, Set<Alarm> alarms) {
-    Stream<String> added =
-        alarms.stream().sorted().map(alarm -> explanations.getOrDefault(alarm, () -> "").get());
+    Map<Alarm, String> texts = host.alarms();
+    Stream<String> added = alarms.stream().sorted().map(alarm -> texts.getOrDefault(alarm, ""));
     String reason =
         Stream.concat(Stream.of(health.reason()), added)
             .filter(text -> !text.isEmpty())
@@ -59,19 +54,15 @@ public final class AlarmSources {
     return new LocalHealth(health.state(), health.ready(), health.healthy(), reason);
   }
 
-  /** Sets the check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */
-  public void checkDataWith(DataCheck check) {
-    dataCheck = check;
-  }
-
   public DataCheck dataCheck() {
-    return dataCheck;
+    return host.dataCheck();
   }
 
   Set<Alarm> raised(StoreMeta meta, MemberTable table) {
     Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
     alarms.addAll(certificates.alarms());
-    if (serving.isRepairing() || dataCheck.isDisputed()) {
+    alarms.addAll(host.alarms().keySet());
+    if (serving.isRepairing() || dataCheck().isDisputed()) {
       alarms.add(Alarm.CORRUPT);
     }
     if (!rejectedConfigs.byPrefix().isEmpty()) {

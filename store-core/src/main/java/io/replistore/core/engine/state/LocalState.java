@@ -7,7 +7,6 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -40,7 +39,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -54,7 +52,8 @@ public final class LocalState implements AutoCloseable {
   private final MemoryBudget memory;
   private final ResponseBudget responses;
   private final StateThreads threads;
-  private final ServingState serving = new ServingState(ThreadFailures.current());
+  private final Host host;
+  private final ServingState serving;
   private final MvccStore store;
   private final LeaseTable leases;
   private final Compactor compactor;
@@ -72,8 +71,6 @@ public final class LocalState implements AutoCloseable {
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
   private final AlarmSources alarmSources;
   private final AtomicBoolean hasEnded = new AtomicBoolean();
-  private volatile Consumer<StoreException> whenFailed = cause -> {};
-  private volatile Consumer<StoreException> failureHandler = this::stop;
 
   /** Whether {@link #stop} has run to its end. */
   private volatile boolean hasStopped;
@@ -94,7 +91,8 @@ public final class LocalState implements AutoCloseable {
         MemoryBudget.onHeap().withCacheBytes(cacheBytes),
         ticker,
         threads,
-        leaseListener);
+        leaseListener,
+        Host.NONE);
   }
 
   /**
@@ -108,7 +106,10 @@ public final class LocalState implements AutoCloseable {
       MemoryBudget memory,
       Ticker ticker,
       StateThreads threads,
-      LeaseListener leaseListener) {
+      LeaseListener leaseListener,
+      Host host) {
+    this.host = host;
+    this.serving = new ServingState(host, ThreadFailures.current());
     this.self = self;
     this.limits = limits;
     this.memory = memory;
@@ -119,7 +120,7 @@ public final class LocalState implements AutoCloseable {
     this.timings = new LatencyRecorder(ticker);
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
-    this.alarmSources = new AlarmSources(serving, quotaAlarm, certificates, rejectedConfigs);
+    this.alarmSources = new AlarmSources(host, serving, quotaAlarm, certificates, rejectedConfigs);
     Commits commits = new Commits();
     this.store = openStore(storage, commits, memory.cacheBytes());
     try {
@@ -375,21 +376,16 @@ public final class LocalState implements AutoCloseable {
     return serving.read(store, reader);
   }
 
-  /** Reports a failure of this member. Only the first one counts. By default, it stops. */
+  /** Reports a failure of this member. Only the first one counts. */
   public void fail(StoreException cause) {
-    failureHandler.accept(cause);
-  }
-
-  /** Lets {@code handler} choose between {@link #stop} and {@link #suspend} for each failure. */
-  public void handleFailuresBy(Consumer<StoreException> handler) {
-    failureHandler = handler;
+    host.onFailure(this, cause);
   }
 
   /** Stops serving: all watchers end with {@code cause}, and every later request fails with it. */
   public void stop(StoreException cause) {
     if (serving.stop(cause)) {
       abort(cause);
-      whenFailed.accept(cause);
+      host.onHalted(cause);
       hasStopped = true;
     }
   }
@@ -401,7 +397,7 @@ public final class LocalState implements AutoCloseable {
       serving.abort(cause);
       StoreException first = Objects.requireNonNullElse(serving.failure(), cause);
       abort(first);
-      whenFailed.accept(first);
+      host.onHalted(first);
     }
   }
 
@@ -413,20 +409,20 @@ public final class LocalState implements AutoCloseable {
   }
 
   /** Stops serving until {@link #resume}. Returns false if this member had already failed. */
-  public boolean suspend(CorruptionException damage) {
-    if (!serving.suspend(damage)) {
+  public boolean suspend(ServingState.Suspension kind, StoreException cause) {
+    if (!serving.suspend(kind, cause)) {
       return false;
     }
     hub.invalidate();
-    whenFailed.accept(damage);
+    host.onHalted(cause);
     return true;
   }
 
-  /** Closes the damaged storage, then continues on {@code empty}. Apply must have stopped. */
-  public void restartOn(Supplier<OrderedStorage> empty) {
+  /** Closes the storage, then continues on {@code opened}. Apply must have stopped. */
+  public void restartOn(Supplier<OrderedStorage> opened) {
     // While the files are moved, status and metrics must still find a storage.
     machine.reloadAfter(() -> store.replaceStorage(new InMemoryStorage()));
-    OrderedStorage next = empty.get();
+    OrderedStorage next = opened.get();
     machine.reloadAfter(() -> store.replaceStorage(next));
     hub.rewind();
     gate.reached(store.revision());
@@ -438,14 +434,6 @@ public final class LocalState implements AutoCloseable {
     long revision = store.revision();
     ages().limitTo(revision);
     return hub.releaseHeld(() -> serving.resume(revision));
-  }
-
-  /**
-   * Calls {@code listener} with the failure that stops or suspends this member, on whichever thread
-   * detects it. An earlier failure is not reported.
-   */
-  public void whenFailed(Consumer<StoreException> listener) {
-    whenFailed = listener;
   }
 
   /**

@@ -10,56 +10,58 @@ import io.replistore.core.util.ThreadFailures;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a member serves requests. Once it has stopped, it never does again. During a repair,
- * requests are rejected as unavailable:
+ * The gate for a member's requests. Once it has stopped, it never serves again. While it is
+ * suspended, requests are rejected as unavailable:
  *
  * <pre>
- * serving -- suspend --&gt; damaged -- restart --&gt; catching up -- resume --&gt; serving
+ * serving -- suspend --&gt; halted -- restart --&gt; catching up -- resume --&gt; serving
  * </pre>
  */
 public final class ServingState {
+  private final Host host;
   private final ThreadFailures threads;
 
   // All written under this object's lock.
   private volatile @Nullable StoreException failure;
-  private volatile @Nullable UnavailableException repair;
-  private volatile boolean isRepairOverdue;
+  private volatile @Nullable UnavailableException suspension;
+  private volatile boolean isRepairing;
+  private volatile boolean isFailureReported;
 
-  /** Older revisions were only passed through while a repair replayed the log. */
+  /** Older revisions were only passed through while the log was replayed. */
   private volatile long readableFrom;
 
   private volatile long repairs;
   private volatile long epoch;
-  private volatile Runnable gate = () -> {};
-  private volatile Supplier<Duration> stall = () -> Duration.ZERO;
 
-  ServingState(ThreadFailures threads) {
+  /** Why a member is suspended. */
+  public enum Suspension {
+    /** Its data is replaced with a copy. The failure is only reported if that is overdue. */
+    REPAIR("this member is replacing its damaged data; retry, or use another member"),
+    /** It keeps its data, and opens it again. */
+    REOPEN("this member has stopped and will reopen its data; retry, or use another member");
+
+    private final String rejection;
+
+    Suspension(String rejection) {
+      this.rejection = rejection;
+    }
+  }
+
+  ServingState(Host host, ThreadFailures threads) {
+    this.host = host;
     this.threads = threads;
-  }
-
-  /**
-   * Sets a gate that every request calls first, on the thread of its caller. Tests use a gate that
-   * blocks to pause the member.
-   */
-  public void admitThrough(Runnable changed) {
-    gate = changed;
-  }
-
-  public void measureStallsBy(Supplier<Duration> changed) {
-    stall = changed;
   }
 
   /** How long this member has been unable to apply writes; zero if it can. Does not block. */
   public Duration stalledFor() {
-    return stall.get();
+    return host.stalledFor();
   }
 
   public void admit() {
-    gate.run();
+    host.admit();
   }
 
   /** A copy, for the caller, of the failure that stopped replication; null if it is running. */
@@ -82,7 +84,7 @@ public final class ServingState {
   /** As {@link #failure}, but null while a repair is expected to end it. */
   public @Nullable StoreException reportedFailure() {
     StoreException cause = failure();
-    return repair == null || isRepairOverdue || threads.first() != null ? cause : null;
+    return suspension == null || isFailureReported || threads.first() != null ? cause : null;
   }
 
   /** Rejects all later requests with {@code cause}. Returns false if already stopped or damaged. */
@@ -94,55 +96,62 @@ public final class ServingState {
     return true;
   }
 
-  /** Like {@link #stop}, but also ends a repair that has not begun. */
+  /** Like {@link #stop}, but also ends a suspension. */
   synchronized void abort(StoreException cause) {
-    if (failure == null || repair != null) {
+    if (failure == null || suspension != null) {
       failure = cause;
-      repair = null;
+      suspension = null;
+      isRepairing = false;
     }
   }
 
-  /** Rejects requests until {@link #resume}. Returns false if already stopped or damaged. */
-  synchronized boolean suspend(CorruptionException damage) {
+  /** Rejects requests until {@link #resume}. Returns false if already stopped or halted. */
+  synchronized boolean suspend(Suspension kind, StoreException cause) {
     if (failure != null) {
       return false;
     }
     readableFrom = Long.MAX_VALUE;
     epoch = epoch + 1;
-    repair =
-        new UnavailableException(
-            "this member is replacing its damaged data; retry, or use another member", damage);
-    failure = damage;
+    isRepairing = isRepairing || kind == Suspension.REPAIR;
+    isFailureReported = kind == Suspension.REOPEN;
+    suspension = new UnavailableException(kind.rejection, cause);
+    failure = cause;
     return true;
   }
 
   /** Reports the damage as a failure, because its repair cannot begin. */
   public synchronized void onRepairOverdue() {
-    isRepairOverdue = true;
+    isFailureReported = true;
   }
 
-  /** Lets replication start again on empty storage. */
+  /** Lets replication start again. */
   synchronized void restart() {
-    if (repair != null) {
+    if (suspension != null) {
       failure = null;
-      isRepairOverdue = false;
+      isFailureReported = false;
     }
   }
 
-  /** Ends the repair at {@code revision}. Returns false if the member has failed again. */
+  /** Ends the suspension at {@code revision}. Returns false if the member has failed again. */
   synchronized boolean resume(long revision) {
-    if (failure != null || repair == null) {
+    if (failure != null || suspension == null) {
       return false;
     }
-    repairs = repairs + 1;
+    repairs = repairs + (isRepairing ? 1 : 0);
+    isRepairing = false;
     readableFrom = revision;
-    repair = null;
+    suspension = null;
     return true;
   }
 
   /** Whether a repair is pending or in progress. */
   public boolean isRepairing() {
-    return repair != null;
+    return isRepairing;
+  }
+
+  /** Whether requests are rejected until the member has restarted and caught up. */
+  public boolean isSuspended() {
+    return suspension != null;
   }
 
   public long repairs() {
@@ -150,7 +159,7 @@ public final class ServingState {
   }
 
   /**
-   * Increases when a repair begins. The discarded data may have differed from the cluster's, so
+   * Increases with each suspension. The discarded data may have differed from the cluster's, so
    * revisions of different epochs must not be compared: the new data can have a lower revision, or
    * other content at the same one.
    */
@@ -161,7 +170,7 @@ public final class ServingState {
   /** Why requests are rejected; null if they are served. */
   public @Nullable StoreException reason() {
     StoreException cause = cause();
-    StoreException temporary = repair;
+    StoreException temporary = suspension;
     StoreException reason = temporary == null ? cause : temporary;
     return reason == null ? null : Rethrown.here(reason);
   }
@@ -185,7 +194,7 @@ public final class ServingState {
     admit();
     StoreException cause;
     synchronized (this) {
-      cause = repair == null ? cause() : null;
+      cause = suspension == null ? cause() : null;
     }
     if (cause != null) {
       throw Rethrown.here(cause);

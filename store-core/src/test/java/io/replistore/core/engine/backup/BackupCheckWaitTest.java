@@ -2,6 +2,7 @@ package io.replistore.core.engine.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.StoreLimits;
 import io.replistore.api.Term;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.cluster.Role;
@@ -9,6 +10,7 @@ import io.replistore.core.BackupFolder;
 import io.replistore.core.engine.TestState;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.health.DataCheck;
 import io.replistore.core.recipes.Proxies;
@@ -30,7 +32,17 @@ class BackupCheckWaitTest {
 
   @TempDir Path directory;
   private final ManualTicker clock = new ManualTicker();
-  private final LocalState state = TestState.open(new InMemoryStorage(), clock);
+  private final LocalState state =
+      TestState.open(
+          new InMemoryStorage(),
+          clock,
+          StoreLimits.DEFAULT,
+          new Host() {
+            @Override
+            public DataCheck dataCheck() {
+              return new EndlessCheck();
+            }
+          });
   private int checks;
 
   private final class EndlessCheck implements DataCheck {
@@ -57,7 +69,7 @@ class BackupCheckWaitTest {
         Proxies.of(ClusterState.class, null, (method, args) -> values.get(method.getName()));
     LocalReader reader =
         new LocalReader(state, timeout -> CompletableFuture.completedFuture(null), leader, SECOND);
-    state.alarmSources().checkDataWith(new EndlessCheck());
+
     BackupCreator creator = new BackupCreator(state, reader, leader, SECOND);
     BackupSchedule schedule = BackupSchedule.DEFAULT.every(EVERY);
     new BackupJob(creator, leader, clock, folder, schedule, Runnable::run, () -> {}).start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
@@ -63,18 +64,16 @@ class LocalStateTest {
   }
 
   @Test
-  void admitThrough_closedGate_holdsRequestsBack() throws InterruptedException {
-    try (LocalState state = open()) {
-      CountDownLatch arrived = new CountDownLatch(1);
-      CountDownLatch open = new CountDownLatch(1);
+  void check_hostBlocks_holdsRequestsBack() throws InterruptedException {
+    CountDownLatch arrived = new CountDownLatch(1);
+    CountDownLatch open = new CountDownLatch(1);
+    Runnable gate =
+        () -> {
+          arrived.countDown();
+          awaitQuietly(open);
+        };
+    try (LocalState state = TestState.gatedBy(StoreLimits.DEFAULT, gate)) {
       AtomicInteger served = new AtomicInteger();
-      state
-          .serving()
-          .admitThrough(
-              () -> {
-                arrived.countDown();
-                awaitQuietly(open);
-              });
       Thread caller =
           new Thread(
               () -> {

@@ -39,7 +39,7 @@ public final class InvariantHooks {
     private @Nullable GuardedNode node;
     private long firstUnsyncedIndex = Long.MAX_VALUE;
     private int unsyncedEntries;
-    private @Nullable Object failedRepairer;
+    private @Nullable Object failedSupervisor;
 
     /** The path of each data directory that the process has opened. */
     private final IdentityHashMap<Object, Path> directories = new IdentityHashMap<>();
@@ -185,13 +185,13 @@ public final class InvariantHooks {
   }
 
   /** Only the first failure counts; the member ignores those that follow from it. */
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.repair.Repairer")
-  public static void onFailure(Object repairer, StoreException cause) {
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.repair.Supervisor")
+  public static void onFailure(Object supervisor, StoreException cause) {
     Member member = member();
-    if (member == null || member.failedRepairer == repairer) {
+    if (member == null || member.failedSupervisor == supervisor) {
       return;
     }
-    member.failedRepairer = repairer;
+    member.failedSupervisor = supervisor;
     if (cause instanceof CorruptionException) {
       damageReported(cause);
     } else if (!World.current().excusesDamage(drive()) && drive().failedWrites() == 0) {

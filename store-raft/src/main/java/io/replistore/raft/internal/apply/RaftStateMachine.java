@@ -20,6 +20,7 @@ import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.snapshot.SnapshotReads;
 import io.replistore.raft.internal.snapshot.SnapshotTransfers;
 import io.replistore.raft.internal.wire.CommandCodec;
+import io.replistore.raft.internal.wire.MalformedMessageException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Iterator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
@@ -38,8 +39,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,9 +66,8 @@ public final class RaftStateMachine extends StateMachineAdapter {
   private final LeaderTracker leadership;
   private final Executors executors;
   private final SnapshotTransfers snapshots;
-  private final Consumer<StoreException> onFailure;
-  private volatile AppliedListener whenApplied = (entries, passedOver, bytes) -> {};
-  private volatile TimingListener timings = new TimingListener() {};
+  private final Listener listener;
+  private final TimingListener timings;
 
   // The current batch; apply thread only.
   private final List<LogEntry> entries = new ArrayList<>();
@@ -97,53 +95,42 @@ public final class RaftStateMachine extends StateMachineAdapter {
    */
   public record Executors(Executor completer, SnapshotReads snapshots) {}
 
-  /**
-   * Wraps {@code machine}.
-   *
-   * @param snapshotCounts counts snapshots
-   * @param onFailure is called on the apply thread with a failure after which this member cannot
-   *     continue
-   */
+  /** Called on the apply thread. */
+  public interface Listener {
+    /** This member cannot continue. */
+    void onFailure(StoreException cause);
+
+    /**
+     * Called after each batch. Must not block.
+     *
+     * @param skipped how many more entries had been applied before
+     * @param bytes the size of both together
+     */
+    default void onApplied(long entries, long skipped, long bytes) {}
+
+    /** The snapshot that ends at {@code index} is about to replace the data. */
+    default void beforeSnapshotLoad(long index) {}
+  }
+
   public RaftStateMachine(
       StateMachine machine,
       LeaderTracker leadership,
       Executors executors,
       SnapshotCounts snapshotCounts,
-      Consumer<StoreException> onFailure) {
+      TimingListener timings,
+      Listener listener) {
     this.machine = machine;
     this.leadership = leadership;
     this.executors = executors;
     this.snapshots =
-        new SnapshotTransfers(machine, executors.snapshots(), snapshotCounts, this::fail);
-    this.onFailure = onFailure;
-  }
-
-  /** Is called on the apply thread after entries were applied. */
-  @FunctionalInterface
-  public interface AppliedListener {
-    /**
-     * Must be fast and must not block.
-     *
-     * @param entries how many entries were applied
-     * @param passedOver how many entries were skipped, because they had been applied before
-     * @param bytes the size of both together
-     */
-    void onApplied(long entries, long passedOver, long bytes);
-  }
-
-  /** Sets the listener that is called after each batch. Must be called before the node starts. */
-  public void whenApplied(AppliedListener listener) {
-    whenApplied = listener;
-  }
-
-  /** See {@link SnapshotTransfers#beforeLoad}. Must be called before the node starts. */
-  public void beforeSnapshotLoad(LongConsumer listener) {
-    snapshots.beforeLoad(listener);
-  }
-
-  /** Sets the listener for latency measurements. Must be called before the node starts. */
-  public void reportTimes(TimingListener listener) {
-    timings = listener;
+        new SnapshotTransfers(
+            machine,
+            executors.snapshots(),
+            snapshotCounts,
+            this::fail,
+            listener::beforeSnapshotLoad);
+    this.timings = timings;
+    this.listener = listener;
   }
 
   @Override
@@ -229,7 +216,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
       long began = System.nanoTime();
       List<Outcome> outcomes = entries.isEmpty() ? List.of() : machine.apply(List.copyOf(entries));
       timings.onLogStep(LogStep.APPLY, System.nanoTime() - began);
-      whenApplied.onApplied(batchEntries, taken - batchEntries, batchBytes);
+      listener.onApplied(batchEntries, taken - batchEntries, batchBytes);
       respond(List.copyOf(awaited), outcomes);
     }
     clearBatch();
@@ -312,6 +299,10 @@ public final class RaftStateMachine extends StateMachineAdapter {
         || cause instanceof UnsupportedFormatException) {
       return (StoreException) cause;
     }
+    if (cause instanceof MalformedMessageException malformed) {
+      // The entry has passed its checksum, but it is in this member's own log.
+      return new CorruptionException(String.valueOf(malformed.getMessage()), malformed.getCause());
+    }
     if (cause instanceof IOException) {
       return new StorageException(what, cause);
     }
@@ -326,6 +317,6 @@ public final class RaftStateMachine extends StateMachineAdapter {
 
   private void stop(StoreException cause) {
     leadership.stopLeading();
-    onFailure.accept(cause);
+    listener.onFailure(cause);
   }
 }

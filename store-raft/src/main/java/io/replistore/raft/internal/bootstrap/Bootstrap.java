@@ -15,6 +15,14 @@ import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Seed;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.Retries;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
+import io.replistore.raft.internal.lifecycle.Lifecycle.Event;
+import io.replistore.raft.internal.lifecycle.Lifecycle.State;
+import io.replistore.raft.internal.peers.HeaderProbe;
+import io.replistore.raft.internal.peers.KnownPeers;
+import io.replistore.raft.internal.peers.PeerState;
+import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.wire.MessageHeader;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;
@@ -39,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It keeps collecting evidence after a decision, until it holds a log entry. If the evidence
  * contradicts the decision, it stops its Raft node and decides again.
  */
-public final class Bootstrap {
+public final class Bootstrap implements KnownPeers.Listener {
   private static final Duration BACKUP_RETRY = Duration.ofSeconds(5);
 
   /** Stands for the sender of a request that carries no member name. */
@@ -52,6 +60,7 @@ public final class Bootstrap {
   private final MemberClock timing;
   private final Settings settings;
   private final Node node;
+  private final Lifecycle lifecycle;
 
   /** The other initial members, by name. */
   private final List<String> founders;
@@ -64,23 +73,14 @@ public final class Bootstrap {
   private boolean isReadingBackup;
   private Optional<String> backupFailure = Optional.empty();
   private Duration neededAfter = BootstrapPolicy.DISCOVERY_WAIT;
-  private Phase phase = Phase.UNDECIDED;
+
   private long undecidedNanos;
 
   /** Counts the decisions, so that a backup that was read before one is not used after it. */
   private int decisions;
 
   private volatile Status status;
-
-  private enum Phase {
-    UNDECIDED,
-    BOOTSTRAPPING,
-    JOINING,
-    /** The Raft node is being stopped. */
-    WITHDRAWING,
-    /** The decision can no longer change. */
-    FINAL
-  }
+  private volatile boolean isClosed;
 
   /** The Raft node that carries out the decisions. No method throws. */
   public interface Node {
@@ -95,23 +95,19 @@ public final class Bootstrap {
      * @return whether it has stopped without one
      */
     CompletableFuture<Boolean> withdraw();
-
-    /** Called once the decision is final; nothing more needs to be reported. */
-    void onFinal();
   }
 
   /**
    * The fixed inputs of the decision.
    *
    * @param base the backup that this member's directory was restored from; 0 for none
-   * @param listeningPeriod the time within which a running member contacts this one
    * @param discovery queries the discovered addresses; empty if they are not queried
    * @param backup the target of {@code restoreFrom}
    */
   public record Settings(
       Rule rule,
       long base,
-      Duration listeningPeriod,
+      Listening listening,
       Optional<HeaderProbe> discovery,
       Optional<BackupStage> backup) {}
 
@@ -128,7 +124,9 @@ public final class Bootstrap {
       int incarnation, boolean isBootstrap, boolean usesStagedBackup, String reason) {}
 
   /** Starts undecided. {@code members} must not have an incarnation yet. */
-  public Bootstrap(Members members, MemberClock timing, Settings settings, Node node) {
+  public Bootstrap(
+      Members members, MemberClock timing, Settings settings, Node node, Lifecycle lifecycle) {
+    this.lifecycle = lifecycle;
     this.members = members;
     this.timing = timing;
     this.settings = settings;
@@ -150,6 +148,7 @@ public final class Bootstrap {
 
   /** Starts the timers and the probes. */
   public synchronized void start() {
+    lifecycle.fire(Event.FIND_EMPTY);
     beginWaiting();
     settings.discovery().ifPresent(this::probeDiscovered);
   }
@@ -159,14 +158,14 @@ public final class Bootstrap {
    * already voted or been contacted before it was opened.
    */
   public synchronized void resume(int incarnation) {
-    phase = incarnation == Incarnation.FIRST ? Phase.BOOTSTRAPPING : Phase.JOINING;
+    lifecycle.fire(incarnation == Incarnation.FIRST ? Event.BOOTSTRAP : Event.JOIN);
     evaluate();
     settings.discovery().ifPresent(this::probeDiscovered);
   }
 
   private void beginWaiting() {
     evaluate();
-    evaluateAfter(settings.listeningPeriod());
+    evaluateAfter(settings.listening().period());
     evaluateAfter(BootstrapPolicy.WAIT_MIN);
     evaluateAfter(BootstrapPolicy.MAJORITY_WAIT);
     evaluateAfter(BootstrapPolicy.DISCOVERY_WAIT);
@@ -184,7 +183,31 @@ public final class Bootstrap {
     return Duration.ofNanos(timing.ticker().nanos() - undecidedNanos);
   }
 
-  /** Does not block. */
+  /** The life cycle outlasts this object, which must not act on that of a later incarnation. */
+  private State state() {
+    return isClosed ? State.CLOSED : lifecycle.state();
+  }
+
+  public void close() {
+    isClosed = true;
+  }
+
+  /** Adds to the header of an undecided member how far it has got. Does not block. */
+  public MessageHeader complete(MessageHeader own) {
+    Status now = status;
+    return own.incarnation() != 0
+        ? own
+        : new MessageHeader(
+            own.clusterId(),
+            own.hasEntries(),
+            0,
+            now.base(),
+            own.version(),
+            own.isConfiguredAsPeer(),
+            now.needsLeader(),
+            now.isPreparing());
+  }
+
   Status status() {
     return status;
   }
@@ -193,14 +216,17 @@ public final class Bootstrap {
   public synchronized void onRequest(Duration timeout) {
     Duration waited = waited();
     Duration due =
-        Collections.max(List.of(BootstrapPolicy.LISTENING_MIN, waited.plus(timeout.dividedBy(2))));
-    if (phase == Phase.UNDECIDED && due.compareTo(neededAfter) < 0) {
+        Collections.max(
+            List.of(settings.listening().shortest(), waited.plus(timeout.dividedBy(2))));
+    if (state() == State.DECIDING && due.compareTo(neededAfter) < 0) {
       neededAfter = due;
       evaluateAfter(due.minus(waited));
     }
   }
 
-  synchronized void onHeader(MemberId id, MessageHeader header, Optional<MemberReport> report) {
+  @Override
+  public synchronized void onHeader(
+      MemberId id, MessageHeader header, Optional<MemberReport> report) {
     recordOf(byName, id.name()).onHeader(header, stateOf(header, report));
     // Only an instance with a name can report later that it has lost the data.
     if (byName.containsKey(UNNAMED) && recordOf(byName, UNNAMED).isInCluster(header.clusterId())) {
@@ -209,9 +235,9 @@ public final class Bootstrap {
     evaluate();
   }
 
-  /** Called with the header of any request from a member of a cluster. */
-  synchronized void onClusterRequest(MessageHeader header) {
-    if (phase == Phase.UNDECIDED) {
+  @Override
+  public synchronized void onClusterRequest(MessageHeader header) {
+    if (state() == State.DECIDING) {
       recordOf(byName, UNNAMED).onHeader(header, stateOf(header, Optional.empty()));
       evaluate();
     }
@@ -221,13 +247,14 @@ public final class Bootstrap {
     return PeerState.of(NO_CLUSTER, header, report);
   }
 
-  /** Called when a member turns out to run an older release. */
-  synchronized void onOlderRelease(MemberId id) {
+  @Override
+  public synchronized void onOlderRelease(MemberId id) {
     recordOf(byName, id.name()).onOlderRelease();
     evaluate();
   }
 
-  synchronized void onSilence(MemberId id) {
+  @Override
+  public synchronized void onSilence(MemberId id) {
     recordOf(byName, id.name()).onSilence();
     evaluate();
   }
@@ -246,7 +273,7 @@ public final class Bootstrap {
 
   /** Repeats until the decision is final, because a member with data may start at any time. */
   private synchronized void probeDiscovered(HeaderProbe probe) {
-    if (phase == Phase.FINAL) {
+    if (!state().isTentative()) {
       return;
     }
     after(HeaderProbe.INTERVAL, () -> probeDiscovered(probe));
@@ -301,20 +328,20 @@ public final class Bootstrap {
             states(byAddress, discovered()),
             isPending),
         waited(),
-        settings.listeningPeriod(),
+        settings.listening().period(),
         needsLeader() || founders.stream().anyMatch(name -> recordOf(byName, name).needsLeader()));
   }
 
   private synchronized void evaluate() {
-    switch (phase) {
-      case UNDECIDED -> {
+    switch (state()) {
+      case DECIDING -> {
         Observation now = observation();
         status = new Status(status.base(), needsLeader(), BootstrapPolicy.isPreparing(now));
         apply(BootstrapPolicy.decide(now));
       }
       case BOOTSTRAPPING -> review(byName.keySet().stream().anyMatch(this::preventsBootstrap));
       case JOINING -> review(BootstrapPolicy.isJoinPointless(observation()));
-      case WITHDRAWING, FINAL -> {}
+      default -> {}
     }
   }
 
@@ -333,34 +360,25 @@ public final class Bootstrap {
 
   private void review(boolean isContradicted) {
     if (node.hasEntries()) {
-      finish();
-    } else if (isContradicted) {
-      phase = Phase.WITHDRAWING;
+      lifecycle.fire(Event.SETTLE);
+    } else if (isContradicted && lifecycle.fire(Event.CONTRADICT)) {
       Retries.begin(node::withdraw, (isEmpty, error) -> onWithdrawn(error == null && isEmpty));
     }
   }
 
   private synchronized void onWithdrawn(boolean isEmpty) {
-    if (!isEmpty) {
-      finish();
-      return;
+    if (state() == State.WITHDRAWING && lifecycle.fire(isEmpty ? Event.WITHDRAW : Event.SETTLE)) {
+      undecidedNanos = timing.ticker().nanos();
+      neededAfter = BootstrapPolicy.DISCOVERY_WAIT;
+      beginWaiting();
     }
-    phase = Phase.UNDECIDED;
-    undecidedNanos = timing.ticker().nanos();
-    neededAfter = BootstrapPolicy.DISCOVERY_WAIT;
-    beginWaiting();
-  }
-
-  private void finish() {
-    phase = Phase.FINAL;
-    node.onFinal();
   }
 
   /** Decides without peers, because this member is isolated from them. */
   public synchronized void beginAlone() {
-    if (phase == Phase.UNDECIDED && settings.backup().isEmpty()) {
+    if (state() == State.DECIDING && settings.backup().isEmpty()) {
       apply(new Decision(Action.BOOTSTRAP, "this member is isolated"));
-      finish();
+      lifecycle.fire(Event.SETTLE);
     }
   }
 
@@ -379,13 +397,15 @@ public final class Bootstrap {
           members.join(); // It would otherwise be a quorum by itself.
         }
         begin(new Start(Incarnation.FIRST, false, false, decision.reason()));
-        finish();
+        lifecycle.fire(Event.SETTLE);
       }
     }
   }
 
   private void begin(Start start) {
-    phase = start.isBootstrap() ? Phase.BOOTSTRAPPING : Phase.JOINING;
+    if (!lifecycle.fire(start.isBootstrap() ? Event.BOOTSTRAP : Event.JOIN)) {
+      return;
+    }
     decisions++;
     isReadingBackup = false;
     backupFailure = Optional.empty();
@@ -432,7 +452,7 @@ public final class Bootstrap {
 
   /** A human-readable reason why this member is not participating yet; empty if it is. */
   public synchronized Optional<String> reason() {
-    if (phase != Phase.UNDECIDED) {
+    if (state() != State.DECIDING) {
       return Optional.empty();
     }
     Decision decision = BootstrapPolicy.decide(observation());

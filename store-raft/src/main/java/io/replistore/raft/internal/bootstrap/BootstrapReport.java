@@ -1,5 +1,8 @@
 package io.replistore.raft.internal.bootstrap;
 
+import io.replistore.raft.internal.peers.PeerState;
+import io.replistore.raft.internal.wire.MessageHeader;
+
 /**
  * What an instance with this cluster name means for the bootstrap of a member without data: its
  * {@link PeerState}, refined by the backup that each of the two starts from.

@@ -1,6 +1,10 @@
 package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.wire.MessageHeader;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import io.replistore.raft.shaded.protobuf.Message;
@@ -81,13 +85,22 @@ public final class ClusterIdGuard {
     return own;
   }
 
-  /** Identifies the backup that the cluster was restored from; 0 if it started empty. */
-  long base() {
-    return storage.base();
+  /** The header of this member. The port opens a moment before it knows whether it has data. */
+  public MessageHeader header(Members members) {
+    int incarnation = members.incarnation(members.self()).number();
+    return new MessageHeader(
+        own,
+        hasEntries(),
+        incarnation,
+        storage.base(),
+        ClusterVersion.CURRENT,
+        members.isConfiguredAsPeer(),
+        false,
+        incarnation == 0);
   }
 
   /** The last index in this member's log; 0 until it is loaded. */
-  long lastIndex() {
+  public long lastIndex() {
     Log present = log;
     return present == null ? 0 : present.lastIndex();
   }
@@ -205,7 +218,7 @@ public final class ClusterIdGuard {
   }
 
   /** The ID to propose for an existing cluster that has none. */
-  synchronized long offer() {
+  public synchronized long offer() {
     if (own.id() == 0) {
       set(ClusterId.ofExistingCluster(random));
     }

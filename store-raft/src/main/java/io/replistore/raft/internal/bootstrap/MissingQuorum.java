@@ -1,8 +1,10 @@
 package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.raft.internal.bootstrap.PeerState.Kind;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.peers.KnownPeers;
+import io.replistore.raft.internal.peers.PeerState.Kind;
+import io.replistore.raft.internal.wire.ClusterId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +16,13 @@ public final class MissingQuorum {
   private static final String GUIDE = "see the disaster recovery guide (RaftRecovery)";
 
   private final Members members;
-  private final PeerIdentities peers;
+  private final KnownPeers peers;
   private final List<MemberId> voters;
+  private final long lastIndex;
   private final boolean isDamaged;
 
-  private MissingQuorum(Members members, PeerIdentities peers, boolean isDamaged) {
+  private MissingQuorum(Members members, KnownPeers peers, long lastIndex, boolean isDamaged) {
+    this.lastIndex = lastIndex;
     this.members = members;
     this.peers = peers;
     this.isDamaged = isDamaged;
@@ -30,9 +34,10 @@ public final class MissingQuorum {
    *
    * @param isDamaged whether this member is waiting for a repair
    */
-  public static Optional<String> explain(Members members, PeerIdentities peers, boolean isDamaged) {
-    MissingQuorum quorum = new MissingQuorum(members, peers, isDamaged);
-    return !isDamaged && members.awaitsAdmission() && !peers.guard().hasEntries()
+  public static Optional<String> explain(
+      Members members, KnownPeers peers, long lastIndex, boolean isDamaged) {
+    MissingQuorum quorum = new MissingQuorum(members, peers, lastIndex, isDamaged);
+    return !isDamaged && members.awaitsAdmission() && !peers.own().hasEntries()
         ? Optional.of(quorum.admission())
         : quorum.unfinishedBootstrap().or(quorum::lostMajority);
   }
@@ -50,12 +55,14 @@ public final class MissingQuorum {
 
   /** A cluster turned up between this member's first log entry and its commit. */
   private Optional<String> unfinishedBootstrap() {
-    ClusterId own = peers.guard().own();
-    if (own.isCertain() || own.id() == 0 || !peers.guard().hasEntries()) {
+    ClusterId own = peers.own().clusterId();
+    if (own.isCertain() || own.id() == 0 || !peers.own().hasEntries()) {
       return Optional.empty();
     }
     return members.others().stream()
-        .filter(id -> peers.header(id).filter(peer -> isAnother(peer.clusterId(), own)).isPresent())
+        .filter(
+            id ->
+                peers.get(id).header().filter(peer -> isAnother(peer.clusterId(), own)).isPresent())
         .findFirst()
         .map(
             id ->
@@ -74,7 +81,7 @@ public final class MissingQuorum {
     List<MemberId> empty = voters(id -> !damaged.contains(id) && peers.hasLostItsData(id));
     List<MemberId> stopped =
         voters(id -> peers.state(id).hasStopped() && !damaged.contains(id) && !empty.contains(id));
-    List<MemberId> silent = voters(peers::hasMissedRequest);
+    List<MemberId> silent = voters(id -> peers.get(id).hasMissedRequest());
     if (leavesMajority(Stream.of(damaged, empty, stopped, silent).mapToInt(List::size).sum())) {
       return Optional.empty();
     }
@@ -119,11 +126,10 @@ public final class MissingQuorum {
   }
 
   private String howToForce() {
-    ClusterIdGuard guard = peers.guard();
-    return guard.hasEntries() && !isDamaged
+    return peers.own().hasEntries() && !isDamaged
         ? ". To continue with this member's data and lose any later writes, restart it with forceNewCluster="
             + new RecoveryPoint(
-                members.self().name(), ClusterId.text(guard.own().id()), guard.lastIndex())
+                members.self().name(), ClusterId.text(peers.own().clusterId().id()), lastIndex)
         : "";
   }
 }

@@ -1,6 +1,9 @@
 package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.core.members.Incarnation;
+import io.replistore.raft.internal.peers.PeerState;
+import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.wire.MessageHeader;
 import org.jspecify.annotations.Nullable;
 
 /** The responses of one instance to a member that has no data. Not thread-safe. */

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.raft.internal.wire.ClusterId;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

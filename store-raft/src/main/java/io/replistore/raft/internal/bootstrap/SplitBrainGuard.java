@@ -2,12 +2,15 @@ package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.peers.HeaderProbe;
+import io.replistore.raft.internal.peers.KnownPeers;
+import io.replistore.raft.internal.wire.MessageHeader;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,9 +33,9 @@ public final class SplitBrainGuard {
 
   private final Members members;
   private final MemberClock timing;
-  private final LeaderCalls calls;
+  private final PeerCalls calls;
   private final Map<MemberId, String> configured;
-  private final PeerIdentities others;
+  private final KnownPeers peers;
   private final HeaderProbe probe;
   private final BooleanSupplier isOnDuty;
   private final Set<String> probing = ConcurrentHashMap.newKeySet();
@@ -45,18 +48,18 @@ public final class SplitBrainGuard {
   private long discoveredNanos;
 
   /**
-   * Creates the guard.
+   * A guard that does nothing before its first round.
    *
    * @param isOnDuty whether this member probes; not all of a hundred learners need to
    */
   public SplitBrainGuard(
-      MemberContext context, PeerIdentities others, HeaderProbe probe, BooleanSupplier isOnDuty) {
+      MemberContext context, KnownPeers peers, HeaderProbe probe, BooleanSupplier isOnDuty) {
     RaftStoreConfig config = context.config();
     this.members = context.members();
     this.timing = context.timing();
     this.calls = context.calls();
     this.configured = config.peers().isEmpty() ? config.contacts() : config.peers();
-    this.others = others;
+    this.peers = peers;
     this.probe = probe;
     this.isOnDuty = isOnDuty;
     discoveredNanos = timing.ticker().nanos() - DISCOVERED_INTERVAL.toNanos();
@@ -72,7 +75,7 @@ public final class SplitBrainGuard {
     if (isScheduled) {
       return;
     }
-    if (!others.guard().own().isCertain() || !isOnDuty.getAsBoolean()) {
+    if (!peers.own().clusterId().isCertain() || !isOnDuty.getAsBoolean()) {
       conflicts.clear();
       return;
     }
@@ -120,17 +123,18 @@ public final class SplitBrainGuard {
 
   private void onProbed(String address, MemberId target, Optional<MessageHeader> header) {
     probing.remove(address);
-    if (header.isPresent() && others.own().isOtherClusterThan(header.get())) {
+    if (header.isPresent() && peers.own().isOtherClusterThan(header.get())) {
       conflicts.add(address);
-      others.report(address, header.get());
+      peers.logMismatch(address, header.get());
       return;
     }
     conflicts.remove(address);
     if (header.isPresent() && !target.equals(HeaderProbe.ANY)) {
       // An initial member may know only the other initial members, and none that can admit it.
-      byte[] own = RpcCodec.encodeAddress(members.self(), members.selfAddress());
+      Map.Entry<MemberId, String> own = Map.entry(members.self(), members.selfAddress());
       CompletableFuture<?> unused =
-          calls.callAt(address, target, RpcCodec.Kind.MOVED, own, HeaderProbe.INTERVAL);
+          calls.call(
+              PeerCalls.Target.at(target, address), PeerCall.MOVED, own, HeaderProbe.INTERVAL);
     }
   }
 }

@@ -4,10 +4,11 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.clones.CloneProbes.Duplicate;
+import io.replistore.raft.internal.clones.CloneSearch.Duplicate;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.Retries;
+import io.replistore.raft.internal.peers.Prober;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * address shows the difference.
  *
  * <p>A member that opens at a new address therefore stays isolated for one round of {@link
- * CloneProbes}. The rounds continue until the cluster has recorded the address, because the
+ * CloneSearch}. The rounds continue until the cluster has recorded the address, because the
  * original may be down at first.
  *
  * <p>If its listed peers are all elsewhere too, it sends nothing but probes to the stored
@@ -41,10 +42,10 @@ public final class CloneCheck implements AutoCloseable {
   private final MemberContext context;
   private final RaftStoreConfig config;
   private final Members members;
-  private final CloneProbes probes;
+  private final CloneSearch search;
   private final ListedPeers listed;
   private final Consumer<String> record;
-  private volatile Consumer<StoreException> stop = failure -> {};
+  private final Consumer<StoreException> stop;
   private volatile boolean closed;
   private final CompletableFuture<Void> firstVerdict = new CompletableFuture<>();
 
@@ -52,12 +53,18 @@ public final class CloneCheck implements AutoCloseable {
    * Isolates the member if it has moved, so this must precede opening its port.
    *
    * @param record persists that the directory is a copy; may block
+   * @param stop stops the member
    */
-  public CloneCheck(MemberContext context, Consumer<String> record) {
+  public CloneCheck(
+      MemberContext context,
+      Prober prober,
+      Consumer<String> record,
+      Consumer<StoreException> stop) {
+    this.stop = stop;
     this.context = context;
     this.config = context.config();
     this.members = context.members();
-    this.probes = new CloneProbes(members, context.calls());
+    this.search = new CloneSearch(members, context.calls(), prober);
     this.record = record;
     this.listed = new ListedPeers(config, members);
     members.addresses().avoid(listed::isLeftBehind);
@@ -67,11 +74,8 @@ public final class CloneCheck implements AutoCloseable {
   /**
    * Starts probing and the member, once it can send requests. Isolation does not keep a sole voter
    * from committing, so that one first waits for the verdict.
-   *
-   * @param onClone stops the member
    */
-  public void start(Consumer<StoreException> onClone, Runnable startMember) {
-    stop = onClone;
+  public void start(Runnable startMember) {
     if (!members.isolation().isOn()) {
       startMember.run();
     } else if (members.isOnlyVoter()) {
@@ -95,18 +99,18 @@ public final class CloneCheck implements AutoCloseable {
     }
     List<CompletableFuture<Optional<Duplicate>>> duplicates = new ArrayList<>();
     List<CompletableFuture<Optional<MemberEntry>>> stayed = new ArrayList<>();
-    duplicates.add(probes.originalAt(old.get()));
+    duplicates.add(search.originalAt(old.get()));
     for (MemberEntry other : members.table().members()) {
       if (other.id().equals(members.self())) {
         continue;
       }
       if (other.voter()) {
-        duplicates.add(probes.originalKnownTo(other, old.get()));
+        duplicates.add(search.originalKnownTo(other, old.get()));
       }
       Optional<String> elsewhere = listed.elsewhere(other);
-      elsewhere.ifPresent(address -> duplicates.add(probes.copyAt(other, address)));
+      elsewhere.ifPresent(address -> duplicates.add(search.copyAt(other, address)));
       if (listed.areAllElsewhere()) {
-        stayed.add(probes.stillAtStoredAddress(other, elsewhere));
+        stayed.add(search.stillAtStoredAddress(other, elsewhere));
       }
     }
     Retries.begin(

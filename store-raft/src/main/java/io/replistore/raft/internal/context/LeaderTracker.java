@@ -52,21 +52,23 @@ public final class LeaderTracker {
 
   private final AtomicLong numbers = new AtomicLong();
 
-  private volatile Supplier<Optional<String>> reason = Optional::empty;
-  private volatile Consumer<Duration> onRequest = timeout -> {};
+  private final Supplier<Optional<String>> reason;
+  private final Consumer<Duration> onRequest;
 
   public LeaderTracker(MemberId self) {
+    this(self, Optional::empty, timeout -> {});
+  }
+
+  /**
+   * A tracker that can explain a missing leader.
+   *
+   * @param onRequest gets the timeouts of requests that arrive before the first leader
+   */
+  public LeaderTracker(
+      MemberId self, Supplier<Optional<String>> reason, Consumer<Duration> onRequest) {
     this.self = self;
-  }
-
-  /** Sets the source of a detailed explanation for a missing leader. */
-  public void explainBy(Supplier<Optional<String>> reasonOfAbsence) {
-    reason = reasonOfAbsence;
-  }
-
-  /** Sets the listener for the timeouts of requests that arrive before the first leader. */
-  public void onRequestWithoutLeader(Consumer<Duration> listener) {
-    onRequest = listener;
+    this.reason = reason;
+    this.onRequest = onRequest;
   }
 
   /** Called for each application request that needs a leader within {@code timeout}. */

@@ -10,6 +10,11 @@ public interface ReplicationControl {
   /** The last index of this member's log if {@code id} has not acknowledged it; otherwise 0. */
   long lastMissingAt(MemberId id);
 
+  /** Whether {@code id} responds to Raft, as the incarnation that is in the configuration. */
+  default boolean isResponding(MemberId id) {
+    return false;
+  }
+
   /** Whether the member is receiving a snapshot, during which it gets no entries. */
   boolean isSendingSnapshot(MemberId id);
 

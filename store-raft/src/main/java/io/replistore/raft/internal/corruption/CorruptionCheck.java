@@ -3,12 +3,13 @@ package io.replistore.raft.internal.corruption;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
-import io.replistore.api.error.UnavailableException;
+import io.replistore.api.error.StoreException;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -19,7 +20,7 @@ import io.replistore.raft.internal.wire.CheckCodec.Progress;
 import io.replistore.raft.internal.wire.CheckCodec.Result;
 import io.replistore.raft.internal.wire.CheckCodec.Round;
 import io.replistore.raft.internal.wire.CheckCodec.Stage;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -337,29 +338,19 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
         return CompletableFuture.completedFuture(handle(message));
       }
       return call(target, message)
-          .thenCompose(
-              response ->
-                  response instanceof RpcCodec.Response.Failed
+          .exceptionallyCompose(
+              failure ->
+                  Futures.cause(failure) instanceof StoreException
                       ? call(target, LegacyChecks.outgoing(message))
-                      : CompletableFuture.completedFuture(response))
-          .thenApply(CorruptionCheck::payload);
+                      : CompletableFuture.failedFuture(failure));
     } catch (RuntimeException | Error e) {
       // Also when briefly out of memory: a poll that never completes would end all checks.
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private CompletableFuture<RpcCodec.Response> call(MemberId target, Message message) {
-    return context
-        .calls()
-        .call(target, RpcCodec.Kind.CORRUPTION_CHECK, CheckCodec.encode(message), CALL_TIMEOUT);
-  }
-
-  private static byte[] payload(RpcCodec.Response response) {
-    if (response instanceof RpcCodec.Response.Done done) {
-      return done.payload().bytes();
-    }
-    throw new UnavailableException("the member rejected the corruption check");
+  private CompletableFuture<byte[]> call(MemberId target, Message message) {
+    return context.calls().call(target, PeerCall.CORRUPTION_CHECK, message, CALL_TIMEOUT);
   }
 
   /** Releases the storage snapshot of a running scan. */

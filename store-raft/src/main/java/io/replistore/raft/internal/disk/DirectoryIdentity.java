@@ -6,7 +6,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
-import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.wire.ClusterId;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;

@@ -192,8 +192,8 @@ public final class GuardedNode extends NodeImpl {
     if (log != null && !log.hasAvailableCapacityToAppendEntries(1)) {
       writeLock.lock();
       try {
-        NodeProgress parts = NodeProgress.of(this);
-        if (parts.appliedIndex() >= parts.committedIndex()) {
+        NodeProgress progress = NodeProgress.of(this);
+        if (progress.appliedIndex() >= progress.committedIndex()) {
           log.evictWrittenEntries();
         }
       } finally {

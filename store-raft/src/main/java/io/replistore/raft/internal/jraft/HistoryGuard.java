@@ -47,12 +47,12 @@ public final class HistoryGuard {
   /** Calls {@code stop} once, on the thread that detects the divergence. */
   public HistoryGuard(
       Supplier<AppliedEntry> applied,
-      NodeProgress parts,
+      NodeProgress progress,
       LongSupplier currentTerm,
       Consumer<CorruptionException> stop) {
     this.applied = applied;
-    this.log = parts.log();
-    this.committedIndex = parts::committedIndex;
+    this.log = progress.log();
+    this.committedIndex = progress::committedIndex;
     this.currentTerm = currentTerm;
     this.stop = stop;
   }

@@ -48,7 +48,7 @@ public final class JRaftNode implements AutoCloseable {
   private final List<ExecutorService> appendExecutors;
   private final Heartbeats heartbeats;
   private final RaftTimers timers;
-  private volatile @Nullable NodeProgress parts;
+  private volatile @Nullable NodeProgress progress;
 
   /** Whether the shutdown has worked off all queued writes and truncations of the log. */
   private volatile boolean isDrained;
@@ -112,7 +112,7 @@ public final class JRaftNode implements AutoCloseable {
           () -> clientFor(node, around), () -> started.timers.use(() -> node.init(options)))) {
         throw notStarted(config, null);
       }
-      started.parts = NodeProgress.of(node);
+      started.progress = NodeProgress.of(node);
       node.startLearnerElectionTimer();
       endIdleCallbackThreads(node);
       isReady = true;
@@ -228,7 +228,7 @@ public final class JRaftNode implements AutoCloseable {
         || (response instanceof AppendEntriesResponse appended
             && appended.getSuccess()
             && appended.getTerm() <= node.currentTerm()
-            && parts().isFree(peerId(from), GuardedNode.isHeartbeat(request)));
+            && progress().isFree(peerId(from), GuardedNode.isHeartbeat(request)));
   }
 
   PeerId peerId(MemberId id) {
@@ -237,17 +237,17 @@ public final class JRaftNode implements AutoCloseable {
 
   /** See {@link NodeProgress#announceCommit}. */
   boolean announceCommit(MemberId to) {
-    return parts().announceCommit(peerId(to));
+    return progress().announceCommit(peerId(to));
   }
 
   /** Creates this member's read index service; see {@link ReadIndex} for the executors. */
-  ReadIndex readIndex(Executor completer, Executor patient) {
-    return new ReadIndex(node, parts(), completer, patient);
+  ReadIndex readIndex(Executor completer, Executor blocking) {
+    return new ReadIndex(node, progress(), completer, blocking);
   }
 
   /** The node's components; only available once it has started. */
-  public NodeProgress parts() {
-    return Objects.requireNonNull(parts, "not started");
+  public NodeProgress progress() {
+    return Objects.requireNonNull(progress, "not started");
   }
 
   /** Whether it is fetching or loading the leader's snapshot. Never blocks. */
@@ -258,12 +258,12 @@ public final class JRaftNode implements AutoCloseable {
   /** Whether a reachable follower still needs entries that the next snapshot would truncate. */
   public boolean isLogNeeded() {
     return members.others().stream()
-        .anyMatch(id -> parts().isLogNeededBy(peerId(id)) && isResponding(id));
+        .anyMatch(id -> progress().isLogNeededBy(peerId(id)) && isResponding(id));
   }
 
   /** Whether {@code peer} responds to this leader, and needs a snapshot to catch up. */
   public boolean isSendingSnapshotTo(PeerId peer) {
-    return isResponding(PeerIds.memberAt(peer)) && parts().needsSnapshot(peer);
+    return isResponding(PeerIds.memberAt(peer)) && progress().needsSnapshot(peer);
   }
 
   /** Whether this member is the leader and {@code id} has responded within its timeout. */
@@ -272,12 +272,12 @@ public final class JRaftNode implements AutoCloseable {
         members.learners().contains(id)
             ? node.learnerTimeoutMs()
             : node.getOptions().getElectionTimeoutMs();
-    return parts().isResponding(peerId(id), timeoutMillis);
+    return progress().isResponding(peerId(id), timeoutMillis);
   }
 
   /** See {@link NodeProgress#canLockReplicator}. */
   boolean canLockReplicator(MemberId id) {
-    return parts().canLockReplicator(peerId(id));
+    return progress().canLockReplicator(peerId(id));
   }
 
   /** Starts a leadership transfer to {@code id}; returns whether it started. */
@@ -287,7 +287,7 @@ public final class JRaftNode implements AutoCloseable {
 
   /** How many entries of this leader's log {@code id} has not acknowledged. */
   public long entriesMissingAt(MemberId id) {
-    return parts().entriesMissingAt(peerId(id));
+    return progress().entriesMissingAt(peerId(id));
   }
 
   /** Shuts down the node; returns when its files are closed. */
@@ -308,7 +308,7 @@ public final class JRaftNode implements AutoCloseable {
    * not finish, jraft's disk index can name a conflicting entry that is already truncated.
    */
   public long durableIndexAtClose() {
-    return isDrained && !parts().hasLogFailed() ? parts().durableIndex() : 0;
+    return isDrained && !progress().hasLogFailed() ? progress().durableIndex() : 0;
   }
 
   private void shutDown() {

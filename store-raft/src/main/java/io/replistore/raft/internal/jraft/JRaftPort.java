@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JRaftPort implements RaftPort {
   private final Executor completer;
-  private final Executor patient;
+  private final Executor blocking;
   private final long logBytesMax;
   private final AtomicLong proposed = new AtomicLong();
   private volatile @Nullable JRaftNode node;
@@ -29,19 +29,19 @@ public final class JRaftPort implements RaftPort {
    * The port has no node until {@link #connect} is called.
    *
    * @param completer calls read listeners
-   * @param patient may block on the node's lock
+   * @param blocking may block on the node's lock
    * @param logBytesMax the node's limit on unapplied bytes
    */
-  public JRaftPort(Executor completer, Executor patient, long logBytesMax) {
+  public JRaftPort(Executor completer, Executor blocking, long logBytesMax) {
     this.completer = completer;
-    this.patient = patient;
+    this.blocking = blocking;
     this.logBytesMax = logBytesMax;
   }
 
   /** Sets the node. Without one, proposals and reads fail. */
   public void connect(@Nullable JRaftNode to) {
     node = to;
-    reads = to == null ? null : to.readIndex(completer, patient);
+    reads = to == null ? null : to.readIndex(completer, blocking);
   }
 
   @Override
@@ -93,13 +93,13 @@ public final class JRaftPort implements RaftPort {
   @Override
   public long committedIndex() {
     JRaftNode target = node;
-    return target == null ? 0 : target.parts().committedIndex();
+    return target == null ? 0 : target.progress().committedIndex();
   }
 
   @Override
   public long appliedIndex() {
     JRaftNode target = node;
-    return target == null ? 0 : target.parts().appliedIndex();
+    return target == null ? 0 : target.progress().appliedIndex();
   }
 
   @Override

@@ -34,13 +34,21 @@ public final class JRaftReplication implements ReplicationControl {
   @Override
   public long durableIndex() {
     JRaftNode running = node.get();
-    return running == null ? 0 : running.parts().durableIndex();
+    return running == null ? 0 : running.progress().durableIndex();
   }
 
   @Override
   public long lastMissingAt(MemberId id) {
     JRaftNode running = node.get();
-    return running == null || running.entriesMissingAt(id) == 0 ? 0 : running.parts().lastIndex();
+    return running == null || running.entriesMissingAt(id) == 0
+        ? 0
+        : running.progress().lastIndex();
+  }
+
+  @Override
+  public boolean isResponding(MemberId id) {
+    JRaftNode running = node.get();
+    return running != null && running.isResponding(id);
   }
 
   @Override

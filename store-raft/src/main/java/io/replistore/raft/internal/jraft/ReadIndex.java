@@ -29,9 +29,9 @@ final class ReadIndex {
   private static final long NONE = -1;
 
   private final GuardedNode node;
-  private final NodeProgress parts;
+  private final NodeProgress progress;
   private final Executor completer;
-  private final Executor patient;
+  private final Executor blocking;
   private final ReadIndexRequest request;
   private final AtomicBoolean isCheckingLeader = new AtomicBoolean();
 
@@ -42,19 +42,19 @@ final class ReadIndex {
    * Serves reads at a node that has started.
    *
    * @param completer calls listeners when the current thread must not
-   * @param patient sends the request when another thread holds the node's lock
+   * @param blocking sends the request when another thread holds the node's lock
    */
-  ReadIndex(GuardedNode node, NodeProgress parts, Executor completer, Executor patient) {
+  ReadIndex(GuardedNode node, NodeProgress progress, Executor completer, Executor blocking) {
     this.node = node;
-    this.parts = parts;
+    this.progress = progress;
     this.completer = completer;
-    this.patient = patient;
+    this.blocking = blocking;
     request =
         ReadIndexRequest.newBuilder()
             .setGroupId(node.getGroupId())
             .setServerId(node.getServerId().toString())
             .build();
-    parts.whenApplied(this::onApplied);
+    progress.whenApplied(this::onApplied);
     // jraft does not notify its applied-index listeners of an installed snapshot.
     node.whenSnapshotInstalled(this::onApplied);
     node.history().ifPresent(history -> history.whenLeaderIsBehind(this::checkLeader));
@@ -105,7 +105,7 @@ final class ReadIndex {
 
   private void queryLater(Question question) {
     try {
-      patient.execute(question::query);
+      blocking.execute(question::query);
     } catch (RejectedExecutionException e) {
       question.listener.accept(NONE);
     }
@@ -113,7 +113,7 @@ final class ReadIndex {
 
   private boolean mustWait(long index, ReadListener listener) {
     synchronized (waiting) {
-      return parts.appliedIndex() < index
+      return progress.appliedIndex() < index
           && waiting.computeIfAbsent(index, key -> new ArrayList<>()).add(listener);
     }
   }
@@ -122,7 +122,8 @@ final class ReadIndex {
   private void onApplied() {
     List<ReadListener> ready = new ArrayList<>();
     synchronized (waiting) {
-      NavigableMap<Long, List<ReadListener>> applied = waiting.headMap(parts.appliedIndex(), true);
+      NavigableMap<Long, List<ReadListener>> applied =
+          waiting.headMap(progress.appliedIndex(), true);
       applied.values().forEach(ready::addAll);
       applied.clear();
     }

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.leader;
 
+import io.replistore.api.cluster.MemberId;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.time.Backoff;
@@ -10,7 +11,7 @@ import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.propose.Batcher;
-import io.replistore.raft.internal.wire.KeepAliveCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,17 +111,14 @@ final class KeepAliveBatcher {
     Deadline last = batch.stream().map(one -> one.deadline).max(Deadline.ORDER).orElseThrow();
     return requests
         .query(
-            new LeaderRequests.Exchange<>(
-                RpcCodec.Kind.KEEP_ALIVE_ALL,
-                () -> KeepAliveCodec.encodeIds(ids),
-                left -> renewHere.apply(ids, left),
-                response -> decode(response, ids.size())),
+            left -> renewHere.apply(ids, left),
+            (leader, left) -> renewAt(leader, ids, left),
             last.left())
         .whenComplete(
             (outcomes, failure) -> {
               if (failure != null) {
                 batch.forEach(one -> one.end(null, failure));
-              } else if (outcomes.isEmpty()) {
+              } else if (outcomes.size() != ids.size()) {
                 CompletableFuture<?> unused = sendSingly(batch);
               } else {
                 complete(batch, outcomes);
@@ -129,12 +127,20 @@ final class KeepAliveBatcher {
   }
 
   /** One outcome per lease; none if the leader runs a release without batches. */
-  private CompletableFuture<List<Outcome>> decode(RpcCodec.Response response, int count) {
-    if (response instanceof RpcCodec.Response.Failed failed && failed.isUnreadable()) {
-      unbatchedTerm = leadership.view().term();
-      return CompletableFuture.completedFuture(List.of());
-    }
-    return LeaderRequests.decode(response, bytes -> KeepAliveCodec.decodeOutcomes(bytes, count));
+  private CompletableFuture<List<Outcome>> renewAt(
+      MemberId leader, List<LeaseId> ids, Duration timeout) {
+    return requests
+        .context()
+        .calls()
+        .call(leader, PeerCall.KEEP_ALIVE_ALL, ids, timeout)
+        .exceptionallyCompose(
+            failure -> {
+              if (!RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))) {
+                return CompletableFuture.failedFuture(failure);
+              }
+              unbatchedTerm = leadership.view().term();
+              return CompletableFuture.completedFuture(List.of());
+            });
   }
 
   private void complete(List<KeepAlive> batch, List<Outcome> outcomes) {

@@ -3,9 +3,10 @@ package io.replistore.raft.internal.leader;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.RevisionAges;
+import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
-import io.replistore.raft.internal.wire.AgesCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.util.concurrent.CompletableFuture;
 
@@ -57,15 +58,15 @@ public final class LeaderAges implements AutoCloseable {
             .calls()
             .call(
                 leader,
-                RpcCodec.Kind.ATTRIBUTES,
-                AgesCodec.request(),
+                PeerCall.REVISION_AGES,
+                PeerCall.Empty.VALUE,
                 context.config().requestTimeout())
             .whenComplete(
                 (response, failure) -> {
-                  if (failure != null) {
+                  if (failure == null) {
+                    ages.merge(response);
+                  } else if (!RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))) {
                     fetchLater(leader, view, delay);
-                  } else if (response instanceof RpcCodec.Response.Done done) {
-                    ages.merge(AgesCodec.decode(done.payload().bytes()));
                   }
                 });
   }

@@ -5,7 +5,6 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.raft.internal.context.LeaderRequest;
@@ -13,13 +12,12 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.NotLeaderSignal;
-import io.replistore.raft.internal.wire.OutcomeCodec;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,62 +27,50 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderRequests {
   private final MemberContext context;
   private final LeaderTracker leadership;
-  private final OpenRequests<Inquiry<?>> open;
+  private final OpenRequests<PendingRequest<?>> open;
   private final CompletableFuture<StoreException> closed = new CompletableFuture<>();
-
-  /**
-   * A request to the leader.
-   *
-   * @param kind the request type, for a remote leader
-   * @param payload supplies the arguments, for a remote leader
-   * @param here executes the request within the given time if this member is the leader
-   */
-  public record Request(
-      RpcCodec.Kind kind,
-      Supplier<byte[]> payload,
-      Function<Duration, CompletableFuture<Outcome>> here) {}
-
-  /** A {@link Request} with a decoder for the {@code response} of a remote leader. */
-  record Exchange<T>(
-      RpcCodec.Kind kind,
-      Supplier<byte[]> payload,
-      Function<Duration, CompletableFuture<T>> here,
-      Function<RpcCodec.Response, CompletableFuture<T>> response) {}
 
   public LeaderRequests(MemberContext context) {
     this.context = context;
     this.open = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.leadership = context.leadership();
     Runnable unused =
-        leadership.addListener(view -> open.forEach(inquiry -> inquiry.onLeadership(view)));
+        leadership.addListener(view -> open.forEach(pending -> pending.onLeadership(view)));
   }
 
   /**
    * Sends a request to the leader.
    *
+   * @param here executes the request within the given time if this member is the leader
    * @return fails with a {@link StoreException}: the leader's, or an {@link UnavailableException}
    *     on timeout
    */
-  public CompletableFuture<Outcome> query(Request request, Duration timeout) {
+  public <Q, T> CompletableFuture<T> query(
+      PeerCall<Q, T> call,
+      Q request,
+      Function<Duration, CompletableFuture<T>> here,
+      Duration timeout) {
     return query(
-        new Exchange<>(
-            request.kind, request.payload, request.here, a -> decode(a, OutcomeCodec::decode)),
-        timeout);
+        here, (leader, left) -> context.calls().call(leader, call, request, left), timeout);
   }
 
-  /** The same for a request with any type of response. */
-  <T> CompletableFuture<T> query(Exchange<T> exchange, Duration timeout) {
-    Inquiry<T> inquiry = new Inquiry<>(exchange, context.timing().deadline(timeout));
-    open.add(inquiry);
-    CompletableFuture<T> response = inquiry.begin();
-    CompletableFuture<?> unused = response.whenComplete((done, failure) -> open.remove(inquiry));
+  /** The same with a function that makes one attempt at another member. */
+  <T> CompletableFuture<T> query(
+      Function<Duration, CompletableFuture<T>> here,
+      BiFunction<MemberId, Duration, CompletableFuture<T>> remote,
+      Duration timeout) {
+    PendingRequest<T> pending =
+        new PendingRequest<>(here, remote, context.timing().deadline(timeout));
+    open.add(pending);
+    CompletableFuture<T> response = pending.begin();
+    CompletableFuture<?> unused = response.whenComplete((done, failure) -> open.remove(pending));
     return response;
   }
 
   /** Fails all pending and future requests with {@code cause}. */
   public void close(StoreException cause) {
     closed.complete(cause);
-    open.forEach(inquiry -> inquiry.end(null, cause));
+    open.forEach(pending -> pending.end(null, cause));
   }
 
   /** Calls {@code action} with the cause that {@link #close} is given. */
@@ -109,27 +95,21 @@ public final class LeaderRequests {
         : new UnavailableException("the leader did not respond in time");
   }
 
-  /** The decoded payload of a successful response, or else its failure. */
-  static <T> CompletableFuture<T> decode(RpcCodec.Response response, Function<byte[], T> decoder) {
-    if (response instanceof RpcCodec.Response.Done done) {
-      return CompletableFuture.completedFuture(decoder.apply(done.payload().bytes()));
-    }
-    return CompletableFuture.failedFuture(
-        response instanceof RpcCodec.Response.Failed failed
-            ? failed.reason()
-            : new NotLeaderSignal());
-  }
-
   /** A request in flight to another member. */
-  private record SentRequest(MemberId leader, CompletableFuture<?> answer) {}
+  private record SentRequest(MemberId leader, CompletableFuture<?> response) {}
 
-  private final class Inquiry<T> extends LeaderRequest<T> {
-    private final Exchange<T> request;
+  private final class PendingRequest<T> extends LeaderRequest<T> {
+    private final Function<Duration, CompletableFuture<T>> here;
+    private final BiFunction<MemberId, Duration, CompletableFuture<T>> remote;
     private volatile @Nullable SentRequest current;
 
-    Inquiry(Exchange<T> request, Deadline deadline) {
+    PendingRequest(
+        Function<Duration, CompletableFuture<T>> here,
+        BiFunction<MemberId, Duration, CompletableFuture<T>> remote,
+        Deadline deadline) {
       super(context, deadline);
-      this.request = request;
+      this.here = here;
+      this.remote = remote;
     }
 
     @Override
@@ -139,16 +119,12 @@ public final class LeaderRequests {
 
     @Override
     protected CompletableFuture<T> here(Duration left) {
-      return request.here.apply(left);
+      return here.apply(left);
     }
 
     @Override
     protected CompletableFuture<T> query(MemberId leader, Duration left) {
-      CompletableFuture<T> response =
-          context
-              .calls()
-              .call(leader, request.kind, request.payload.get(), left)
-              .thenCompose(request.response);
+      CompletableFuture<T> response = remote.apply(leader, left);
       current = new SentRequest(leader, response);
       // The leader may have changed before this attempt became visible.
       onLeadership(leadership.view());
@@ -161,7 +137,7 @@ public final class LeaderRequests {
     void onLeadership(LeaderTracker.View view) {
       SentRequest attempt = current;
       if (attempt != null && view.leader() != null && !attempt.leader.equals(view.leader())) {
-        attempt.answer.completeExceptionally(new NotLeaderSignal());
+        attempt.response.completeExceptionally(new NotLeaderSignal());
       }
     }
 

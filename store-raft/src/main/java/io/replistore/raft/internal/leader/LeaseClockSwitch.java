@@ -47,9 +47,13 @@ public final class LeaseClockSwitch implements AutoCloseable {
     this.lessor = new Lessor(ticker, new NoProposals(), options);
   }
 
-  /** Starts following {@code leadership}. Must be called before the Raft node starts. */
-  public void connect(LocalState state, LeaderTracker leadership, RaftProposer proposer) {
-    Runnable unused =
+  /**
+   * Starts following {@code leadership}. Must be called before the Raft node starts.
+   *
+   * @return stops the clock, after which it can follow another node
+   */
+  public Runnable follow(LocalState state, LeaderTracker leadership, RaftProposer proposer) {
+    Runnable remove =
         leadership.addListener(
             view -> {
               if (view.isLeading()) {
@@ -61,6 +65,10 @@ public final class LeaseClockSwitch implements AutoCloseable {
                 lessor.demote();
               }
             });
+    return () -> {
+      remove.run();
+      lessor.demote();
+    };
   }
 
   /** Serves lease requests from the clock; fails while it is stopped. */

@@ -13,7 +13,7 @@ import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.read.RaftReadBarrier;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,10 @@ public final class LeaseLeader implements LeaseAuthority {
     this.reader = reader;
     this.keepAlives =
         new KeepAliveBatcher(
-            requests, (id, left) -> query(RpcCodec.Kind.KEEP_ALIVE, id, left), this::renewAll);
+            requests,
+            (id, timeout) ->
+                requests.query(PeerCall.KEEP_ALIVE, id, left -> renewHere(id, left), timeout),
+            this::renewAll);
   }
 
   @Override
@@ -79,26 +82,30 @@ public final class LeaseLeader implements LeaseAuthority {
 
   @Override
   public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
-    return query(RpcCodec.Kind.TIME_TO_LIVE, id, timeout)
+    return requests
+        .query(PeerCall.TIME_TO_LIVE, id, left -> timeToLiveHere(id, left), timeout)
         .thenApply(outcome -> resultOf(outcome, LeaseStatus.class));
   }
 
-  /**
-   * Serves the request if this member is the leader.
-   *
-   * @return fails with {@link NotLeaderSignal} otherwise
-   */
-  public CompletableFuture<Outcome> respond(RpcCodec.Kind kind, LeaseId id, Duration timeout) {
+  /** Renews a lease; fails with {@link NotLeaderSignal} unless this member is the leader. */
+  public CompletableFuture<Outcome> renewHere(LeaseId id, Duration timeout) {
     LeaderTracker.View before = leadership.view();
-    if (!before.isLeading()) {
-      return CompletableFuture.failedFuture(new NotLeaderSignal());
-    }
-    return kind == RpcCodec.Kind.KEEP_ALIVE
+    return before.isLeading()
         ? confirm(timeout).thenCompose(isCaughtUp -> renew(id, timeout, before, isCaughtUp))
-        : barrier
+        : CompletableFuture.failedFuture(new NotLeaderSignal());
+  }
+
+  /**
+   * Reads a lease's status; fails with {@link NotLeaderSignal} unless this member is the leader.
+   */
+  public CompletableFuture<Outcome> timeToLiveHere(LeaseId id, Duration timeout) {
+    LeaderTracker.View before = leadership.view();
+    return before.isLeading()
+        ? barrier
             .await(timeout)
             .thenComposeAsync(
-                ready -> ifLeading(before, () -> clock.timeToLive(id, timeout)), reader);
+                ready -> ifLeading(before, () -> clock.timeToLive(id, timeout)), reader)
+        : CompletableFuture.failedFuture(new NotLeaderSignal());
   }
 
   /**
@@ -167,13 +174,6 @@ public final class LeaseLeader implements LeaseAuthority {
     return leadership.view().equals(before)
         ? response.get().thenApply(Outcome.Done::new)
         : CompletableFuture.failedFuture(new NotLeaderSignal());
-  }
-
-  private CompletableFuture<Outcome> query(RpcCodec.Kind kind, LeaseId id, Duration timeout) {
-    return requests.query(
-        new LeaderRequests.Request(
-            kind, () -> RpcCodec.encodeLease(id.value()), left -> respond(kind, id, left)),
-        timeout);
   }
 
   private static <T> T resultOf(Outcome outcome, Class<T> type) {

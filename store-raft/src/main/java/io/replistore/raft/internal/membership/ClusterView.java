@@ -16,105 +16,101 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.health.HealthSnapshot;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.util.Futures;
+import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.LeaderTracker;
-import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.membership.health.HealthView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster as one member knows it. */
+/**
+ * The cluster as one member knows it. The view and its listeners outlast a repair, which replaces
+ * the {@link ClusterParts}.
+ */
 public final class ClusterView implements ClusterState {
-  private final String name;
-  private final Members members;
-  private final LeaderTracker leadership;
-  private final Node node;
-  private final Membership membership;
-  private final HealthView health;
+  private final Membership membership = new MembershipView(this::parts);
   private final MemberAttributes attributes;
   private final Executor events;
-  private final Duration requestTimeout;
-  private final Duration electionTimeout;
+  private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
+  private final List<Runnable> memberListeners = new CopyOnWriteArrayList<>();
+  private final List<Runnable> healthListeners = new CopyOnWriteArrayList<>();
+  private volatile ClusterParts parts;
   private volatile boolean closed;
 
-  public interface Node {
-    Role role();
-
-    /**
-     * Asks the leader, which may be this member, to transfer leadership to {@code target};
-     * completes when the transfer has started.
-     */
-    CompletableFuture<Outcome> requestTransfer(MemberId target, Duration timeout);
-
-    /** The autopilot status, if this member is the leader. */
-    Optional<Arrangement> leadersArrangement();
+  /** Listeners are called on {@code events}. */
+  public ClusterView(ClusterParts first, LocalAttributes own, Executor events) {
+    this.attributes = new MemberAttributes(own);
+    this.events = events;
+    parts = first;
+    switchTo(first);
   }
 
-  /**
-   * Creates the view.
-   *
-   * @param membership changes the members
-   * @param health the members' health
-   * @param attributes the members' attributes
-   * @param events calls listeners
-   */
-  public ClusterView(
-      MemberContext context,
-      Node node,
-      Membership membership,
-      HealthView health,
-      MemberAttributes attributes,
-      Executor events) {
-    this.name = context.config().clusterName();
-    this.members = context.members();
-    this.leadership = context.leadership();
-    this.requestTimeout = context.config().requestTimeout();
-    this.electionTimeout = context.config().electionTimeout();
-    this.node = node;
-    this.membership = membership;
-    this.health = health;
-    this.attributes = attributes;
-    this.events = events;
+  public void switchTo(ClusterParts next) {
+    parts = next;
+    leadership().addListener(view -> signal(leadershipListeners));
+    table().addListener(() -> signal(memberListeners));
+    next.health().addListener(() -> signal(healthListeners));
+    List.of(leadershipListeners, memberListeners, healthListeners).forEach(ClusterView::signal);
+  }
+
+  private static void signal(List<Runnable> listeners) {
+    listeners.forEach(Runnable::run);
+  }
+
+  private ClusterParts parts() {
+    return parts;
+  }
+
+  private RaftStoreConfig config() {
+    return parts.context().config();
+  }
+
+  private Members table() {
+    return parts.context().members();
+  }
+
+  private LeaderTracker leadership() {
+    return parts.context().leadership();
   }
 
   @Override
   public String name() {
-    return name;
+    return config().clusterName();
   }
 
   @Override
   public MemberId self() {
-    return members.self();
+    return table().self();
   }
 
   @Override
   public List<Member> members() {
-    return members.all();
+    return table().all();
   }
 
   @Override
   public Map<String, String> attributes(MemberId member) {
     Objects.requireNonNull(member, "member");
-    return attributes.of(member);
+    return attributes.of(parts.context(), member);
   }
 
   @Override
@@ -124,39 +120,39 @@ public final class ClusterView implements ClusterState {
 
   @Override
   public Optional<MemberId> leader() {
-    return Optional.ofNullable(leadership.view().leader());
+    return Optional.ofNullable(leadership().view().leader());
   }
 
   @Override
   public ClusterVersion version() {
-    return members.table().version();
+    return table().table().version();
   }
 
   @Override
   public Role role() {
-    return node.role();
+    return parts.role().get();
   }
 
   @Override
   public Term term() {
-    return new Term(leadership.view().term());
+    return new Term(leadership().view().term());
   }
 
   @Override
   public Optional<Arrangement> arrangement() {
-    return node.leadersArrangement();
+    return parts.autopilot().local();
   }
 
   @Override
   public void transferLeadership(MemberId target) {
-    if (!members.voters().contains(target)) {
+    if (!table().voters().contains(target)) {
       throw new InvalidConfigException("target", target.name(), "is not a voting member");
     }
     if (closed) {
       throw new StoreClosedException();
     }
     CompletableFuture<Void> arrived = whenLeading(target);
-    Deadline deadline = Deadline.inRealTime(requestTimeout);
+    Deadline deadline = Deadline.inRealTime(config().requestTimeout());
     try {
       while (!arrived.isDone()) {
         transfer(target, arrived, deadline);
@@ -165,7 +161,7 @@ public final class ClusterView implements ClusterState {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while waiting", e);
     } catch (TimeoutException e) {
-      throw notHandedOver("leadership was not transferred in time", null);
+      throw notTransferred("leadership was not transferred in time", null);
     } catch (ExecutionException e) {
       throw Rethrown.here(asUnavailable(Futures.cause(e)));
     }
@@ -181,8 +177,8 @@ public final class ClusterView implements ClusterState {
     if (left <= 0) {
       throw new TimeoutException();
     }
-    node.requestTransfer(target, Duration.ofNanos(left)).get(left, TimeUnit.NANOSECONDS);
-    long timeout = Math.min(2 * electionTimeout.toNanos(), deadline.leftNanos());
+    parts.transfer().apply(target, Duration.ofNanos(left)).get(left, TimeUnit.NANOSECONDS);
+    long timeout = Math.min(2 * config().electionTimeout().toNanos(), deadline.leftNanos());
     try {
       arrived.get(timeout, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
@@ -192,10 +188,10 @@ public final class ClusterView implements ClusterState {
 
   /** Completes when this member sees {@code target} as the leader. */
   private CompletableFuture<Void> whenLeading(MemberId target) {
-    LeaderTracker.View now = leadership.view();
+    LeaderTracker.View now = leadership().view();
     return target.equals(now.leader())
         ? CompletableFuture.completedFuture(null)
-        : leadership.changeFrom(now).thenCompose(view -> whenLeading(target));
+        : leadership().changeFrom(now).thenCompose(view -> whenLeading(target));
   }
 
   private StoreException asUnavailable(Throwable failure) {
@@ -204,12 +200,12 @@ public final class ClusterView implements ClusterState {
     }
     return failure instanceof UnavailableException e
         ? e
-        : notHandedOver("leadership transfer failed", failure);
+        : notTransferred("leadership transfer failed", failure);
   }
 
-  private StoreException notHandedOver(String reason, @Nullable Throwable cause) {
-    return leadership.view().leader() == null
-        ? leadership.noLeader()
+  private StoreException notTransferred(String reason, @Nullable Throwable cause) {
+    return leadership().view().leader() == null
+        ? leadership().noLeader()
         : new UnavailableException(reason, cause);
   }
 
@@ -223,38 +219,34 @@ public final class ClusterView implements ClusterState {
     if (closed) {
       throw new StoreClosedException();
     }
-    return health.now();
+    return parts.health().now();
   }
 
   @Override
   public boolean isReady() {
-    return health.readiness().state().isReady();
+    return parts.health().readiness().state().isReady();
   }
 
   @Override
   public LocalHealth localHealth() {
-    return health.readiness().health();
+    return parts.health().readiness().health();
   }
 
   @Override
   public void awaitReady(Duration timeout) {
-    awaitReady(timeout, () -> this);
-  }
-
-  /** Waits until the view that {@code current} returns is ready. */
-  public void awaitReady(Duration timeout, Supplier<ClusterView> current) {
     Objects.requireNonNull(timeout, "timeout");
-    leadership.needLeaderWithin(timeout);
-    health.readiness().await(timeout, () -> current.get().localHealth());
+    leadership().needLeaderWithin(timeout);
+    parts.health().readiness().await(timeout, this::localHealth);
   }
 
   @Override
   public Subscription addListener(LeadershipListener listener) {
     Objects.requireNonNull(listener, "listener");
     return subscribe(
-        new StateNotifier.Source<>(events, leadership::view, ClusterView::isSame, () -> closed),
+        () -> leadership().view(),
+        ClusterView::isSame,
         view -> listener.onLeaderChanged(Optional.ofNullable(view.leader()), new Term(view.term())),
-        announce -> leadership.addListener(view -> announce.run()));
+        leadershipListeners);
   }
 
   /** Whether both have the same leader and term, which is all that listeners receive. */
@@ -265,31 +257,31 @@ public final class ClusterView implements ClusterState {
   @Override
   public Subscription addMembershipListener(MembershipListener listener) {
     Objects.requireNonNull(listener, "listener");
-    return subscribe(
-        new StateNotifier.Source<>(events, members::all, List::equals, () -> closed),
-        listener::onMembersChanged,
-        members::addListener);
+    return subscribe(this::members, List::equals, listener::onMembersChanged, memberListeners);
   }
 
   @Override
   public Subscription addHealthListener(HealthListener listener) {
     Objects.requireNonNull(listener, "listener");
     return subscribe(
-        new StateNotifier.Source<>(
-            events, health::snapshot, HealthSnapshot::isSameAs, () -> closed),
+        () -> parts.health().snapshot(),
+        HealthSnapshot::isSameAs,
         snapshot -> listener.onHealthChanged(snapshot.cluster()),
-        health::addListener);
+        healthListeners);
   }
 
-  private static <T> Subscription subscribe(
-      StateNotifier.Source<T> source, Consumer<T> listener, Function<Runnable, Runnable> changes) {
-    StateNotifier<T> notifier = new StateNotifier<>(source, listener);
-    // First register, then announce: so a change between the two lines is not missed.
-    Runnable remove = changes.apply(notifier::signal);
-    notifier.signal();
+  private <T> Subscription subscribe(
+      Supplier<T> state, BiPredicate<T, T> isSame, Consumer<T> listener, List<Runnable> listeners) {
+    StateNotifier<T> notifier =
+        new StateNotifier<>(
+            new StateNotifier.Source<>(events, state, isSame, () -> closed), listener);
+    Runnable signal = notifier::signal;
+    // In this order, so that a change between the two lines is not missed.
+    listeners.add(signal);
+    signal.run();
     return () -> {
       notifier.close();
-      remove.run();
+      listeners.remove(signal);
     };
   }
 

@@ -12,16 +12,13 @@ import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.MemberClock;
-import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.membership.autopilot.AutopilotView;
 import io.replistore.raft.internal.membership.change.MemberChangeRequests;
 import io.replistore.raft.internal.wire.AddressForm;
 import java.time.Duration;
@@ -33,40 +30,40 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The application's interface for membership changes. The requests go to the leader. */
-public final class MembershipView implements Membership {
+final class MembershipView implements Membership {
   /** How often to try to promote a learner that is still catching up. */
   private static final long CATCH_UP_CHECK_MILLIS = 50;
 
-  private final Members members;
-  private final MemberChangeRequests requests;
-  private final ReadBarrier barrier;
-  private final MemberClock clock;
-  private final Duration requestTimeout;
-  private final boolean hasAutopilot;
-  private final AutopilotView autopilot;
+  private final Supplier<ClusterParts> current;
 
-  public MembershipView(
-      MemberContext context,
-      MemberChangeRequests requests,
-      ReadBarrier barrier,
-      AutopilotView autopilot) {
-    this.members = context.members();
-    this.requests = requests;
-    this.barrier = barrier;
-    this.clock = context.timing();
-    this.requestTimeout = context.config().requestTimeout();
-    this.hasAutopilot = context.config().voters().isPresent();
-    this.autopilot = autopilot;
+  MembershipView(Supplier<ClusterParts> current) {
+    this.current = current;
+  }
+
+  private Members members() {
+    return current.get().context().members();
+  }
+
+  private MemberClock clock() {
+    return current.get().context().timing();
+  }
+
+  private Duration requestTimeout() {
+    return current.get().context().config().requestTimeout();
   }
 
   @Override
   public List<Member> list() {
-    requests.checkServing();
-    await(barrier.await(requestTimeout), clock.deadline(requestTimeout.multipliedBy(2)), false);
-    return members.all();
+    current.get().changes().checkServing();
+    await(
+        current.get().barrier().await(requestTimeout()),
+        clock().deadline(requestTimeout().multipliedBy(2)),
+        false);
+    return members().all();
   }
 
   @Override
@@ -99,13 +96,13 @@ public final class MembershipView implements Membership {
   @Override
   public List<Member> add(MemberId id, String address, Duration timeout) {
     requireAddress(address);
-    return add(id, address, clock.deadline(timeout));
+    return add(id, address, clock().deadline(timeout));
   }
 
   private List<Member> add(MemberId id, String address, Deadline deadline) {
     list();
     Optional<Member> learner =
-        members.table().get(id).map(MemberEntry::toMember).filter(member -> !member.voter());
+        members().table().get(id).map(MemberEntry::toMember).filter(member -> !member.voter());
     if (learner.isEmpty() || !learner.get().address().equals(address)) {
       change(new MemberChange.AddLearner(id, address), stepDeadline(deadline));
     }
@@ -126,7 +123,7 @@ public final class MembershipView implements Membership {
    * last step would often time out with an unknown outcome.
    */
   private Deadline stepDeadline(Deadline deadline) {
-    return deadline.left().compareTo(requestTimeout) > 0 ? deadline : deadline();
+    return deadline.left().compareTo(requestTimeout()) > 0 ? deadline : deadline();
   }
 
   private static void pause(StoreException cause) {
@@ -141,12 +138,12 @@ public final class MembershipView implements Membership {
   @Override
   public List<Member> replace(MemberId lost, MemberId id, String address, Duration timeout) {
     requireAddress(address);
-    Deadline deadline = clock.deadline(timeout);
+    Deadline deadline = clock().deadline(timeout);
     try {
       change(new MemberChange.Remove(lost), stepDeadline(deadline));
     } catch (MemberRemovedException e) {
       // An earlier call has already removed it, and may have added the new member.
-      Optional<MemberEntry> there = members.table().get(id);
+      Optional<MemberEntry> there = members().table().get(id);
       if (there.isPresent() && there.get().voter() && there.get().address().equals(address)) {
         return list();
       }
@@ -156,36 +153,40 @@ public final class MembershipView implements Membership {
 
   @Override
   public Arrangement arrangement() {
-    return autopilot.arrangement();
+    return current.get().autopilot().arrangement();
   }
 
   @Override
   public List<Member> holdArranging() {
-    return change(new MemberChange.Hold(members.self(), true), deadline());
+    return change(new MemberChange.Hold(members().self(), true), deadline());
   }
 
   @Override
   public List<Member> resumeArranging() {
-    return change(new MemberChange.Hold(members.self(), false), deadline());
+    return change(new MemberChange.Hold(members().self(), false), deadline());
   }
 
   @Override
   public void leave(Duration timeout) {
+    ClusterParts parts = current.get();
+    MemberChangeRequests requests = parts.changes();
+    AutopilotView autopilot = parts.autopilot();
+    boolean hasAutopilot = parts.context().config().voters().isPresent();
     requests.checkServing();
-    if (members.isOnlyVoter()) {
+    if (members().isOnlyVoter()) {
       throw new QuorumAtRiskException(1, Set.of(), Set.of());
     }
     // Without an active autopilot, the vote is not reassigned to another member.
     BooleanSupplier isFutile =
-        () -> !hasAutopilot || members.table().heldBy().isPresent() || requests.isRejected();
+        () -> !hasAutopilot || members().table().heldBy().isPresent() || requests.isRejected();
     if (autopilot.leave(timeout, isFutile)) {
       return;
     }
     try {
-      List<Member> unused = change(new MemberChange.Forget(members.self()), deadline());
+      List<Member> unused = change(new MemberChange.Forget(members().self()), deadline());
     } catch (IndeterminateException e) {
       // A removed member is not notified, so it has to ask.
-      if (!autopilot.leave(requestTimeout, requests::isRejected)) {
+      if (!autopilot.leave(requestTimeout(), requests::isRejected)) {
         autopilot.stay();
         throw e;
       }
@@ -206,11 +207,11 @@ public final class MembershipView implements Membership {
   }
 
   private Deadline deadline() {
-    return clock.deadline(requestTimeout);
+    return clock().deadline(requestTimeout());
   }
 
   private List<Member> change(MemberChange change, Deadline deadline) {
-    return await(requests.request(change, deadline), deadline, true);
+    return await(current.get().changes().request(change, deadline), deadline, true);
   }
 
   private <T> T await(CompletableFuture<T> future, Deadline deadline, boolean changes) {

@@ -2,8 +2,8 @@ package io.replistore.raft.internal.memory;
 
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
-import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.wire.ClusterId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;

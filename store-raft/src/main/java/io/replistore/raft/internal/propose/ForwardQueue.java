@@ -1,13 +1,14 @@
 package io.replistore.raft.internal.propose;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.MemberClock;
+import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.context.RttEstimator;
+import io.replistore.raft.internal.wire.MalformedMessageException;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ final class ForwardQueue {
   /** How long the next batch waits for callers that have not been notified yet. */
   static final Duration UNREPORTED_MAX = Duration.ofMillis(10);
 
-  private final LeaderCalls calls;
+  private final PeerCalls calls;
   private final MemberClock timing;
   private final Executor executor;
   private final RttEstimator rtt;
@@ -44,7 +45,7 @@ final class ForwardQueue {
   @FunctionalInterface
   interface Listener {
     /**
-     * Called once with the command's result from {@link LeaderCalls#call}.
+     * Called once with the command's result from {@link PeerCalls#call}.
      *
      * @return completes when no caller is waiting for this response any more
      */
@@ -116,7 +117,7 @@ final class ForwardQueue {
   /**
    * Sends through {@code calls}, on caller threads and on {@code executor}, which may reject tasks.
    */
-  ForwardQueue(LeaderCalls calls, MemberClock timing, Executor executor) {
+  ForwardQueue(PeerCalls calls, MemberClock timing, Executor executor) {
     this.calls = calls;
     this.timing = timing;
     this.executor = executor;
@@ -173,9 +174,9 @@ final class ForwardQueue {
       last = one.deadline.nanos() > last.nanos() ? one.deadline : last;
     }
     boolean single = batch.size() == 1;
-    return calls.call(
-        batch.get(0).leader,
-        single ? RpcCodec.Kind.PROPOSE : RpcCodec.Kind.PROPOSE_ALL,
+    return calls.send(
+        PeerCalls.Target.member(batch.get(0).leader),
+        single ? PeerCall.PROPOSE : PeerCall.PROPOSE_ALL,
         single
             ? batch.get(0).command
             : RpcCodec.encodeAll(batch.stream().map(one -> one.command).toList()),
@@ -192,8 +193,8 @@ final class ForwardQueue {
     List<RpcCodec.Response> responses;
     try {
       responses = RpcCodec.decodeResponses(done.payload().bytes(), batch.size());
-    } catch (CorruptionException e) {
-      Throwable unreadable = new LeaderCalls.UnreadableResponseException(e);
+    } catch (MalformedMessageException e) {
+      Throwable unreadable = new PeerCalls.UnreadableResponseException(e);
       return all(batch, i -> batch.get(i).listener.onResponse(null, unreadable));
     }
     return all(batch, i -> batch.get(i).listener.onResponse(responses.get(i), null));

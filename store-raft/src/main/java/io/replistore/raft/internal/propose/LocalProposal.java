@@ -1,7 +1,6 @@
 package io.replistore.raft.internal.propose;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Command;
@@ -9,10 +8,11 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.util.Futures;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.context.Retries;
 import io.replistore.raft.internal.wire.CommandCodec;
+import io.replistore.raft.internal.wire.MalformedMessageException;
 import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
@@ -167,7 +167,7 @@ final class LocalProposal extends PendingProposal {
     private CompletableFuture<?> onResponse(
         RpcCodec.@Nullable Response response, @Nullable Throwable error) {
       if (error != null) {
-        if (Futures.cause(error) instanceof LeaderCalls.NotSentException) {
+        if (Futures.cause(error) instanceof PeerCalls.NotSentException) {
           onNotProposed(null);
         } else {
           onUnknown("the leader did not respond");
@@ -190,7 +190,7 @@ final class LocalProposal extends PendingProposal {
       Outcome outcome;
       try {
         outcome = OutcomeCodec.decode(encoded);
-      } catch (CorruptionException e) {
+      } catch (MalformedMessageException e) {
         // Do not retry, because the next response could not be decoded either.
         end(
             null,

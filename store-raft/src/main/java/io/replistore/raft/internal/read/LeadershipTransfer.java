@@ -2,11 +2,11 @@ package io.replistore.raft.internal.read;
 
 import io.replistore.api.cluster.Member;
 import io.replistore.core.time.Ticker;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.context.PeerCalls;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 public final class LeadershipTransfer {
   private final LeaderTracker leadership;
   private final Members members;
-  private final LeaderCalls calls;
+  private final PeerCalls calls;
   private final LeaderLease lease;
   private final Optional<VoteGuard> guard;
   private final Ticker ticker;
@@ -57,12 +57,12 @@ public final class LeadershipTransfer {
     long term = view.term();
     lease.abandonThrough(term);
     onReleased(term);
-    byte[] payload = RpcCodec.encodeTerm(term);
+
     List<CompletableFuture<Void>> reported =
         members.all().stream()
             .map(Member::id)
             .filter(member -> !member.equals(members.self()))
-            .map(member -> calls.call(member, RpcCodec.Kind.RELEASE, payload, timeout))
+            .map(member -> calls.call(member, PeerCall.RELEASE, term, timeout))
             .map(response -> response.<Void>handle((done, failure) -> null))
             .toList();
     CompletableFuture<Void> all =

@@ -21,11 +21,11 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.MemberEnvironment;
 import io.replistore.raft.internal.RaftMember;
-import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.disk.ClosedDirectory;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
+import io.replistore.raft.internal.wire.ClusterId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,13 +87,18 @@ public final class ForceNewCluster {
   /** See {@code RaftRecovery.foundAnew}. */
   public static Remains forceNewCluster(
       RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
-    return forceNewCluster(config, left, SurvivorCheck.Trigger.command(assumedLost), Long.MAX_VALUE)
+    Survey.Trigger trigger = new Survey.Trigger(true, assumedLost);
+    return forceNewCluster(config, left, last -> last.survey(config, trigger), Long.MAX_VALUE)
         .orElseThrow();
   }
 
-  /** Like the above, but does nothing if the log in {@code left} goes beyond {@code indexMax}. */
-  static Optional<Remains> forceNewCluster(
-      RaftStoreConfig config, Path left, SurvivorCheck.Trigger trigger, long indexMax) {
+  /** Recovers in place by an earlier survey, unless the log goes beyond {@code indexMax}. */
+  static Optional<Remains> forceNewCluster(RaftStoreConfig config, Survey survey, long indexMax) {
+    return forceNewCluster(config, config.dataDirectory(), last -> survey, indexMax);
+  }
+
+  private static Optional<Remains> forceNewCluster(
+      RaftStoreConfig config, Path left, Function<ForceNewCluster, Survey> survey, long indexMax) {
 
     Path target = config.dataDirectory();
     boolean isInPlace =
@@ -105,7 +110,7 @@ public final class ForceNewCluster {
           if (last.remains.lastIndex() > indexMax) {
             return Optional.empty();
           }
-          List<String> findings = last.queryOthers(config, trigger);
+          List<String> findings = last.requireLost(config, survey);
           if (isInPlace) {
             Path next = last.copy.resolveSibling("next");
             last.bootstrap(config, next);
@@ -155,7 +160,8 @@ public final class ForceNewCluster {
         "dataDirectory", directory.toString(), "must be empty, but " + finding + "; move it aside");
   }
 
-  private List<String> queryOthers(RaftStoreConfig config, SurvivorCheck.Trigger trigger) {
+  private List<String> requireLost(
+      RaftStoreConfig config, Function<ForceNewCluster, Survey> survey) {
     if (owner.equals(ClosedDirectory.UNKNOWN)) {
       throw new CorruptionException(NO_IDENTITY)
           .withRemedy("save the data with 'replistore backup', and restore that file");
@@ -166,9 +172,27 @@ public final class ForceNewCluster {
           config.clusterName(),
           "must match the cluster name in the data, " + owner.cluster());
     }
+    List<String> findings =
+        new ArrayList<>(
+            new SurvivorCheck(
+                    remains.member(),
+                    remains.members(),
+                    remains.lastIndex(),
+                    !remains.findings().isEmpty(),
+                    survey.apply(this))
+                .requireLost());
+    findings.add(
+        "any writes after revision "
+            + remains.revision().value()
+            + " (log index "
+            + remains.lastIndex()
+            + ") are lost, even if they were acknowledged");
+    return findings;
+  }
+
+  private Survey survey(RaftStoreConfig config, Survey.Trigger trigger) {
     try (DirectoryDisk disk = DirectoryDisk.open(configOf(owner, copy))) {
-      return new SurvivorCheck(config, remains, trigger)
-          .requireLost(MemberEnvironment.real(config).network(), disk);
+      return Survey.takeOffline(config, remains, disk, trigger);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.repair;
 
-import io.replistore.api.cluster.Alarm;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
@@ -9,6 +8,7 @@ import io.replistore.raft.internal.disk.KeptData;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -38,8 +38,6 @@ public final class KeptDataAlarm implements AutoCloseable {
     this.config = config;
     ticker = state.ticker();
     executor = state.threads().background();
-    state.alarmSources().raiseWhen(Alarm.DATA_SET_ASIDE, () -> !entries.isEmpty());
-    state.alarmSources().explain(Alarm.DATA_SET_ASIDE, this::describe);
   }
 
   /** Lists the directory now, and then periodically until it is empty. Blocks. */
@@ -73,6 +71,11 @@ public final class KeptDataAlarm implements AutoCloseable {
         config.self(),
         entry.path(),
         entry.revision());
+  }
+
+  /** The text of the alarm; empty if it is not raised. */
+  public Optional<String> alarm() {
+    return entries.isEmpty() ? Optional.empty() : Optional.of(describe());
   }
 
   private String describe() {

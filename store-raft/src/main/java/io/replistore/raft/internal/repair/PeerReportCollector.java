@@ -2,13 +2,11 @@ package io.replistore.raft.internal.repair;
 
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.CorruptionException;
-import io.replistore.api.error.StoreException;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
+import io.replistore.api.error.MemberRemovedException;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.wire.HealthCodec;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.peers.Prober;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +21,13 @@ public final class PeerReportCollector {
 
   private final MemberContext context;
   private final Members members;
-  private final PeerIdentities others;
+  private final Prober prober;
   private final AtomicBoolean isChecking = new AtomicBoolean();
 
-  public PeerReportCollector(MemberContext context, PeerIdentities others) {
+  public PeerReportCollector(MemberContext context, Prober prober) {
     this.context = context;
     this.members = context.members();
-    this.others = others;
+    this.prober = prober;
   }
 
   private List<MemberId> peers() {
@@ -49,9 +47,11 @@ public final class PeerReportCollector {
         .thenApply(
             done ->
                 new PeerReports(
-                    others.own(),
+                    prober.known().own(),
                     isLearner(),
-                    requested.stream().flatMap(id -> others.header(id).stream()).toList(),
+                    requested.stream()
+                        .flatMap(id -> prober.known().get(id).header().stream())
+                        .toList(),
                     views.stream().flatMap(view -> view.join().stream()).findFirst()));
   }
 
@@ -63,30 +63,24 @@ public final class PeerReportCollector {
 
   private CompletableFuture<Optional<ClusterHealth>> leadersView(MemberId id) {
     // The report brings the header up to date, even if the cluster IDs differ.
-    return call(id, RpcCodec.Kind.REPORT, RpcCodec.encodeMember(members.self()))
-        .thenCompose(report -> call(id, RpcCodec.Kind.HEALTH, HealthCodec.relayRequest()))
-        .thenApply(
-            response ->
-                response instanceof RpcCodec.Response.Done done
-                    ? Optional.of(HealthCodec.decodeHealth(done.payload().bytes()))
-                    : Optional.<ClusterHealth>empty())
+    return prober
+        .poll(id, TIMEOUT)
+        .thenCompose(
+            report ->
+                report.isEmpty()
+                    ? CompletableFuture.completedFuture(Optional.<ClusterHealth>empty())
+                    : context
+                        .calls()
+                        .call(id, PeerCall.RELAYED_HEALTH, PeerCall.Empty.VALUE, TIMEOUT)
+                        .thenApply(Optional::of))
         .exceptionally(error -> Optional.empty());
   }
 
-  private CompletableFuture<RpcCodec.Response> call(
-      MemberId id, RpcCodec.Kind kind, byte[] request) {
-    try {
-      return context.calls().call(id, kind, request, TIMEOUT);
-    } catch (IllegalArgumentException removedMeanwhile) {
-      return CompletableFuture.failedFuture(removedMeanwhile);
-    }
-  }
-
   /**
-   * Fails a learner whose cluster was restored or recovered, so that it starts over. To be called
+   * Reports a learner whose cluster was restored or recovered, so that it starts over. To be called
    * periodically while the member is not serving.
    */
-  public void checkSuperseded(Consumer<StoreException> fail) {
+  public void checkSuperseded(Consumer<MemberRemovedException> onObsolete) {
     if (isLearner() && !members.table().isEmpty() && isChecking.compareAndSet(false, true)) {
       CompletableFuture<?> unused =
           collectReports()
@@ -94,9 +88,10 @@ public final class PeerReportCollector {
                   peerReports -> {
                     isChecking.set(false);
                     if (peerReports.isSuperseded()) {
-                      fail.accept(
-                          new CorruptionException(
-                              "this learner's data is obsolete: its cluster was restored or recovered"));
+                      onObsolete.accept(
+                          new MemberRemovedException(
+                              members.self(),
+                              "this learner's data is obsolete: its cluster was restored or recovered. Move its data directory aside, and restart it with an empty one"));
                     }
                   });
     }

@@ -2,8 +2,8 @@ package io.replistore.raft.internal.repair;
 
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.raft.internal.bootstrap.BaseIds;
-import io.replistore.raft.internal.bootstrap.MessageHeader;
-import io.replistore.raft.internal.bootstrap.PeerState;
+import io.replistore.raft.internal.peers.PeerState;
+import io.replistore.raft.internal.wire.MessageHeader;
 import java.util.List;
 import java.util.Optional;
 

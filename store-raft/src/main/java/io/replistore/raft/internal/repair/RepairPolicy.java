@@ -5,7 +5,7 @@ import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.raft.internal.bootstrap.PeerState;
+import io.replistore.raft.internal.peers.PeerState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

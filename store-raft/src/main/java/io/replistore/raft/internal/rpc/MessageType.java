@@ -21,7 +21,7 @@ final class MessageType {
   /** A follower's request for the leader's commit index. */
   static final int READ_INDEX = 5;
 
-  /** A {@code LeaderCalls} request or its response. */
+  /** A {@code PeerCalls} request or its response. */
   static final int LEADER_CALL = 7;
 
   /** The same, prefixed with a {@code MessageHeader}. Older releases do not know this type. */

@@ -1,14 +1,14 @@
 package io.replistore.raft.internal.rpc;
 
-import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
-import io.replistore.raft.internal.bootstrap.MessageHeader;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.InlineAppend;
 import io.replistore.raft.internal.jraft.PeerIds;
+import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.transport.call.CallRejection;
 import io.replistore.raft.internal.transport.call.RequestHandler;
+import io.replistore.raft.internal.wire.MalformedMessageException;
+import io.replistore.raft.internal.wire.MessageHeader;
 import io.replistore.raft.internal.wire.RpcCodec;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RaftServerService;
@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dispatches requests from other members to this member's Raft node or to {@link LeaderService}.
+ * Dispatches requests from other members to this member's Raft node or to {@link PeerService}.
  * Requests are untrusted input: whatever node they name, they reach no other node in the JVM.
  */
 public final class RaftRequests implements RequestHandler {
@@ -32,10 +32,10 @@ public final class RaftRequests implements RequestHandler {
 
   private final String group;
   private final Members members;
-  private final LeaderService leaderService;
+  private final PeerService service;
   private final OfferedSnapshots snapshots;
   private final ClusterIdGuard clusterId;
-  private final PeerIdentities others;
+  private final KnownPeers peers;
   private final Executors executors;
 
   /** The Raft address of this member, as long as there is a node. */
@@ -59,20 +59,21 @@ public final class RaftRequests implements RequestHandler {
    * Creates the dispatcher.
    *
    * @param snapshots the snapshots that may be read
-   * @param others detects peers with a different cluster ID
+   * @param peers detects peers with a different cluster ID
    */
   public RaftRequests(
       Members members,
-      LeaderService leaderService,
+      PeerService service,
       OfferedSnapshots snapshots,
-      PeerIdentities others,
+      KnownPeers peers,
+      ClusterIdGuard clusterId,
       Executors executors) {
     this.group = members.cluster();
     this.members = members;
-    this.leaderService = leaderService;
+    this.service = service;
     this.snapshots = snapshots;
-    this.clusterId = others.guard();
-    this.others = others;
+    this.clusterId = clusterId;
+    this.peers = peers;
     this.executors = executors;
   }
 
@@ -191,26 +192,26 @@ public final class RaftRequests implements RequestHandler {
         return;
       }
       CompletableFuture<Void> unused =
-          leaderService.response(body, null).thenAccept(response -> reply.respond(type, response));
+          service.respond(body, null).thenAccept(response -> reply.respond(type, response));
       return;
     }
     MessageHeader requester;
     try {
       requester = MessageHeader.of(body);
-    } catch (StoreException e) {
+    } catch (MalformedMessageException e) {
       reply.reject(String.valueOf(e.getMessage()));
       return;
     }
-    if (others.own().isOtherClusterThan(requester)) {
-      others.onOutsider(requester);
-      reply.respond(type, others.own().before(new byte[0]));
+    if (peers.own().isOtherClusterThan(requester)) {
+      peers.onOutsider(requester);
+      reply.respond(type, peers.own().before(new byte[0]));
       return;
     }
     CompletableFuture<Void> unused =
-        leaderService
-            .response(MessageHeader.rest(body), requester)
-            .thenAccept(response -> reply.respond(type, others.own().before(response)));
-    others.onRequest(requester);
+        service
+            .respond(MessageHeader.rest(body), requester)
+            .thenAccept(response -> reply.respond(type, peers.own().before(response)));
+    peers.onRequest(requester);
   }
 
   private void handleUnlessClosing(
@@ -252,8 +253,8 @@ public final class RaftRequests implements RequestHandler {
     return members.others().stream()
         .filter(id -> PeerIds.of(members, id).toString().equals(vote.getServerId()))
         .findFirst()
-        .map(others::mayVoteForEmpty)
-        .orElseGet(() -> !others.mustLeaveItToOthers());
+        .map(peers::mayVoteForEmpty)
+        .orElseGet(() -> peers.mayCampaign());
   }
 
   private boolean isForUs(Message request) {

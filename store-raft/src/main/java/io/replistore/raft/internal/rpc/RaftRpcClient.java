@@ -2,8 +2,8 @@ package io.replistore.raft.internal.rpc;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.bootstrap.ClusterIdTag;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.RttEstimator;
@@ -11,6 +11,7 @@ import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.internal.jraft.HistoryGuard;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
+import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.transport.call.CallFailedException;
 import io.replistore.raft.internal.transport.call.CallListener;
 import io.replistore.raft.internal.transport.call.CallRejection;
@@ -46,12 +47,13 @@ public final class RaftRpcClient implements RpcClient {
   private final Peers peers;
   private final Members members;
   private final OfferedSnapshots snapshots;
-  private final PeerIdentities others;
+  private final KnownPeers known;
+  private final ClusterIdGuard clusterId;
   private final AdaptiveElectionTimeout electionTimeout;
   private final RttEstimator rtt;
   private final InlineHandler inline;
   private final HeartbeatResponses heartbeatResponses = new HeartbeatResponses();
-  private volatile TimingListener timings = new TimingListener() {};
+  private final TimingListener timings;
   private volatile @Nullable HistoryGuard history;
   private volatile boolean closed;
 
@@ -67,7 +69,7 @@ public final class RaftRpcClient implements RpcClient {
    *
    * @param context receives round-trip times for the distance estimate
    * @param snapshots tracks the snapshots offered to other members
-   * @param others provides this member's cluster ID and whether it may start an election
+   * @param known decides whether this member may start an election
    * @param electionTimeout receives round-trip times
    * @param inline decides which responses are handled on the network thread
    */
@@ -75,21 +77,20 @@ public final class RaftRpcClient implements RpcClient {
       Peers peers,
       MemberContext context,
       OfferedSnapshots snapshots,
-      PeerIdentities others,
+      KnownPeers known,
+      ClusterIdGuard clusterId,
+      TimingListener timings,
       AdaptiveElectionTimeout electionTimeout,
       InlineHandler inline) {
     this.peers = peers;
     this.members = context.members();
     this.rtt = context.timing().rtt();
     this.snapshots = snapshots;
-    this.others = others;
+    this.known = known;
+    this.clusterId = clusterId;
+    this.timings = timings;
     this.electionTimeout = electionTimeout;
     this.inline = inline;
-  }
-
-  /** Sets the listener for round-trip times. */
-  public void reportTimes(TimingListener listener) {
-    timings = listener;
   }
 
   /** Sets the guard that adds checksums to this member's probes. */
@@ -160,12 +161,12 @@ public final class RaftRpcClient implements RpcClient {
     if (!members.mayContain(target)) {
       throw new RemotingException("not a member");
     }
-    if (isVote(request) && others.mustLeaveItToOthers()) {
+    if (isVote(request) && !known.mayCampaign()) {
       throw new RemotingException("another member has the cluster's data");
     }
     HistoryGuard guard = history;
     Message message = guard == null ? (Message) request : guard.withChecksum((Message) request);
-    byte[] body = ClusterIdTag.encode(message, others.clusterId());
+    byte[] body = ClusterIdTag.encode(message, clusterId.own().id());
     CallListener listener =
         new ResponseListener(
             type,
@@ -188,7 +189,8 @@ public final class RaftRpcClient implements RpcClient {
       if (isVote(request)) {
         peers.callUrgently(target.name(), type.code(), body, timeout, listener);
       } else if (GuardedNode.isHeartbeat(request) && peers.hasBacklog(target.name())) {
-        byte[] copy = ClusterIdTag.encode(OvertakingHeartbeat.copyOf(message), others.clusterId());
+        byte[] copy =
+            ClusterIdTag.encode(OvertakingHeartbeat.copyOf(message), clusterId.own().id());
         new OvertakingHeartbeat(listener).send(peers, target.name(), body, copy, timeout);
       } else {
         peers.call(target.name(), type.code(), body, timeout, listener);

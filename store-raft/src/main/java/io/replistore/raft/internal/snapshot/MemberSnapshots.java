@@ -70,12 +70,12 @@ public final class MemberSnapshots {
    *
    * @param skipped how many entries since the last snapshot the data already holds
    */
-  public void onLoaded(NodeProgress parts, long skipped) {
+  public void onLoaded(NodeProgress progress, long skipped) {
     long logBytes = disk.logBytes();
     // These entries were not read, so their size is estimated from that of the whole log.
-    count(skipped, (long) ((double) skipped / Math.max(1, parts.logEntries()) * logBytes));
+    count(skipped, (long) ((double) skipped / Math.max(1, progress.logEntries()) * logBytes));
     if (logBytes / LOG_SNAPSHOTS_MAX > config.snapshotLogBytes()) {
-      parts.truncateLog();
+      progress.truncateLog();
     }
   }
 

@@ -28,7 +28,9 @@ public final class SnapshotTransfers {
   private final SnapshotReads reads;
   private final SnapshotCounts counts;
   private final Failure onFailure;
-  private volatile LongConsumer beforeLoad = index -> {};
+
+  /** Gets a snapshot's last index before the snapshot replaces the data. */
+  private final LongConsumer beforeLoad;
 
   /** Is called with a failure after which this member cannot continue. */
   @FunctionalInterface
@@ -38,16 +40,16 @@ public final class SnapshotTransfers {
   }
 
   public SnapshotTransfers(
-      StateMachine machine, SnapshotReads reads, SnapshotCounts counts, Failure onFailure) {
+      StateMachine machine,
+      SnapshotReads reads,
+      SnapshotCounts counts,
+      Failure onFailure,
+      LongConsumer beforeLoad) {
+    this.beforeLoad = beforeLoad;
     this.machine = machine;
     this.reads = reads;
     this.counts = counts;
     this.onFailure = onFailure;
-  }
-
-  /** Sets the listener that gets a snapshot's last index before the snapshot replaces the data. */
-  public void beforeLoad(LongConsumer listener) {
-    beforeLoad = listener;
   }
 
   /** Saves a snapshot, and calls {@code done} when it is complete or has failed. */

@@ -38,7 +38,7 @@ public final class AutopilotCodec {
   /**
    * Decodes an instance's settings.
    *
-   * @throws io.replistore.api.error.CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static MemberSettings decodeSettings(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
@@ -69,7 +69,7 @@ public final class AutopilotCodec {
   /**
    * Reads whether an instance is a member.
    *
-   * @throws io.replistore.api.error.CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static boolean decodeIsMember(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
@@ -107,7 +107,7 @@ public final class AutopilotCodec {
   /**
    * Decodes the autopilot status.
    *
-   * @throws io.replistore.api.error.CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static Arrangement decodeArrangement(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);

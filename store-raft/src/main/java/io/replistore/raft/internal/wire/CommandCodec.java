@@ -1,7 +1,6 @@
 package io.replistore.raft.internal.wire;
 
 import io.replistore.api.WriteCondition;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.api.lease.LeaseId;
@@ -76,7 +75,7 @@ public final class CommandCodec {
     try {
       Proposed unused = decode(bytes);
       return bytes;
-    } catch (CorruptionException e) {
+    } catch (MalformedMessageException e) {
       throw new InvalidArgumentException(
           "request",
           proposed.command().getClass().getSimpleName() + ", " + e.getMessage(),
@@ -182,7 +181,7 @@ public final class CommandCodec {
   /**
    * Reads a command.
    *
-   * @throws CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static Proposed decode(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
@@ -195,7 +194,7 @@ public final class CommandCodec {
   /**
    * Reads a log entry: one command, or several.
    *
-   * @throws CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    * @throws UnsupportedFormatException if a newer release has proposed it
    */
   public static List<Proposed> decodeEntry(byte[] bytes) {

@@ -256,8 +256,6 @@ final class ErrorCodec {
   static StoreException readChecked(HessianReader in) {
     try {
       return read(in);
-    } catch (CorruptionException e) {
-      throw e;
     } catch (StoreException | IllegalArgumentException | ArithmeticException e) {
       throw HessianReader.malformed("failure", e);
     }

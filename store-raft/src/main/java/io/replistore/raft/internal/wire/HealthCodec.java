@@ -46,15 +46,6 @@ public final class HealthCodec {
 
   private HealthCodec() {}
 
-  /** A health request that a follower passes on to its leader. Older releases ignore the body. */
-  public static byte[] relayRequest() {
-    return new byte[] {1};
-  }
-
-  public static boolean isRelayRequest(byte[] request) {
-    return request.length > 0;
-  }
-
   /** Encodes {@code response}; {@code isExtended} only for a receiver that reads that format. */
   public static byte[] encode(ReportResponse response, boolean isExtended) {
     HessianWriter out = new HessianWriter(128).putInt(isExtended ? EXTENDED : FORMAT);

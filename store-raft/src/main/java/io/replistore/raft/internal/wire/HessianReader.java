@@ -3,7 +3,6 @@ package io.replistore.raft.internal.wire;
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.UnsafeBytes;
-import io.replistore.api.error.CorruptionException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads values that {@link HessianWriter} has written. The input may come from a malicious peer, so
- * each method either returns a valid value or throws {@link CorruptionException}, whatever the
- * input is.
+ * each method either returns a valid value or throws {@link MalformedMessageException}, whatever
+ * the input is.
  *
  * <p>This does not use Hessian's own reader. Every member reads every command, and for a small one
  * that reader takes twice the time and the memory. Besides, it reads objects where a number should
@@ -214,12 +213,12 @@ public final class HessianReader {
   }
 
   /** The exception for a value that was read but is not valid. */
-  public static CorruptionException malformed(String what) {
-    return new CorruptionException("malformed " + what);
+  public static MalformedMessageException malformed(String what) {
+    return new MalformedMessageException("malformed " + what);
   }
 
-  public static CorruptionException malformed(String what, Throwable cause) {
-    return new CorruptionException("malformed " + what, cause);
+  public static MalformedMessageException malformed(String what, Throwable cause) {
+    return new MalformedMessageException("malformed " + what, cause);
   }
 
   private int next(String what) {

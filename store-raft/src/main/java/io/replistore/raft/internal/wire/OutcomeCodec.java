@@ -6,7 +6,6 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Result;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.CompactResult;
 import io.replistore.api.kv.DeleteResult;
@@ -62,7 +61,7 @@ public final class OutcomeCodec {
   /**
    * Reads an outcome.
    *
-   * @throws CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static Outcome decode(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
@@ -77,8 +76,6 @@ public final class OutcomeCodec {
             case FORGOTTEN -> new Outcome.Forgotten(readCount(in));
             default -> new Outcome.Done(readResult(in, kind, 1));
           };
-    } catch (CorruptionException e) {
-      throw e;
     } catch (StoreException | IllegalArgumentException | ArithmeticException e) {
       // A decoded value is not valid for its type.
       throw HessianReader.malformed("outcome", e);

@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.wire;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,111 +17,22 @@ public final class RpcCodec {
   private static final int NOT_LEADER = 2;
   private static final int FAILED = 3;
 
-  private static final EnumCode<Kind> KIND =
-      new EnumCode<>(
-          "question",
-          List.of(
-              Kind.PROPOSE,
-              Kind.KEEP_ALIVE,
-              Kind.TIME_TO_LIVE,
-              Kind.TRANSFER_LEADERSHIP,
-              Kind.CHANGE_MEMBERS,
-              Kind.REPORT,
-              Kind.HEALTH,
-              Kind.RELEASE,
-              Kind.PROPOSE_ALL,
-              Kind.MOVED,
-              Kind.ANNOUNCE,
-              Kind.ARRANGEMENT,
-              Kind.ATTRIBUTES,
-              Kind.KEEP_ALIVE_ALL,
-              Kind.CORRUPTION_CHECK,
-              Kind.ADDRESS));
+  /** The attribute that carries the ages of revisions, so that 0.2.0 can respond without it. */
+  private static final String AGES = "replistore.revision-ages";
 
   private RpcCodec() {}
-
-  public enum Kind {
-    /** Propose the command in the payload, and respond with its outcome. */
-    PROPOSE,
-    /** Renew the lease in the payload. */
-    KEEP_ALIVE,
-    /** Report the remaining TTL of the lease in the payload. */
-    TIME_TO_LIVE,
-    /** Transfer leadership to the member in the payload. */
-    TRANSFER_LEADERSHIP,
-    /** Make the membership change in the payload, and respond with the resulting table. */
-    CHANGE_MEMBERS,
-    /** Report this member's status; the payload is the sender's name. Need not be the leader. */
-    REPORT,
-    /** Report the health of all members; there is no payload. */
-    HEALTH,
-    /**
-     * The leader of the term in the payload releases the member from its promise, so that it may
-     * vote for others.
-     */
-    RELEASE,
-    /** Propose each command in the payload, and return a response for each. */
-    PROPOSE_ALL,
-    /** The payload holds a member and its new address. Need not be the leader. */
-    MOVED,
-
-    /**
-     * Report the table's address of the member in the payload. Need not be the leader. Releases up
-     * to 0.2.0 reject it as unreadable.
-     */
-    ADDRESS,
-
-    /**
-     * The payload holds an instance's settings; the response is whether it is a member. An instance
-     * that does not know the leader addresses the request to its own name and sends it to any
-     * member, which forwards it to the leader.
-     */
-    ANNOUNCE,
-
-    /** Report the autopilot status: the voters and the next change. There is no payload. */
-    ARRANGEMENT,
-
-    /** Report the attributes of this member; there is no payload. Need not be the leader. */
-    ATTRIBUTES,
-
-    /**
-     * Renew each lease in the payload, and respond with an outcome for each. Releases up to 0.2.0
-     * reject it as unreadable.
-     */
-    KEEP_ALIVE_ALL,
-
-    /** The payload is a {@link CheckCodec.Message}. Only sent once all members support it. */
-    CORRUPTION_CHECK;
-
-    /**
-     * Whether sessions or the cluster itself depend on the response. Such requests are few and
-     * fast, and never queue behind others.
-     */
-    public boolean isUrgent() {
-      return switch (this) {
-        case KEEP_ALIVE, REPORT, HEALTH, RELEASE, MOVED, ANNOUNCE, ARRANGEMENT, ATTRIBUTES -> true;
-        case KEEP_ALIVE_ALL -> true;
-        default -> false;
-      };
-    }
-
-    /** Whether the request and its response never block, so the network thread may handle them. */
-    public boolean isQuick() {
-      return this == PROPOSE || this == PROPOSE_ALL || this == KEEP_ALIVE;
-    }
-  }
 
   /**
    * A request.
    *
    * @param cluster the target cluster
    * @param target the target member
-   * @param kind the request type
+   * @param call the request type
    * @param timeoutMillis how long the sender waits
    * @param payload the arguments
    */
-  public record Question(
-      String cluster, MemberId target, Kind kind, long timeoutMillis, Payload payload) {}
+  public record Request(
+      String cluster, MemberId target, PeerCall<?, ?> call, long timeoutMillis, Payload payload) {}
 
   /** Bytes, compared by identity. */
   public static final class Payload {
@@ -153,39 +64,40 @@ public final class RpcCodec {
         return new UnavailableException(UNREADABLE, cause);
       }
 
-      /** Whether the responder, of any release, failed with {@link #unreadable}. */
-      public boolean isUnreadable() {
-        return String.valueOf(reason.getMessage()).contains(UNREADABLE);
+      /** Whether {@code failure} is the {@link #unreadable} of a responder of any release. */
+      public static boolean isUnreadable(Throwable failure) {
+        return failure instanceof UnavailableException
+            && String.valueOf(failure.getMessage()).contains(UNREADABLE);
       }
     }
   }
 
-  public static byte[] encode(Question question) {
-    HessianWriter out = new HessianWriter(64 + question.payload().bytes().length);
-    out.putInt(FORMAT).putString(question.cluster()).putString(question.target().name());
-    KIND.write(out, question.kind());
-    out.putLong(question.timeoutMillis()).putBytes(question.payload().bytes());
+  public static byte[] encode(Request request) {
+    HessianWriter out = new HessianWriter(64 + request.payload().bytes().length);
+    out.putInt(FORMAT).putString(request.cluster()).putString(request.target().name());
+    out.putInt(request.call().number());
+    out.putLong(request.timeoutMillis()).putBytes(request.payload().bytes());
     return out.toByteArray();
   }
 
   /** Whether {@code message}, from {@code start} on, is an urgent request. */
   public static boolean isUrgent(byte[] message, int start) {
-    return kindOf(message, start).filter(Kind::isUrgent).isPresent();
+    return callOf(message, start).filter(PeerCall::isUrgent).isPresent();
   }
 
   /** Whether {@code message}, from {@code start} on, is a non-blocking request. */
   public static boolean isQuick(byte[] message, int start) {
-    return kindOf(message, start).filter(Kind::isQuick).isPresent();
+    return callOf(message, start).filter(PeerCall::isQuick).isPresent();
   }
 
-  private static Optional<Kind> kindOf(byte[] message, int start) {
+  private static Optional<PeerCall<?, ?>> callOf(byte[] message, int start) {
     try {
       HessianReader in = new HessianReader(message, start);
       in.expectVersion("request format", FORMAT);
       String unusedCluster = in.takeString("cluster");
       String unusedTarget = in.takeString("target");
-      return Optional.of(KIND.read(in));
-    } catch (CorruptionException e) {
+      return Optional.of(PeerCall.of(in.takeInt("call"), false));
+    } catch (MalformedMessageException e) {
       return Optional.empty(); // the handler reports the error
     }
   }
@@ -193,19 +105,20 @@ public final class RpcCodec {
   /**
    * Decodes a request.
    *
-   * @throws CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
-  public static Question decodeQuestion(byte[] bytes) {
+  public static Request decodeRequest(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     in.expectVersion("request format", FORMAT);
     String cluster = in.takeString("cluster");
     String target = in.takeString("target");
-    Kind kind = KIND.read(in);
+    int number = in.takeInt("call");
     long timeoutMillis = in.takeLong("timeout");
     byte[] payload = in.takeArray("payload");
-    in.expectEnd("question");
+    in.expectEnd("request");
+    PeerCall<?, ?> call = PeerCall.of(number, payload.length > 0);
     try {
-      return new Question(cluster, MemberId.of(target), kind, timeoutMillis, new Payload(payload));
+      return new Request(cluster, MemberId.of(target), call, timeoutMillis, new Payload(payload));
     } catch (StoreException e) {
       throw HessianReader.malformed("target", e);
     }
@@ -229,19 +142,19 @@ public final class RpcCodec {
   /**
    * Decodes a response.
    *
-   * @throws CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static Response decodeResponse(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     in.expectVersion("response format", FORMAT);
     Response response =
-        switch (in.takeInt("answer")) {
+        switch (in.takeInt("response")) {
           case RESPONSE -> new Response.Done(new Payload(in.takeArray("payload")));
           case NOT_LEADER -> new Response.NotLeader();
           case FAILED -> new Response.Failed(ErrorCodec.readChecked(in));
-          default -> throw HessianReader.malformed("answer");
+          default -> throw HessianReader.malformed("response");
         };
-    in.expectEnd("answer");
+    in.expectEnd("response");
     return response;
   }
 
@@ -259,7 +172,7 @@ public final class RpcCodec {
   /**
    * Decodes a batch of commands or responses.
    *
-   * @throws CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static List<byte[]> decodeAll(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
@@ -272,7 +185,7 @@ public final class RpcCodec {
   /**
    * Decodes the responses to {@code count} commands.
    *
-   * @throws CorruptionException if the bytes are malformed or the count differs
+   * @throws MalformedMessageException if the bytes are malformed or the count differs
    */
   public static List<Response> decodeResponses(byte[] bytes, int count) {
     List<byte[]> all = decodeAll(bytes);
@@ -291,7 +204,7 @@ public final class RpcCodec {
   /**
    * Reads attributes.
    *
-   * @throws CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static Map<String, String> decodeAttributes(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
@@ -302,6 +215,14 @@ public final class RpcCodec {
     }
     in.expectEnd("attributes");
     return attributes;
+  }
+
+  static byte[] encodeAges(byte[] ages) {
+    return encodeAttributes(Map.of(AGES, Base64.getEncoder().encodeToString(ages)));
+  }
+
+  static byte[] decodeAges(byte[] bytes) {
+    return Base64.getDecoder().decode(decodeAttributes(bytes).getOrDefault(AGES, ""));
   }
 
   public static byte[] encodeLease(long id) {
@@ -355,7 +276,7 @@ public final class RpcCodec {
   /**
    * Decodes a member and its address.
    *
-   * @throws CorruptionException if the bytes are malformed
+   * @throws MalformedMessageException if the bytes are malformed
    */
   public static Map.Entry<MemberId, String> decodeAddress(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);

@@ -6,6 +6,7 @@ import io.replistore.api.Header;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.error.StorageException;
@@ -47,6 +48,7 @@ class RaftStateMachineTest {
           leadership,
           new RaftStateMachine.Executors(Runnable::run, new SnapshotReads(Runnable::run)),
           new SnapshotCounts(0),
+          new TimingListener() {},
           failures::add);
   private final JRaftPort port = new JRaftPort(Runnable::run, Runnable::run, 1);
 

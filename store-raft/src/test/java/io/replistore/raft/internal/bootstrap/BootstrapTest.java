@@ -9,6 +9,9 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
+import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.wire.MessageHeader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +53,13 @@ class BootstrapTest {
         new Bootstrap.Settings(
             rule,
             base,
-            rule == Rule.ALONE ? BootstrapPolicy.WAIT_MIN : Duration.ZERO,
+            rule == Rule.ALONE
+                ? new Listening(BootstrapPolicy.WAIT_MIN, BootstrapPolicy.LISTENING_MIN)
+                : Listening.NONE,
             Optional.empty(),
             Optional.empty()),
-        node);
+        node,
+        new Lifecycle(members.self()));
   }
 
   private Bootstrap majorityWithoutC() {

@@ -9,6 +9,10 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
+import io.replistore.raft.internal.peers.HeaderProbe;
+import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.wire.MessageHeader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,10 +123,11 @@ class BootstrapWorldsTest {
               new Bootstrap.Settings(
                   world.rule,
                   0,
-                  BootstrapPolicy.LISTENING_MIN,
+                  new Listening(BootstrapPolicy.LISTENING_MIN, BootstrapPolicy.LISTENING_MIN),
                   discovery.filter(probe -> world.existing == Existing.DISCOVERED),
                   Optional.of(() -> later(2 * target, target == UNREADABLE))),
-              new FakeNode(decided -> start = decided));
+              new FakeNode(decided -> start = decided),
+              new Lifecycle(members.self()));
       bootstrap.start();
     }
 

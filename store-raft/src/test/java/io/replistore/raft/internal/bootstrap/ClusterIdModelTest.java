@@ -8,7 +8,9 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import java.time.Duration;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
+import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.wire.MessageHeader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,12 +73,16 @@ class ClusterIdModelTest {
               new Members("test", id, all),
               MemberClock.of(new ManualTicker(), Runnable::run),
               new Bootstrap.Settings(
-                  Rule.ALL, 0, Duration.ZERO, Optional.empty(), Optional.empty()),
+                  Rule.ALL, 0, Listening.NONE, Optional.empty(), Optional.empty()),
               new FakeNode(
                   decided -> {
                     incarnation = decided.incarnation();
                     started = true;
-                  }));
+                  }),
+              new Lifecycle(id));
+      if (!started) {
+        bootstrap.start();
+      }
     }
 
     void receive(Node other) {

@@ -28,7 +28,4 @@ final class FakeNode implements Bootstrap.Node {
     withdrawals++;
     return CompletableFuture.completedFuture(true);
   }
-
-  @Override
-  public void onFinal() {}
 }

@@ -3,8 +3,10 @@ package io.replistore.raft.internal.context;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.command.Outcome;
 import io.replistore.raft.internal.wire.OutcomeCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.io.IOException;
+import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,10 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Other members whose answers the test gives. */
-public final class FakeCalls implements LeaderCalls {
+public final class FakeCalls implements PeerCalls {
   public record Call(
       MemberId target,
-      RpcCodec.Kind kind,
+      PeerCall<?, ?> kind,
       byte[] payload,
       Duration timeout,
       CompletableFuture<RpcCodec.Response> response) {
@@ -51,8 +53,9 @@ public final class FakeCalls implements LeaderCalls {
   }
 
   @Override
-  public CompletableFuture<RpcCodec.Response> call(
-      MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
+  public CompletableFuture<RpcCodec.Response> send(
+      Target to, PeerCall<?, ?> kind, byte[] payload, Duration timeout) {
+    MemberId target = to.id();
     Call call = new Call(target, kind, payload, timeout, new CompletableFuture<>());
     calls.add(call);
     if (refusing.contains(target)) {

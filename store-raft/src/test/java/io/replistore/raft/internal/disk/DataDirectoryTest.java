@@ -10,7 +10,7 @@ import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.members.ClusterVersion;
-import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.wire.ClusterId;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;

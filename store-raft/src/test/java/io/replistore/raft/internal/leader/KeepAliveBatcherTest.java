@@ -16,7 +16,7 @@ import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.wire.KeepAliveCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ class KeepAliveBatcherTest {
   }
 
   private void respond(Outcome... outcomes) {
-    byte[] payload = KeepAliveCodec.encodeOutcomes(List.of(outcomes));
+    byte[] payload = PeerCall.KEEP_ALIVE_ALL.encodeResponse(List.of(outcomes), false);
     calls.last().response().complete(new RpcCodec.Response.Done(new RpcCodec.Payload(payload)));
   }
 
@@ -102,7 +102,7 @@ class KeepAliveBatcherTest {
 
     assertThat(sentSingly.size() + calls.calls.size()).isLessThan(100);
     List<LeaseId> sent = new ArrayList<>(sentSingly);
-    calls.calls.forEach(call -> sent.addAll(KeepAliveCodec.decodeIds(call.payload())));
+    calls.calls.forEach(call -> sent.addAll(PeerCall.KEEP_ALIVE_ALL.decodeRequest(call.payload())));
     assertThat(sent).isEqualTo(ids);
   }
 

@@ -17,6 +17,7 @@ import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.Map;
@@ -43,13 +44,12 @@ class LeaderRequestsTest {
 
   private CompletableFuture<Outcome> query() {
     return requests.query(
-        new LeaderRequests.Request(
-            RpcCodec.Kind.TRANSFER_LEADERSHIP,
-            () -> new byte[0],
-            left -> {
-              here.incrementAndGet();
-              return CompletableFuture.completedFuture(OUTCOME);
-            }),
+        PeerCall.TRANSFER_LEADERSHIP,
+        MemberId.of("b"),
+        left -> {
+          here.incrementAndGet();
+          return CompletableFuture.completedFuture(OUTCOME);
+        },
         TIMEOUT);
   }
 

@@ -3,7 +3,9 @@ package io.replistore.raft.internal.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -32,14 +34,9 @@ class LeadershipListenersTest {
     Members members = new Members("c", A, Map.of(A, "127.0.0.1:1", B, "127.0.0.1:2"));
     MemberContext context = new FakeContext(members, leadership, new ManualTicker()).get();
     return new ClusterView(
-        context,
-        new FollowingNode(
-            () -> {
-              throw new AssertionError("nothing is transferred here");
-            }),
-        new NoMembership(),
-        FakeHealth.view(context),
-        new MemberAttributes(context),
+        new ClusterParts(
+            context, () -> Role.FOLLOWER, null, FakeHealth.view(context), null, null, null),
+        new LocalAttributes(),
         events);
   }
 

@@ -14,10 +14,10 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.membership.autopilot.AutopilotView;
 import io.replistore.raft.internal.membership.autopilot.SettingsReporter;
 import io.replistore.raft.internal.membership.change.MemberChangeRequests;
 import io.replistore.raft.internal.wire.AutopilotCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,16 +59,20 @@ class MembershipViewTest {
   private final MemberChangeRequests requests =
       new MemberChangeRequests(context, null, () -> rejection);
 
-  private final MembershipView membership =
-      new MembershipView(
+  private final ClusterParts parts =
+      new ClusterParts(
           context,
+          null,
+          null,
+          null,
           requests,
           null,
           new AutopilotView(context, null, new SettingsReporter(context, () -> true)));
+  private final MembershipView membership = new MembershipView(() -> parts);
 
   /** To b, a is a member until somebody asks to forget it. */
-  private RpcCodec.Response response(RpcCodec.Kind kind, byte[] payload) {
-    if (kind != RpcCodec.Kind.ANNOUNCE) {
+  private RpcCodec.Response response(PeerCall<?, ?> kind, byte[] payload) {
+    if (kind != PeerCall.ANNOUNCE) {
       if (stopsWhenItQueries) {
         rejection = new StoreClosedException();
         requests.close(rejection);

@@ -7,9 +7,11 @@ import io.replistore.api.Header;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 class TransferLeadershipTest {
@@ -40,18 +43,17 @@ class TransferLeadershipTest {
             .with(
                 config ->
                     config.requestTimeout(requestTimeout).electionTimeout(Duration.ofMillis(50)));
+    BiFunction<MemberId, Duration, CompletableFuture<?>> transfer =
+        (target, timeout) -> {
+          if (requested.incrementAndGet() == successful) {
+            leadership.lead(2);
+          }
+          return CompletableFuture.completedFuture(BEGUN);
+        };
     return new ClusterView(
-        context,
-        new FollowingNode(
-            () -> {
-              if (requested.incrementAndGet() == successful) {
-                leadership.lead(2);
-              }
-              return CompletableFuture.completedFuture(BEGUN);
-            }),
-        new NoMembership(),
-        FakeHealth.view(context),
-        new MemberAttributes(context),
+        new ClusterParts(
+            context, () -> Role.FOLLOWER, transfer, FakeHealth.view(context), null, null, null),
+        new LocalAttributes(),
         Runnable::run);
   }
 

@@ -18,6 +18,7 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.OutcomeCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.io.IOException;
 import java.time.Duration;
@@ -82,7 +83,7 @@ class RaftProposerBatchTest {
     calls.last().done(OUTCOME);
 
     assertThat(calls.calls).hasSize(2);
-    assertThat(calls.last().kind()).isEqualTo(RpcCodec.Kind.PROPOSE_ALL);
+    assertThat(calls.last().kind()).isEqualTo(PeerCall.PROPOSE_ALL);
     List<byte[]> sent = RpcCodec.decodeAll(calls.last().payload());
     calls
         .last()

@@ -20,9 +20,9 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.Failure;
 import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakePort;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
+import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.io.IOException;
@@ -243,7 +243,7 @@ class RaftProposerRetryTest {
     calls
         .last()
         .response()
-        .completeExceptionally(new LeaderCalls.NotSentException(new IOException("refused")));
+        .completeExceptionally(new PeerCalls.NotSentException(new IOException("refused")));
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).hasSize(2);
 

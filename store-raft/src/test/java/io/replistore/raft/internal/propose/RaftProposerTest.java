@@ -31,6 +31,7 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.wire.CommandCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +70,7 @@ class RaftProposerTest {
     CompletableFuture<Outcome> future = fixture.propose();
 
     assertThat(calls.last().target()).isEqualTo(OTHER);
-    assertThat(calls.last().kind()).isEqualTo(RpcCodec.Kind.PROPOSE);
+    assertThat(calls.last().kind()).isEqualTo(PeerCall.PROPOSE);
     assertThat(calls.last().timeout()).isEqualTo(TIMEOUT);
 
     calls.last().done(OUTCOME);

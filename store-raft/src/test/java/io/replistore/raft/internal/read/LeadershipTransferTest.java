@@ -6,7 +6,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class LeadershipTransferTest {
 
     var unused = transfer.prepare();
 
-    assertThat(context.calls.last().kind()).isEqualTo(RpcCodec.Kind.RELEASE);
+    assertThat(context.calls.last().kind()).isEqualTo(PeerCall.RELEASE);
     assertThat(context.calls.last().target()).isEqualTo(B);
     assertThat(votes()).isTrue();
   }

@@ -2,26 +2,18 @@ package io.replistore.raft.internal.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.api.cluster.Arrangement;
-import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.lease.LeaseId;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.members.Incarnation;
-import io.replistore.core.members.MemberTable;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.bootstrap.ClusterIdTag;
-import io.replistore.raft.internal.bootstrap.MessageHeader;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.memory.MemoryDisk;
+import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.transport.call.RequestHandler.Reply;
-import io.replistore.raft.internal.wire.MemberChangeCodec;
-import io.replistore.raft.internal.wire.MemberSettings;
-import io.replistore.raft.internal.wire.ReportResponse;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
@@ -32,12 +24,11 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import io.replistore.raft.shaded.protobuf.ByteString;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** A {@link RaftRequests} with a fake node, and the requests that a peer sends to it. */
 abstract class RaftRequestsFixture {
@@ -55,9 +46,15 @@ abstract class RaftRequestsFixture {
     members.begin(Incarnation.FIRST);
     return new RaftRequests(
         members,
-        new LeaderService(members, new Unable()),
+        new PeerService(
+            members,
+            PeerCall.all().stream()
+                .<PeerService.Route<?, ?>>map(RaftRequestsFixture::notLeader)
+                .toList()),
         offers,
-        new PeerIdentities(members, clusterId, new ManualTicker()),
+        new KnownPeers(
+            members, () -> clusterId.header(members), Optional::empty, new ManualTicker()),
+        clusterId,
         new RaftRequests.Executors(
             Runnable::run, RaftRequestsFixture::runOthers, RaftRequestsFixture::runUrgent));
   }
@@ -142,72 +139,9 @@ abstract class RaftRequestsFixture {
     }
   }
 
-  /** Leads nothing. */
-  private static final class Unable implements LeaderService.Handlers {
-    private static <T> CompletableFuture<T> no() {
-      return CompletableFuture.failedFuture(new NotLeaderSignal());
-    }
-
-    @Override
-    public List<CompletableFuture<Outcome>> propose(List<byte[]> commands, Duration timeout) {
-      return commands.stream().map(command -> Unable.<Outcome>no()).toList();
-    }
-
-    @Override
-    public CompletableFuture<Outcome> keepAlive(LeaseId id, Duration timeout) {
-      return no();
-    }
-
-    @Override
-    public CompletableFuture<List<Outcome>> keepAliveAll(List<LeaseId> ids, Duration timeout) {
-      return no();
-    }
-
-    @Override
-    public CompletableFuture<Outcome> timeToLive(LeaseId id, Duration timeout) {
-      return no();
-    }
-
-    @Override
-    public CompletableFuture<Outcome> transferLeadership(MemberId target) {
-      return no();
-    }
-
-    @Override
-    public CompletableFuture<Outcome> release(long term) {
-      return no();
-    }
-
-    @Override
-    public CompletableFuture<MemberTable> changeMembers(
-        MemberChangeCodec.Request request, Duration timeout) {
-      return no();
-    }
-
-    @Override
-    public ReportResponse report(MemberId requester, @Nullable MessageHeader header) {
-      throw new AssertionError("nobody asks");
-    }
-
-    @Override
-    public CompletableFuture<ClusterHealth> health() {
-      return no();
-    }
-
-    @Override
-    public CompletableFuture<Boolean> announce(MemberSettings settings, boolean isForAnybody) {
-      return no();
-    }
-
-    @Override
-    public Map<String, String> attributes() {
-      return Map.of();
-    }
-
-    @Override
-    public CompletableFuture<Arrangement> arrangement() {
-      return no();
-    }
+  private static <Q, R> PeerService.Route<Q, R> notLeader(PeerCall<Q, R> call) {
+    return new PeerService.Route<>(
+        call, (request, sender) -> CompletableFuture.failedFuture(new NotLeaderSignal()));
   }
 
   List<String> handle(int type, byte[] body) {

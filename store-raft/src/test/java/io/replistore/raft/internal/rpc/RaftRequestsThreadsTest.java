@@ -2,20 +2,20 @@ package io.replistore.raft.internal.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.raft.internal.bootstrap.ClusterId;
-import io.replistore.raft.internal.bootstrap.MessageHeader;
 import io.replistore.raft.internal.jraft.InlineAppend;
+import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.wire.MessageHeader;
+import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which thread handles a request: the network thread, or one of the executors. */
 class RaftRequestsThreadsTest extends RaftRequestsFixture {
-  private Executor executorOf(RpcCodec.Kind kind) {
-    RpcCodec.Question question =
-        new RpcCodec.Question("c", members.self(), kind, 1, new RpcCodec.Payload(new byte[9]));
+  private Executor executorOf(PeerCall<?, ?> kind) {
+    RpcCodec.Request question =
+        new RpcCodec.Request("c", members.self(), kind, 1, new RpcCodec.Payload(new byte[9]));
     byte[] body = RpcCodec.encode(question);
     Executor executor = requests.executorOf(MessageType.LEADER_CALL, body);
     byte[] withHeader = new MessageHeader(new ClusterId(1, true), false, 1, 0).before(body);
@@ -25,13 +25,13 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
 
   @Test
   void executorOf_renewalsAndHealth_waitForNoProposals() {
-    Executor others = executorOf(RpcCodec.Kind.PROPOSE_ALL);
+    Executor others = executorOf(PeerCall.PROPOSE_ALL);
 
-    assertThat(executorOf(RpcCodec.Kind.PROPOSE)).isSameAs(others);
-    assertThat(executorOf(RpcCodec.Kind.KEEP_ALIVE)).isNotSameAs(others);
-    assertThat(executorOf(RpcCodec.Kind.REPORT))
-        .isSameAs(executorOf(RpcCodec.Kind.KEEP_ALIVE))
-        .isSameAs(executorOf(RpcCodec.Kind.HEALTH));
+    assertThat(executorOf(PeerCall.PROPOSE)).isSameAs(others);
+    assertThat(executorOf(PeerCall.KEEP_ALIVE)).isNotSameAs(others);
+    assertThat(executorOf(PeerCall.REPORT))
+        .isSameAs(executorOf(PeerCall.KEEP_ALIVE))
+        .isSameAs(executorOf(PeerCall.HEALTH));
     assertThat(requests.executorOf(MessageType.LEADER_CALL, new byte[3])).isSameAs(others);
     assertThat(requests.executorOf(MessageType.CALL_WITH_HEADER, new byte[3])).isSameAs(others);
   }
@@ -60,19 +60,18 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
   void handleInline_questions_takesShortChangesAndRenewalsOnly() {
     requests.connect(new FakeNode());
     clusterId.onCommitted(7);
-    assertThat(getsAResponseAtOnce(RpcCodec.Kind.PROPOSE, 1)).as("a shared thread").isFalse();
+    assertThat(getsAResponseAtOnce(PeerCall.PROPOSE, 1)).as("a shared thread").isFalse();
 
     requests.setInlineHandler((term, handling) -> false);
 
-    assertThat(Stream.of(RpcCodec.Kind.values()).filter(kind -> getsAResponseAtOnce(kind, 1)))
-        .containsExactlyInAnyOrder(
-            RpcCodec.Kind.PROPOSE, RpcCodec.Kind.PROPOSE_ALL, RpcCodec.Kind.KEEP_ALIVE);
-    assertThat(getsAResponseAtOnce(RpcCodec.Kind.PROPOSE, InlineAppend.BYTES_MAX)).isFalse();
+    assertThat(PeerCall.all().stream().filter(kind -> getsAResponseAtOnce(kind, 1)))
+        .containsExactlyInAnyOrder(PeerCall.PROPOSE, PeerCall.PROPOSE_ALL, PeerCall.KEEP_ALIVE);
+    assertThat(getsAResponseAtOnce(PeerCall.PROPOSE, InlineAppend.BYTES_MAX)).isFalse();
   }
 
-  private boolean getsAResponseAtOnce(RpcCodec.Kind kind, int payloadBytes) {
-    RpcCodec.Question question =
-        new RpcCodec.Question("test", SELF, kind, 1, new RpcCodec.Payload(new byte[payloadBytes]));
+  private boolean getsAResponseAtOnce(PeerCall<?, ?> kind, int payloadBytes) {
+    RpcCodec.Request question =
+        new RpcCodec.Request("test", SELF, kind, 1, new RpcCodec.Payload(new byte[payloadBytes]));
     byte[] body = new MessageHeader(clusterId.own(), true, 1, 0).before(RpcCodec.encode(question));
     Replies replies = new Replies();
     boolean isHandled = requests.handleInline(MessageType.CALL_WITH_HEADER, body, replies);

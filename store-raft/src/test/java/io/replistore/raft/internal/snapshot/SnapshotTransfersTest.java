@@ -3,6 +3,7 @@ package io.replistore.raft.internal.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.apply.StateMachine;
@@ -198,6 +199,7 @@ class SnapshotTransfersTest {
         new LeaderTracker(MemberId.of("a")),
         new RaftStateMachine.Executors(Runnable::run, reads),
         counts,
+        new TimingListener() {},
         failures::add);
   }
 

@@ -7,7 +7,6 @@ import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.Arrangement.Action;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.CorruptionException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -57,7 +56,7 @@ class AutopilotCodecTest {
       byte[] cut = Arrays.copyOf(settings, length);
       assertThatThrownBy(() -> AutopilotCodec.decodeSettings(cut))
           .as("length %d", length)
-          .isInstanceOf(CorruptionException.class);
+          .isInstanceOf(MalformedMessageException.class);
     }
     MemberSettings many = new MemberSettings(A, "h:1", "", 1_000, Duration.ZERO, false, false);
     MemberSettings elsewhere = new MemberSettings(A, "nowhere", "", 3, Duration.ZERO, false, false);
@@ -65,7 +64,7 @@ class AutopilotCodecTest {
         new MemberSettings(A, "h:1", "z".repeat(65), 3, Duration.ZERO, false, false);
     for (MemberSettings wrong : List.of(many, elsewhere, longZone)) {
       assertThatThrownBy(() -> AutopilotCodec.decodeSettings(AutopilotCodec.encode(wrong)))
-          .isInstanceOf(CorruptionException.class);
+          .isInstanceOf(MalformedMessageException.class);
     }
   }
 }

@@ -7,7 +7,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.api.kv.Compare;
@@ -136,7 +135,7 @@ class CommandCodecTest {
       })
   void decodeEntry_impossible_isRejected(String hex) {
     assertThatThrownBy(() -> CommandCodec.decodeEntry(HexFormat.of().parseHex(hex)))
-        .isInstanceOf(CorruptionException.class);
+        .isInstanceOf(MalformedMessageException.class);
   }
 
   @ParameterizedTest
@@ -153,7 +152,7 @@ class CommandCodecTest {
       })
   void decode_impossibleOrigin_isRejected(String hex) {
     assertThatThrownBy(() -> CommandCodec.decode(HexFormat.of().parseHex(hex)))
-        .isInstanceOf(CorruptionException.class);
+        .isInstanceOf(MalformedMessageException.class);
   }
 
   private static Command.GrantedLease granted(long id, long index) {
@@ -210,7 +209,7 @@ class CommandCodecTest {
     byte[] bytes = CommandCodec.encode(new Command.Compact(5));
 
     assertThatThrownBy(() -> CommandCodec.decode(Arrays.copyOf(bytes, bytes.length + 1)))
-        .isInstanceOf(CorruptionException.class);
+        .isInstanceOf(MalformedMessageException.class);
   }
 
   @Test
@@ -220,7 +219,8 @@ class CommandCodecTest {
       byte[] bytes = CommandCodec.encode(values.proposed());
       for (int length = 0; length < Math.min(bytes.length, 400); length++) {
         byte[] cut = Arrays.copyOf(bytes, length);
-        assertThatThrownBy(() -> CommandCodec.decode(cut)).isInstanceOf(CorruptionException.class);
+        assertThatThrownBy(() -> CommandCodec.decode(cut))
+            .isInstanceOf(MalformedMessageException.class);
       }
     }
   }
@@ -254,7 +254,7 @@ class CommandCodecTest {
   private static void assertDecodesOrRejects(byte[] bytes, String what) {
     try {
       assertThat(CommandCodec.decode(bytes)).isNotNull();
-    } catch (CorruptionException e) {
+    } catch (MalformedMessageException e) {
       assertThat(e).as(what).hasMessageStartingWith("malformed");
     } catch (RuntimeException | Error e) {
       throw new AssertionError(what + ": " + HexFormat.of().formatHex(bytes), e);
@@ -278,11 +278,12 @@ class CommandCodecTest {
     for (int unknown = 5; unknown < 0x30; unknown++) {
       bytes[target] = (byte) (0x90 + unknown);
       assertThatThrownBy(() -> CommandCodec.decode(bytes))
-          .isInstanceOf(CorruptionException.class)
+          .isInstanceOf(MalformedMessageException.class)
           .hasMessageContaining("sort target");
     }
     bytes[target] = (byte) 0x8f;
-    assertThatThrownBy(() -> CommandCodec.decode(bytes)).isInstanceOf(CorruptionException.class);
+    assertThatThrownBy(() -> CommandCodec.decode(bytes))
+        .isInstanceOf(MalformedMessageException.class);
     bytes[target] = (byte) 0x94;
     assertThat(CommandCodec.decode(bytes).command()).isEqualTo(command);
   }
@@ -313,7 +314,8 @@ class CommandCodecTest {
     byte[] rest = {(byte) 0x91, 0x01, 'x', 0x60, (byte) 0x91};
     System.arraycopy(rest, 0, bytes, 3 + name.length, rest.length);
 
-    assertThatThrownBy(() -> CommandCodec.decode(bytes)).isInstanceOf(CorruptionException.class);
+    assertThatThrownBy(() -> CommandCodec.decode(bytes))
+        .isInstanceOf(MalformedMessageException.class);
   }
 
   @Test
@@ -321,7 +323,8 @@ class CommandCodecTest {
     // Found by mutation: Hessian read the definition to say in its message what it had met.
     byte[] bytes = HexFormat.of().parseHex("919549f7cc9ae24fd210454c0000001469d711ee");
 
-    assertThatThrownBy(() -> CommandCodec.decode(bytes)).isInstanceOf(CorruptionException.class);
+    assertThatThrownBy(() -> CommandCodec.decode(bytes))
+        .isInstanceOf(MalformedMessageException.class);
   }
 
   @Test

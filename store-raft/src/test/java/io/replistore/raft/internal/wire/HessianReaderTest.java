@@ -3,7 +3,6 @@ package io.replistore.raft.internal.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.api.error.CorruptionException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -53,7 +52,7 @@ class HessianReaderTest {
     }
     byte[] tooLong = new HessianWriter(1).putString("a".repeat(4_097)).toByteArray();
     assertThatThrownBy(() -> new HessianReader(tooLong).takeString("x"))
-        .isInstanceOf(CorruptionException.class);
+        .isInstanceOf(MalformedMessageException.class);
   }
 
   @Test
@@ -92,18 +91,18 @@ class HessianReaderTest {
     }
     byte[] object = Hostile.objects().get(0);
     assertThatThrownBy(() -> new HessianReader(object).takeInt("x"))
-        .isInstanceOf(CorruptionException.class);
+        .isInstanceOf(MalformedMessageException.class);
     assertThat(Marker.Witness.EVENTS).hasValue(0);
   }
 
-  /** Anything but a value or a {@link CorruptionException} comes out, errors among it. */
+  /** Anything but a value or a {@link MalformedMessageException} comes out, errors among it. */
   private static void takeAll(byte[] input, int first) {
     HessianReader in = new HessianReader(input);
     try {
       for (int i = 0; i < 8; i++) {
         READS.get((first + i) % READS.size()).accept(in);
       }
-    } catch (CorruptionException e) {
+    } catch (MalformedMessageException e) {
       // As it should be.
     }
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
 import java.util.HexFormat;
@@ -12,11 +11,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RpcCodecTest {
-  private static final RpcCodec.Question QUESTION =
-      new RpcCodec.Question(
+  private static final RpcCodec.Request QUESTION =
+      new RpcCodec.Request(
           "orders",
           MemberId.of("node-a"),
-          RpcCodec.Kind.KEEP_ALIVE,
+          PeerCall.KEEP_ALIVE,
           5_000,
           new RpcCodec.Payload(new byte[] {1, 2, 3}));
 
@@ -42,12 +41,12 @@ class RpcCodecTest {
   }
 
   @Test
-  void decodeQuestion_encoded_isTheSame() {
-    RpcCodec.Question decoded = RpcCodec.decodeQuestion(RpcCodec.encode(QUESTION));
+  void decodeRequest_encoded_isTheSame() {
+    RpcCodec.Request decoded = RpcCodec.decodeRequest(RpcCodec.encode(QUESTION));
 
     assertThat(decoded.cluster()).isEqualTo("orders");
     assertThat(decoded.target()).isEqualTo(MemberId.of("node-a"));
-    assertThat(decoded.kind()).isEqualTo(RpcCodec.Kind.KEEP_ALIVE);
+    assertThat(decoded.call()).isEqualTo(PeerCall.KEEP_ALIVE);
     assertThat(decoded.timeoutMillis()).isEqualTo(5_000);
     assertThat(decoded.payload().bytes()).containsExactly(1, 2, 3);
   }
@@ -76,7 +75,7 @@ class RpcCodecTest {
       byte[] response =
           RpcCodec.encode(new RpcCodec.Response.Failed(new RandomValues(i).failure()));
       Mutations.mutate(response, random);
-      assertReadsOrRejects(() -> RpcCodec.decodeQuestion(question), question);
+      assertReadsOrRejects(() -> RpcCodec.decodeRequest(question), question);
       assertReadsOrRejects(() -> RpcCodec.decodeResponse(response), response);
     }
   }
@@ -84,7 +83,7 @@ class RpcCodecTest {
   private static void assertReadsOrRejects(Runnable decode, byte[] bytes) {
     try {
       decode.run();
-    } catch (CorruptionException e) {
+    } catch (MalformedMessageException e) {
       assertThat(e).hasMessageStartingWith("malformed");
     } catch (RuntimeException | Error e) {
       throw new AssertionError(HexFormat.of().formatHex(bytes), e);
@@ -92,11 +91,11 @@ class RpcCodecTest {
   }
 
   @Test
-  void decodeQuestion_announcesMoreBytesThanItHas_isRejectedBeforeTheyAreAllocated() {
+  void decodeRequest_announcesMoreBytesThanItHas_isRejectedBeforeTheyAreAllocated() {
     HessianWriter out = new HessianWriter(64);
     out.putInt(1).putString("orders").putString("a").putInt(0).putLong(1).putInt(2_000_000_000);
 
-    assertThatThrownBy(() -> RpcCodec.decodeQuestion(out.toByteArray()))
-        .isInstanceOf(CorruptionException.class);
+    assertThatThrownBy(() -> RpcCodec.decodeRequest(out.toByteArray()))
+        .isInstanceOf(MalformedMessageException.class);
   }
 }

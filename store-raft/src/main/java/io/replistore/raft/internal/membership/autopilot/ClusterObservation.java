@@ -40,8 +40,8 @@ public record ClusterObservation(
    * @param votes whether it is a voter now
    * @param intent the role that it requests
    * @param zone its zone; empty if not set
-   * @param responses whether it responded to the last poll
-   * @param lasting how long {@code responses} has had this value
+   * @param responds whether it responded to the last poll
+   * @param lasting how long {@code responds} has had this value
    * @param progress how much of the data it has
    * @param awaitsReplacement whether it is not ready until an unreachable voter has been replaced
    */
@@ -50,23 +50,23 @@ public record ClusterObservation(
       boolean votes,
       Intent intent,
       String zone,
-      boolean responses,
+      boolean responds,
       Duration lasting,
       Progress progress,
       boolean awaitsReplacement) {
     /** Whether it has been unreachable for at least {@code patience}. */
     boolean isSilentFor(Duration patience) {
-      return !responses && lasting.compareTo(patience) >= 0;
+      return !responds && lasting.compareTo(patience) >= 0;
     }
 
     /** Whether it has responded to every poll for at least {@code patience}. */
     boolean isSteadyFor(Duration patience) {
-      return responses && lasting.compareTo(patience) >= 0;
+      return responds && lasting.compareTo(patience) >= 0;
     }
 
     /** Whether it asks to be a learner. The request of one that has closed since is stale. */
     boolean relinquishesVote() {
-      return responses && intent == Intent.NEVER_VOTES;
+      return responds && intent == Intent.NEVER_VOTES;
     }
 
     /** Whether it may vote, now or later. */

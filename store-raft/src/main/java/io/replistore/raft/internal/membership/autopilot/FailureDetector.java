@@ -23,13 +23,9 @@ public final class FailureDetector {
   private Set<MemberId> voters = Set.of();
 
   /** Since when a member has been reachable, or unreachable. */
-  private record Seen(boolean responses, Duration since) {}
+  private record Seen(boolean responds, Duration since) {}
 
-  /**
-   * Creates the tracker.
-   *
-   * @param stepMax the maximum time that one round counts for
-   */
+  /** A detector for which one round counts for at most {@code stepMax}. */
   public FailureDetector(Duration stepMax) {
     this.stepMax = stepMax;
   }
@@ -58,10 +54,10 @@ public final class FailureDetector {
     time = time.plus(sinceLast.compareTo(stepMax) > 0 ? stepMax : sinceLast);
     seen.keySet().retainAll(present);
     for (MemberId id : present) {
-      boolean responses = responding.contains(id);
+      boolean responds = responding.contains(id);
       Seen last = seen.get(id);
-      if (last == null || last.responses() != responses) {
-        seen.put(id, new Seen(responses, time));
+      if (last == null || last.responds() != responds) {
+        seen.put(id, new Seen(responds, time));
       }
     }
     if (!voters.equals(voting)) {
@@ -81,7 +77,7 @@ public final class FailureDetector {
   /** Whether {@code id} responded to the last poll. */
   public boolean responds(MemberId id) {
     Seen last = seen.get(id);
-    return last != null && last.responses();
+    return last != null && last.responds();
   }
 
   /** How long {@code id} has been reachable, or unreachable. */

@@ -2,15 +2,14 @@ package io.replistore.raft.internal.membership.autopilot;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.wire.AutopilotCodec;
 import io.replistore.raft.internal.wire.MemberSettings;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +33,12 @@ public final class SettingsReporter {
 
   private static final Duration NEW_LEADER_BACKOFF = Duration.ofMillis(100);
 
+  private final MemberContext context;
   private final RaftStoreConfig config;
   private final Retries retries;
   private final Members members;
   private final LeaderTracker leadership;
-  private final LeaderCalls calls;
+  private final PeerCalls calls;
   private final Duration timeout;
   private final BooleanSupplier isServing;
   private final AtomicInteger turn = new AtomicInteger();
@@ -51,13 +51,10 @@ public final class SettingsReporter {
   private volatile boolean isYielding;
   private volatile boolean isWaiting;
 
-  /**
-   * Creates the announcer.
-   *
-   * @param isServing whether this member has not failed
-   */
+  /** A member announces nothing once {@code isServing} is false. */
   public SettingsReporter(MemberContext context, BooleanSupplier isServing) {
     this.isServing = isServing;
+    this.context = context;
     config = context.config();
     retries = context.timing().retries();
     members = context.members();
@@ -67,7 +64,7 @@ public final class SettingsReporter {
     reported = leadership.view();
   }
 
-  MemberSettings own() {
+  public MemberSettings own() {
     return new MemberSettings(
         members.self(),
         config.selfAddress(),
@@ -79,12 +76,12 @@ public final class SettingsReporter {
   }
 
   /** Sets whether this instance wants to leave the cluster. */
-  void setLeaving(boolean leaves) {
+  public void setLeaving(boolean leaves) {
     isLeaving = leaves;
   }
 
   /** From now on, this instance asks to be a learner. Leaders of 0.2.0 understand that too. */
-  void yieldVote() {
+  public void yieldVote() {
     isYielding = true;
   }
 
@@ -146,21 +143,22 @@ public final class SettingsReporter {
   }
 
   /** Sends the settings to the leader; completes with whether this instance is a member. */
-  CompletableFuture<Boolean> send() {
-    byte[] settings = AutopilotCodec.encode(own());
+  public CompletableFuture<Boolean> send() {
+    MemberSettings settings = own();
     MemberId leader = leadership.view().leader();
     if (leader != null && leadership.isFollowing() && members.mayContain(leader)) {
-      return calls
-          .call(leader, RpcCodec.Kind.ANNOUNCE, settings, timeout)
-          .thenCompose(SettingsReporter::read);
+      return forward(settings);
     }
     CompletableFuture<Boolean> first = new CompletableFuture<>();
     List<CompletableFuture<?>> requested = new ArrayList<>();
     for (String address : someAddresses()) {
       requested.add(
           calls
-              .callAt(address, members.self(), RpcCodec.Kind.ANNOUNCE, settings, timeout)
-              .thenCompose(SettingsReporter::read)
+              .call(
+                  PeerCalls.Target.at(members.self(), address),
+                  PeerCall.ANNOUNCE,
+                  settings,
+                  timeout)
               .thenAccept(first::complete)
               .exceptionally(error -> null));
     }
@@ -188,18 +186,7 @@ public final class SettingsReporter {
    *
    * @return whether it is a member; fails with {@link NotLeaderSignal} if no leader is known
    */
-  public CompletableFuture<Boolean> passOn(MemberSettings settings) {
-    MemberId leader = leadership.view().leader();
-    return leader != null && leadership.isFollowing()
-        ? calls
-            .call(leader, RpcCodec.Kind.ANNOUNCE, AutopilotCodec.encode(settings), timeout)
-            .thenCompose(SettingsReporter::read)
-        : CompletableFuture.failedFuture(new NotLeaderSignal());
-  }
-
-  private static CompletableFuture<Boolean> read(RpcCodec.Response response) {
-    return response instanceof RpcCodec.Response.Done done
-        ? CompletableFuture.completedFuture(AutopilotCodec.decodeIsMember(done.payload().bytes()))
-        : CompletableFuture.failedFuture(new NotLeaderSignal());
+  public CompletableFuture<Boolean> forward(MemberSettings settings) {
+    return context.callLeader(PeerCall.ANNOUNCE, settings, timeout);
   }
 }

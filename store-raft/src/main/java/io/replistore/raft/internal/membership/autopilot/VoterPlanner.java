@@ -81,7 +81,7 @@ public final class VoterPlanner {
     if (now.obstacle().isPresent()) {
       return rest(now.obstacle().get());
     }
-    long responding = voters.stream().filter(Known::responses).count();
+    long responding = voters.stream().filter(Known::responds).count();
     if (responding < quorum(voters.size())) {
       return rest("only " + responding + " of " + voters.size() + " voters are reachable");
     }
@@ -114,7 +114,7 @@ public final class VoterPlanner {
       return step;
     }
     long others =
-        voters.stream().filter(Known::responses).filter(one -> !one.id().equals(changed)).count();
+        voters.stream().filter(Known::responds).filter(one -> !one.id().equals(changed)).count();
     long responding = others + (more > 0 ? 1 : 0);
     int after = voters.size() + more;
     return after > 0 && responding >= quorum(after)
@@ -154,7 +154,7 @@ public final class VoterPlanner {
       return rest("the leader or the voters have just changed");
     }
     boolean hasUselessVoter =
-        isEven() && now.isUpdateWaiting() && !voters.stream().allMatch(Known::responses);
+        isEven() && now.isUpdateWaiting() && !voters.stream().allMatch(Known::responds);
     if (voters.size() > now.votersWanted() || hasUselessVoter) {
       return oneVoterLess();
     }
@@ -169,7 +169,7 @@ public final class VoterPlanner {
   }
 
   private AutopilotAction oneVoterLess() {
-    Optional<Known> silent = voters.stream().filter(one -> !one.responses()).min(LONGEST_FIRST);
+    Optional<Known> silent = voters.stream().filter(one -> !one.responds()).min(LONGEST_FIRST);
     if (silent.isPresent()) {
       MemberId id = silent.get().id();
       return silent.get().isSilentFor(now.pause())
@@ -219,7 +219,7 @@ public final class VoterPlanner {
       return new AutopilotAction.Promote(ready.get().id(), voter.id() + why);
     }
     boolean isHopeless =
-        now.learners().stream().noneMatch(one -> one.isEligible() && one.responses());
+        now.learners().stream().noneMatch(one -> one.isEligible() && one.responds());
     return voter.intent() == Intent.LEAVES && isHopeless
         ? new AutopilotAction.Forget(voter.id(), "it is leaving, and no learner can replace it")
         : rest("voter " + voter.id() + why + ", and no learner is ready to replace it");
@@ -237,7 +237,7 @@ public final class VoterPlanner {
     int needed = isEven() ? 1 : 2;
     String reason =
         "the target is " + now.votersWanted() + " voters, but there are only " + voters.size();
-    if (!isEven() && !voters.stream().allMatch(Known::responses)) {
+    if (!isEven() && !voters.stream().allMatch(Known::responds)) {
       return Optional.of(rest(reason + "; a voter is unreachable, so the quorum must not grow"));
     }
     return Optional.of(
@@ -301,7 +301,7 @@ public final class VoterPlanner {
             learners,
             one ->
                 one.progress() == Progress.COPYING
-                    && one.responses()
+                    && one.responds()
                     && !one.isSteadyFor(now.patience()));
     return Optional.of(
         copying.isPresent()

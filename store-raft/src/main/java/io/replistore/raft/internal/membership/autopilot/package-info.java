@@ -1,6 +1,6 @@
 /**
  * Maintains the configured number of voters. {@code VoterPlanner} decides each step as a pure
- * function, and {@code Autopilot} carries it out.
+ * function.
  */
 @NullMarked
 package io.replistore.raft.internal.membership.autopilot;

@@ -28,11 +28,7 @@ public final class AddressLookup {
   private volatile long requestedNanos;
   private volatile boolean isFailing;
 
-  /**
-   * Creates the lookup.
-   *
-   * @param executor runs application code, which may block
-   */
+  /** Discovery is application code that may block, and runs on {@code executor}. */
   public AddressLookup(MemberContext context, Executor executor) {
     this.context = context;
     this.executor = executor;

@@ -1,39 +1,36 @@
 package io.replistore.raft.internal.membership.change;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.membership.health.MemberReports;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.peers.Prober;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps the addresses in the replicated table current. Each member reports outdated addresses to
- * the leader, or to all members if there is none: its own, and those it has learned of, because a
+ * Spreads the news of members that have moved. Each member reports outdated addresses to the
+ * leader, or to all members if there is none: its own, and those it has learned of, because a
  * member that has moved may not find the leader. Only addresses that the leader has verified enter
  * the table, because a member may be configured with an unreachable one.
  */
 public final class AddressUpdates {
   private final MemberContext context;
   private final Members members;
-  private final MembershipLeader leader;
-  private final MemberReports reports;
-  private final AtomicBoolean isWriting = new AtomicBoolean();
+
+  private final Prober prober;
+
   private volatile long committedBefore;
 
-  public AddressUpdates(MemberContext context, MembershipLeader leader, MemberReports reports) {
+  public AddressUpdates(MemberContext context, Prober prober) {
     this.context = context;
     this.members = context.members();
-    this.leader = leader;
-    this.reports = reports;
+
+    this.prober = prober;
   }
 
   /** Must be called periodically. */
@@ -46,9 +43,6 @@ public final class AddressUpdates {
     listeners().forEach(to -> news.forEach((id, address) -> report(to, id, address)));
     if (context.leadership().view().isLeading()) {
       lagging().forEach(to -> report(to, members.self(), members.selfAddress()));
-      if (members.table().version().supports(Feature.ADDRESS_CHANGES)) {
-        write();
-      }
     }
   }
 
@@ -67,14 +61,14 @@ public final class AddressUpdates {
    */
   private List<MemberId> lagging() {
     long expected = Math.max(1, committedBefore);
-    committedBefore = reports.ownCommittedIndex();
+    committedBefore = prober.self().committedIndex();
     return members.others().stream()
         .filter(
             id ->
-                reports
-                    .lastReport(id)
-                    .filter(last -> last.error() == null)
-                    .flatMap(MemberReports.LastReport::report)
+                prober
+                    .known()
+                    .get(id)
+                    .report()
                     .filter(report -> report.appliedIndex() < expected)
                     .isPresent())
         .toList();
@@ -89,19 +83,6 @@ public final class AddressUpdates {
         context
             .calls()
             .call(
-                to,
-                RpcCodec.Kind.MOVED,
-                RpcCodec.encodeAddress(moved, address),
-                context.config().electionTimeout());
-  }
-
-  private void write() {
-    SortedMap<MemberId, String> moved = members.addresses().moved(all());
-    if (moved.isEmpty() || !isWriting.compareAndSet(false, true)) {
-      return;
-    }
-    Retries.begin(
-        () -> leader.change(new MemberChange.Relocate(moved)),
-        (done, rejected) -> isWriting.set(false));
+                to, PeerCall.MOVED, Map.entry(moved, address), context.config().electionTimeout());
   }
 }

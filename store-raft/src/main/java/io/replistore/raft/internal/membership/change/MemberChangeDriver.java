@@ -80,9 +80,8 @@ public final class MemberChangeDriver {
   }
 
   /**
-   * Creates the driver.
+   * A driver that does nothing until it is woken.
    *
-   * @param configuration the Raft configuration
    * @param proposer commits changes to the member table
    * @param transfer starts a leadership transfer to another voter; returns whether it started
    * @param clusterId the cluster ID to assign for this table; empty while that must wait

@@ -7,21 +7,18 @@ import io.replistore.api.error.LearnerException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.error.UnavailableException;
-import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderRequest;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
-import io.replistore.raft.internal.wire.MemberChangeCodec;
+import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.wire.MemberChangeCodec.Request;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,13 +35,12 @@ public final class MemberChangeRequests {
   private final Members members;
   private final MembershipLeader leader;
   private final Supplier<@Nullable StoreException> rejection;
-  private final OpenRequests<Inquiry> open;
+  private final OpenRequests<PendingChange> open;
 
   /**
-   * Creates the client.
+   * A client whose requests fail with {@code rejection}, unless that returns null.
    *
    * @param leader makes the change if this member is the leader
-   * @param rejection why requests are rejected, or null if they are not
    */
   public MemberChangeRequests(
       MemberContext context,
@@ -77,29 +73,30 @@ public final class MemberChangeRequests {
   public CompletableFuture<List<Member>> request(MemberChange change, Deadline deadline) {
     checkServing();
     context.leadership().needLeaderWithin(deadline.left());
-    Inquiry inquiry = new Inquiry(new Request(ChangeNumbers.ofApplication(), change), deadline);
-    open.add(inquiry);
-    CompletableFuture<List<Member>> after = inquiry.begin();
-    CompletableFuture<?> unused = after.whenComplete((done, failure) -> open.remove(inquiry));
+    PendingChange pending =
+        new PendingChange(new Request(ChangeNumbers.ofApplication(), change), deadline);
+    open.add(pending);
+    CompletableFuture<List<Member>> after = pending.begin();
+    CompletableFuture<?> unused = after.whenComplete((done, failure) -> open.remove(pending));
     return after;
   }
 
   /** Fails all pending requests because this store has stopped with {@code cause}. */
   public void close(StoreException cause) {
-    open.forEach(inquiry -> inquiry.stop(cause));
+    open.forEach(pending -> pending.stop(cause));
   }
 
   /** One request, whose attempts have the same number. */
-  private final class Inquiry extends LeaderRequest<List<Member>> {
+  private final class PendingChange extends LeaderRequest<List<Member>> {
     private final Request request;
 
     /** Whether an earlier attempt may have begun the change. */
-    private volatile boolean isDoubtful;
+    private volatile boolean mayHaveBegun;
 
     /** Whether an attempt is in progress that may begin it. */
-    private volatile boolean isQuerying;
+    private volatile boolean isInFlight;
 
-    Inquiry(Request request, Deadline deadline) {
+    PendingChange(Request request, Deadline deadline) {
       super(context, deadline);
       this.request = request;
     }
@@ -124,14 +121,14 @@ public final class MemberChangeRequests {
       if (isRemoval && cause instanceof MemberRemovedException) {
         end(members.all(), null);
       } else {
-        boolean isUnknown = isDoubtful || isQuerying;
+        boolean isUnknown = mayHaveBegun || isInFlight;
         end(null, isUnknown ? new IndeterminateException("the store stopped", cause) : cause);
       }
     }
 
     @Override
     protected CompletableFuture<List<Member>> here(Duration left) {
-      isQuerying = true;
+      isInFlight = true;
       return leader.change(request, left).thenApply(MemberTable::toMembers);
     }
 
@@ -143,11 +140,10 @@ public final class MemberChangeRequests {
       // A partitioned or paused leader does not respond. Limit each attempt, to leave time for
       // another leader.
       Duration timeout = left.dividedBy(2).plusMillis(1);
-      isQuerying = true;
+      isInFlight = true;
       return context
           .calls()
-          .call(to, RpcCodec.Kind.CHANGE_MEMBERS, MemberChangeCodec.encode(request), timeout)
-          .thenCompose(MemberChangeRequests::read)
+          .call(to, PeerCall.CHANGE_MEMBERS, request, timeout)
           .thenApply(MemberTable::toMembers);
     }
 
@@ -158,14 +154,14 @@ public final class MemberChangeRequests {
 
     @Override
     protected void onRetry(Throwable cause) {
-      isDoubtful |=
-          !(cause instanceof NotLeaderSignal || cause instanceof LeaderCalls.NotSentException);
-      isQuerying = false;
+      mayHaveBegun |=
+          !(cause instanceof NotLeaderSignal || cause instanceof PeerCalls.NotSentException);
+      isInFlight = false;
     }
 
     @Override
     protected StoreException timeoutError() {
-      if (isDoubtful) {
+      if (mayHaveBegun) {
         return new IndeterminateException(
             "the membership change timed out before its outcome was known");
       }
@@ -173,18 +169,5 @@ public final class MemberChangeRequests {
           ? context.leadership().noLeader()
           : new IndeterminateException("the leader did not respond in time");
     }
-  }
-
-  private static CompletableFuture<MemberTable> read(RpcCodec.Response response) {
-    if (response instanceof RpcCodec.Response.Done done) {
-      return CompletableFuture.completedFuture(MembersCodec.decode(done.payload().bytes()));
-    }
-    if (response instanceof RpcCodec.Response.Failed failed) {
-      return CompletableFuture.failedFuture(failed.reason());
-    }
-    return CompletableFuture.failedFuture(
-        response instanceof RpcCodec.Response.NotLeader
-            ? new NotLeaderSignal()
-            : new UnavailableException("unexpected response from the leader"));
   }
 }

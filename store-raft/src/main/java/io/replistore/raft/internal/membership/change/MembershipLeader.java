@@ -22,7 +22,6 @@ import io.replistore.core.members.MemberTable.Pending;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.core.util.Futures;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberAddresses;
 import io.replistore.raft.internal.context.MemberClock;
@@ -31,21 +30,19 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.membership.health.MemberReports;
+import io.replistore.raft.internal.peers.Presence;
+import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.propose.RaftProposer;
 import io.replistore.raft.internal.wire.MemberChangeCodec.Request;
-import io.replistore.raft.internal.wire.ReportResponse;
-import io.replistore.raft.internal.wire.RpcCodec;
+import io.replistore.raft.internal.wire.MemberSettings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,37 +67,22 @@ public final class MembershipLeader {
   private final Members members;
   private final LeaderTracker leadership;
   private final RaftProposer proposer;
-  private final MemberReports reports;
+  private final Prober prober;
   private final ReplicationControl replication;
-  private final Function<MemberId, OptionalInt> incarnations;
-  private final Function<MemberId, Optional<String>> waiting;
-  private final LeaderCalls calls;
+
   private final MemberClock clock;
   private final Duration requestTimeout;
   private final Retries retries;
   private final OpenRequests<Waiter> waiters;
 
-  /**
-   * Creates the handler.
-   *
-   * @param incarnations the incarnations that members report
-   * @param waiting the address announced by an instance that wants to join
-   */
   public MembershipLeader(
-      MemberContext context,
-      RaftProposer proposer,
-      MemberReports reports,
-      ReplicationControl replication,
-      Function<MemberId, OptionalInt> incarnations,
-      Function<MemberId, Optional<String>> waiting) {
+      MemberContext context, RaftProposer proposer, Prober prober, ReplicationControl replication) {
     this.members = context.members();
     this.leadership = context.leadership();
     this.proposer = proposer;
-    this.reports = reports;
+    this.prober = prober;
     this.replication = replication;
-    this.incarnations = incarnations;
-    this.waiting = waiting;
-    this.calls = context.calls();
+
     this.clock = context.timing();
     this.requestTimeout = context.config().requestTimeout();
     this.waiters = new OpenRequests<>(context.ticker(), Duration.ZERO);
@@ -134,9 +116,8 @@ public final class MembershipLeader {
    */
   private CompletableFuture<?> releaseAddress(MemberId before, MemberChange.AddLearner add) {
     CompletableFuture<Boolean> isSilent =
-        reports.query(before).handle((response, error) -> response == null);
-    return query(add, reports.timeout())
-        .handle((answer, error) -> answer instanceof RpcCodec.Response.Done)
+        prober.poll(before, prober.timeout()).thenApply(Optional::isEmpty);
+    return isAt(add.id(), add.address(), prober.timeout())
         .thenCombine(isSilent, Boolean::logicalAnd)
         .thenCompose(
             isGone ->
@@ -145,10 +126,8 @@ public final class MembershipLeader {
                     : CompletableFuture.completedFuture(members.table()));
   }
 
-  /** Requests the status of an instance that may not be a member yet. */
-  private CompletableFuture<RpcCodec.Response> query(MemberChange.AddLearner add, Duration limit) {
-    byte[] requester = RpcCodec.encodeMember(members.self());
-    return calls.callAt(add.address(), add.id(), RpcCodec.Kind.REPORT, requester, limit);
+  private CompletableFuture<Boolean> isAt(MemberId id, String address, Duration limit) {
+    return prober.lookAt(id, address, limit).thenApply(Presence::isReachable);
   }
 
   /**
@@ -216,7 +195,7 @@ public final class MembershipLeader {
   private Duration responseTimeout(Duration timeout) {
     Duration half = timeout.dividedBy(2);
     return Collections.max(
-        List.of(reports.timeout(), Collections.min(List.of(RESPONSE_TIME_MIN, half))));
+        List.of(prober.timeout(), Collections.min(List.of(RESPONSE_TIME_MIN, half))));
   }
 
   private CompletableFuture<MemberTable> afterBegin(
@@ -233,11 +212,10 @@ public final class MembershipLeader {
         || !table.version().supports(Feature.INCARNATIONS)) {
       return CompletableFuture.completedFuture(change);
     }
-    return query(add, responseTimeout)
-        .handle((response, error) -> response instanceof RpcCodec.Response.Done)
+    return isAt(add.id(), add.address(), responseTimeout)
         .thenCompose(
             isThere -> isThere ? CompletableFuture.completedFuture(null) : checkNotElsewhere(add))
-        .thenApply(checked -> incarnations.apply(add.id()).orElse(Incarnation.FIRST))
+        .thenApply(checked -> prober.known().get(add.id()).incarnation().orElse(Incarnation.FIRST))
         .thenApply(known -> new MemberChange.AddLearner(add.id(), add.address(), known));
   }
 
@@ -246,13 +224,16 @@ public final class MembershipLeader {
    * but may be a forgotten member that is still running, which would be found there and rejoin.
    */
   private CompletableFuture<?> checkNotElsewhere(MemberChange.AddLearner add) {
-    Optional<String> other = waiting.apply(add.id()).filter(at -> !at.equals(add.address()));
+    Optional<String> other =
+        prober.known().table().newcomers(members.table()).stream()
+            .filter(one -> one.member().equals(add.id()) && !one.address().equals(add.address()))
+            .map(MemberSettings::address)
+            .findFirst();
     if (other.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
     Member instance = new Member(add.id(), other.get(), false);
-    return query(new MemberChange.AddLearner(add.id(), other.get()), reports.timeout())
-        .handle((response, error) -> response instanceof RpcCodec.Response.Done)
+    return isAt(add.id(), other.get(), prober.timeout())
         .thenAccept(
             isElsewhere -> {
               if (isElsewhere) {
@@ -300,10 +281,10 @@ public final class MembershipLeader {
    * restarts the replication to it, and the snapshot would have to be sent again.
    */
   private CompletableFuture<?> checkReady(MemberId learner, Duration responseTimeout) {
-    long leaderIndex = reports.ownCommittedIndex();
-    return reports
-        .query(learner, responseTimeout)
-        .handle((response, error) -> response == null ? 0 : response.report().appliedIndex())
+    long leaderIndex = prober.self().committedIndex();
+    return prober
+        .poll(learner, responseTimeout)
+        .thenApply(report -> report.map(MemberReport::appliedIndex).orElse(0L))
         .thenAccept(
             matched -> {
               if (!isReady(matched, leaderIndex) || replication.isSendingSnapshot(learner)) {
@@ -327,8 +308,8 @@ public final class MembershipLeader {
       after.remove(changed);
     }
     int quorum = after.size() / 2 + 1;
-    return reports
-        .responding(List.copyOf(after), quorum, responseTimeout)
+    return prober
+        .serving(List.copyOf(after), quorum, responseTimeout)
         .thenAccept(
             responding -> {
               if (responding.size() < quorum) {
@@ -344,41 +325,31 @@ public final class MembershipLeader {
     if (!(request.change() instanceof MemberChange.Promote promote)) {
       return settled;
     }
-    PromotionWaiter promotionWaiters =
-        new PromotionWaiter(promote.id(), clock.deadline(timeout.dividedBy(2)));
-    return settled.thenCompose(table -> promotionWaiters.await().thenApply(known -> table));
+    Deadline deadline = clock.deadline(timeout.dividedBy(2));
+    return settled.thenCompose(
+        table -> {
+          CompletableFuture<Void> known = new CompletableFuture<>();
+          awaitKnowsOfVote(promote.id(), deadline, known);
+          return known.thenApply(done -> table);
+        });
   }
 
-  /**
-   * Waits for a limited time until a promoted member knows that it votes, so that it accepts
-   * requests when the caller gets the response.
-   */
-  private final class PromotionWaiter {
-    private final MemberId id;
-    private final Deadline deadline;
-    private final CompletableFuture<Void> future = new CompletableFuture<>();
-
-    PromotionWaiter(MemberId id, Deadline deadline) {
-      this.id = id;
-      this.deadline = deadline;
-    }
-
-    CompletableFuture<Void> await() {
-      checkProgress();
-      return future;
-    }
-
-    private void checkProgress() {
-      Retries.begin(() -> reports.query(id), (response, error) -> onResponse(response));
-    }
-
-    private void onResponse(@Nullable ReportResponse response) {
-      if (response == null || response.report().role() != Role.LEARNER || deadline.isOver()) {
-        future.complete(null);
-      } else {
-        retries.after(PROMOTION_POLL, new CompletableFuture<>(), this::checkProgress);
-      }
-    }
+  /** So that a promoted member accepts requests when the caller gets the response. */
+  private void awaitKnowsOfVote(MemberId id, Deadline deadline, CompletableFuture<Void> known) {
+    Retries.begin(
+        () -> prober.poll(id, prober.timeout()),
+        (report, error) -> {
+          if (error != null
+              || report.filter(one -> one.role() == Role.LEARNER).isEmpty()
+              || deadline.isOver()) {
+            known.complete(null);
+          } else {
+            retries.after(
+                PROMOTION_POLL,
+                new CompletableFuture<>(),
+                () -> awaitKnowsOfVote(id, deadline, known));
+          }
+        });
   }
 
   private CompletableFuture<MemberTable> awaitSettled(Request request, Duration timeout) {
@@ -437,12 +408,8 @@ public final class MembershipLeader {
     private StoreException takenBack() {
       MemberId learner = request.change().member();
       long applied =
-          reports
-              .lastReport(learner)
-              .flatMap(MemberReports.LastReport::report)
-              .map(MemberReport::appliedIndex)
-              .orElse(0L);
-      return new LearnerNotReadyException(learner, applied, reports.ownCommittedIndex());
+          prober.known().get(learner).lastReport().map(MemberReport::appliedIndex).orElse(0L);
+      return new LearnerNotReadyException(learner, applied, prober.self().committedIndex());
     }
 
     void lose() {

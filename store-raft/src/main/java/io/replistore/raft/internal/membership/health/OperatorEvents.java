@@ -74,7 +74,7 @@ public final class OperatorEvents {
       StoreMetrics.Snapshots snapshots) {}
 
   /**
-   * Creates the log.
+   * A log of the changes after {@code first}.
    *
    * @param log the destination
    * @param store the cluster name, which appears in every line, as does the member {@code self}

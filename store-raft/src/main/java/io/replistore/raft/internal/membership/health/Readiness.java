@@ -17,6 +17,8 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.peers.KnownPeers;
+import io.replistore.raft.internal.peers.Prober;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -52,7 +54,8 @@ public final class Readiness {
   private final MemberContext context;
   private final RaftStoreConfig config;
   private final Members members;
-  private final MemberReports reports;
+  private final Prober prober;
+  private final KnownPeers peers;
   private final Sources sources;
   private final Duration grace;
   private final ReplacementGate gate;
@@ -70,6 +73,11 @@ public final class Readiness {
     @Nullable StoreException failure();
 
     default boolean isRepairing() {
+      return false;
+    }
+
+    /** Whether requests are rejected until this member has caught up. */
+    default boolean isSuspended() {
       return false;
     }
 
@@ -98,11 +106,12 @@ public final class Readiness {
     CompletableFuture<Arrangement> arrangement();
   }
 
-  public Readiness(MemberContext context, MemberReports reports, Sources sources) {
+  public Readiness(MemberContext context, Prober prober, Sources sources) {
     this.context = context;
     this.config = context.config();
     this.members = context.members();
-    this.reports = reports;
+    this.prober = prober;
+    this.peers = prober.known();
     this.sources = sources;
     grace =
         Collections.max(
@@ -123,7 +132,7 @@ public final class Readiness {
   public void onChange() {
     MemberId leader = context.leadership().view().leader();
     if (state() != MemberState.SERVING && leader != null && members.others().contains(leader)) {
-      CompletableFuture<?> unused = reports.query(leader).thenRun(this::onRound);
+      CompletableFuture<?> unused = prober.poll(leader, prober.timeout()).thenRun(this::onRound);
     }
   }
 
@@ -143,19 +152,14 @@ public final class Readiness {
       return Optional.of(StoreException.describe(failure));
     }
     MemberId leader = context.leadership().view().leader();
-    return leader == null
-        ? context.leadership().reasonOfAbsence()
-        : reports.lastReport(leader).map(MemberReports.LastReport::error);
+    return leader == null ? context.leadership().reasonOfAbsence() : peers.get(leader).error();
   }
 
   private synchronized MemberState observe(long applied, long lastIndex) {
     long nanos = context.ticker().nanos();
     LeaderTracker.View view = context.leadership().view();
     MemberId leader = view.leader();
-    boolean hasLeader =
-        view.isLeading()
-            || (leader != null
-                && reports.lastReport(leader).map(MemberReports.LastReport::error).isEmpty());
+    boolean hasLeader = view.isLeading() || (leader != null && peers.get(leader).error().isEmpty());
     if (hadLeader && !hasLeader) {
       leaderLostNanos = nanos;
     }
@@ -164,13 +168,16 @@ public final class Readiness {
     Set<Fact> facts = EnumSet.noneOf(Fact.class);
     add(facts, Fact.FAILED, sources.failure() != null);
     add(facts, Fact.REPLACING_DATA, sources.isRepairing());
+    add(facts, Fact.BEHIND, sources.isSuspended());
     if (view.isLeading()) {
       progress.observe(applied, lastIndex, nanos);
       addAsLeader(facts);
     } else if (leader != null && hasLeader) {
       // Only the current leader's report can show that a member has caught up.
       Optional<Long> committed =
-          response(leader)
+          peers
+              .get(leader)
+              .report()
               .filter(
                   report -> report.role() == Role.LEADER && report.term().value() == view.term())
               .map(MemberReport::committedIndex);
@@ -202,7 +209,10 @@ public final class Readiness {
     Optional<MemberEntry> own = members.present();
     facts.add(Fact.HAS_LEADER);
     add(facts, Fact.NOT_ADMITTED, !members.isServing() || own.isEmpty());
-    add(facts, Fact.NO_PROGRESS, progress.isStalled() || reports.isIn(leader, MemberState.STALLED));
+    add(
+        facts,
+        Fact.NO_PROGRESS,
+        progress.isStalled() || peers.get(leader).isIn(MemberState.STALLED));
     add(facts, Fact.BEHIND, !progress.isCaughtUp() || (!hasServed && gate.isUndecided()));
     add(facts, Fact.NEEDED_AS_VOTER, own.filter(this::isNeededAsVoter).isPresent());
     add(facts, Fact.VOTER_TO_REPLACE, !hasServed && gate.isClosed());
@@ -230,7 +240,7 @@ public final class Readiness {
     }
     boolean anotherLeads =
         members.others().stream()
-            .flatMap(id -> response(id).stream())
+            .flatMap(id -> peers.get(id).report().stream())
             .anyMatch(report -> report.role() == Role.LEADER);
     add(facts, Fact.NOT_ADMITTED, sources.isWaiting() || !members.isServing());
     add(facts, Fact.HANDSHAKE_FAILS, sources.isRejected());
@@ -247,7 +257,7 @@ public final class Readiness {
   private boolean mayBlockStartOfVoters(Duration withoutLeader) {
     List<MemberId> missing =
         members.voters().stream()
-            .filter(id -> !id.equals(members.self()) && response(id).isEmpty())
+            .filter(id -> !id.equals(members.self()) && peers.get(id).report().isEmpty())
             .toList();
     boolean areDown = missing.stream().allMatch(this::seemsDown);
     if (missing.isEmpty() || config.neverVotes() || (hasServed && !areDown)) {
@@ -260,13 +270,6 @@ public final class Readiness {
   private boolean seemsDown(MemberId voter) {
     return context.calls().isNotRunning(voter)
         || (!hasServed && context.calls().closesConnections(voter));
-  }
-
-  private Optional<MemberReport> response(MemberId id) {
-    return reports
-        .lastReport(id)
-        .filter(received -> received.error() == null)
-        .flatMap(MemberReports.LastReport::report);
   }
 
   private void enter(MemberState next) {

@@ -3,18 +3,18 @@ package io.replistore.raft.internal.membership.health;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.time.Ticker;
-import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.peers.Prober;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,10 +46,10 @@ public final class ReplicationWatchdog {
 
   private final Members members;
   private final LeaderTracker leadership;
-  private final LeaderCalls calls;
-  private final MemberReports reports;
+  private final PeerCalls calls;
+  private final Prober prober;
   private final ReplicationControl control;
-  private final Supplier<Set<MemberId>> withoutData;
+
   private final Ticker ticker;
   private final Duration timeout;
   private final Map<MemberId, Watched> watched = new ConcurrentHashMap<>();
@@ -68,22 +68,11 @@ public final class ReplicationWatchdog {
    */
   private record Watched(long index, long target, long sinceNanos, int stalls) {}
 
-  /**
-   * Creates the watchdog.
-   *
-   * @param withoutData the members that restarted without their data; nothing is sent to them until
-   *     they are readmitted
-   */
-  public ReplicationWatchdog(
-      MemberContext context,
-      MemberReports reports,
-      ReplicationControl control,
-      Supplier<Set<MemberId>> withoutData) {
-    this.withoutData = withoutData;
+  public ReplicationWatchdog(MemberContext context, Prober prober, ReplicationControl control) {
     this.members = context.members();
     this.leadership = context.leadership();
     this.calls = context.calls();
-    this.reports = reports;
+    this.prober = prober;
     this.control = control;
     this.ticker = context.ticker();
     this.timeout =
@@ -106,20 +95,21 @@ public final class ReplicationWatchdog {
       followed.clear();
       return;
     }
-    long committed = reports.ownCommittedIndex();
+    long committed = prober.self().committedIndex();
     checkDisk(committed);
     watched.keySet().removeIf(id -> !members.contains(id));
-    Set<MemberId> empty = withoutData.get();
+    // Nothing is sent to these until they are readmitted.
+    Set<MemberId> empty = prober.known().withoutData();
     watched.keySet().removeAll(empty);
     members.others().stream().filter(id -> !empty.contains(id)).forEach(id -> check(id, committed));
   }
 
   private void check(MemberId id, long committed) {
     MemberReport report =
-        reports
-            .lastReport(id)
-            .filter(received -> received.error() == null)
-            .flatMap(MemberReports.LastReport::report)
+        prober
+            .known()
+            .get(id)
+            .report()
             .filter(reported -> reported.failure().isEmpty())
             .orElse(null);
     if (report == null || control.isSendingSnapshot(id) || calls.hasBacklog(id)) {

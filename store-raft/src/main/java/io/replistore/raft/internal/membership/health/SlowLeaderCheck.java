@@ -3,6 +3,7 @@ package io.replistore.raft.internal.membership.health;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.peers.Prober;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -32,7 +33,7 @@ public final class SlowLeaderCheck {
   private static final long BACKOFF_NANOS = Duration.ofMinutes(10).toNanos();
 
   private final MemberContext context;
-  private final MemberReports reports;
+  private final Prober prober;
   private final ReplicationControl control;
   private final LongSupplier ownAppliedIndex;
   private final LongSupplier slowestReadNanos;
@@ -53,13 +54,13 @@ public final class SlowLeaderCheck {
 
   public SlowLeaderCheck(
       MemberContext context,
-      MemberReports reports,
+      Prober prober,
       ReplicationControl control,
       LongSupplier ownAppliedIndex,
       LongSupplier slowestReadNanos) {
     this.slowestReadNanos = slowestReadNanos;
     this.context = context;
-    this.reports = reports;
+    this.prober = prober;
     this.control = control;
     this.ownAppliedIndex = ownAppliedIndex;
   }
@@ -82,7 +83,7 @@ public final class SlowLeaderCheck {
     boolean isPrompt = applied >= target;
     if (isPrompt) {
       // A member with a different history can report any index.
-      target = Math.min(appliedByOtherVoter(), reports.ownCommittedIndex());
+      target = Math.min(appliedByOtherVoter(), prober.self().committedIndex());
       sinceNanos = now;
     }
     if (readNanos >= LATE_NANOS) {
@@ -108,8 +109,8 @@ public final class SlowLeaderCheck {
 
   private long appliedByOtherVoter() {
     return context.members().voters().stream()
-        .filter(reports::isServing)
-        .flatMap(id -> reports.lastReport(id).flatMap(MemberReports.LastReport::report).stream())
+        .filter(prober.known()::isServing)
+        .flatMap(id -> prober.known().get(id).report().stream())
         .mapToLong(MemberReport::appliedIndex)
         .max()
         .orElse(0);

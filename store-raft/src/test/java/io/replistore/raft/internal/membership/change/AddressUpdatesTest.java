@@ -24,8 +24,8 @@ class AddressUpdatesTest {
   private final FakeContext context = new FakeContext(members);
   private final List<FakeCalls.Call> reported = context.calls.calls;
 
-  /** Only a leader writes, so there is none here who could. */
-  private final AddressUpdates updates = new AddressUpdates(context.get(), null, null);
+  /** Only a leader reads the table of peers. */
+  private final AddressUpdates updates = new AddressUpdates(context.get(), null);
 
   private void tableHasThisMemberAt(String address) {
     List<MemberEntry> founders =

@@ -20,8 +20,6 @@ import io.replistore.raft.internal.propose.RaftProposer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,10 +38,8 @@ class MemberChangeRequestsTest {
           new MembershipLeader(
               context.get(),
               new RaftProposer(context.get(), new FakePort(), () -> 0, context.readYourWrites()),
-              FakeHealth.reports(context.get(), () -> 0),
-              new NoReplication(),
-              id -> OptionalInt.empty(),
-              id -> Optional.empty()),
+              FakeHealth.prober(context.get(), () -> 0),
+              new NoReplication()),
           () -> null);
 
   @BeforeEach

@@ -18,6 +18,7 @@ import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.membership.health.FakeHealth;
+import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.propose.RaftProposer;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.HealthCodec;
@@ -25,12 +26,9 @@ import io.replistore.raft.internal.wire.MemberChangeCodec.Request;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -49,16 +47,14 @@ class MembershipLeaderTest {
   private final FakeContext context = new FakeContext(members);
   private final FakePort port = new FakePort();
   private final FakeCalls calls = context.calls;
-  private final Set<MemberId> withoutData = new HashSet<>();
+  private final Prober prober = FakeHealth.prober(context.get(), () -> COMMITTED);
   private boolean sendsSnapshot;
   private final MembershipLeader leader =
       new MembershipLeader(
           context.get(),
           new RaftProposer(context.get(), port, () -> COMMITTED, context.readYourWrites()),
-          FakeHealth.reports(context.get(), () -> COMMITTED, withoutData),
-          new Control(),
-          id -> OptionalInt.empty(),
-          id -> Optional.empty());
+          prober,
+          new Control());
 
   private final class Control implements ReplicationControl {
     @Override
@@ -213,7 +209,7 @@ class MembershipLeaderTest {
   @Test
   void remove_majorityNeedsAVoterThatHasLostItsData_isRejected() {
     found("a", "b", "c");
-    withoutData.add(B);
+    prober.known().onHeader(B, FakeHealth.header(false), Optional.empty());
 
     CompletableFuture<MemberTable> removed = remove("c");
     respondAll(0);

@@ -8,12 +8,20 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.members.Incarnation;
 import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.peers.KnownPeers;
+import io.replistore.raft.internal.peers.Prober;
+import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.wire.MessageHeader;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The health of a member of which nothing is known but itself. */
@@ -37,38 +45,61 @@ public final class FakeHealth {
         Optional.empty());
   }
 
-  /**
-   * What members tell each other, all of which have their data.
-   *
-   * @param committed how far this one is
-   */
-  public static MemberReports reports(MemberContext context, LongSupplier committed) {
-    return reports(context, committed, Set.of());
+  /** A prober whose peers all have their data. */
+  public static Prober prober(MemberContext context, LongSupplier committed) {
+    return prober(context, committed, id -> true);
   }
 
-  /**
-   * The same.
-   *
-   * @param withoutData those that have lost their data
-   */
-  public static MemberReports reports(
-      MemberContext context, LongSupplier committed, Set<MemberId> withoutData) {
-    return new MemberReports(
+  public static Prober prober(
+      MemberContext context, LongSupplier committed, Predicate<MemberId> hasData) {
+    return prober(
+        context, () -> report(committed.getAsLong(), committed.getAsLong()), committed, hasData);
+  }
+
+  static Prober prober(
+      MemberContext context,
+      Supplier<MemberReport> own,
+      LongSupplier committed,
+      Predicate<MemberId> hasData) {
+    KnownPeers known =
+        new KnownPeers(context.members(), () -> header(true), Optional::empty, context.ticker());
+    Stream.of("b", "c", "d", "e")
+        .map(MemberId::of)
+        .forEach(id -> known.onHeader(id, header(hasData.test(id)), Optional.empty()));
+    return new Prober(
         context,
-        () -> report(committed.getAsLong(), committed.getAsLong()),
-        committed,
-        id -> !withoutData.contains(id),
-        () -> {},
-        () -> {});
+        known,
+        new Prober.Self() {
+          @Override
+          public MemberReport report() {
+            return own.get();
+          }
+
+          @Override
+          public long committedIndex() {
+            return committed.getAsLong();
+          }
+
+          @Override
+          public void onRemoved() {}
+
+          @Override
+          public void onReplaced() {}
+        });
+  }
+
+  /** The header of an initial member, or of one that has lost its data. */
+  public static MessageHeader header(boolean hasData) {
+    return new MessageHeader(ClusterId.NONE, hasData, hasData ? Incarnation.FIRST : 77, 0);
   }
 
   public static HealthView view(MemberContext context) {
-    MemberReports reports = reports(context, () -> 0);
-    Readiness readiness = new Readiness(context, reports, new Sources());
-    HealthMonitor monitor =
-        new HealthMonitor(
-            context, reports, () -> null, readiness::state, id -> false, Set::of, () -> {});
-    return new HealthView(context, monitor, reports, readiness);
+    return view(context, prober(context, () -> 0));
+  }
+
+  static HealthView view(MemberContext context, Prober prober) {
+    return new HealthView(
+        context, prober, new Readiness(context, prober, new Sources()), () -> null, id -> false);
   }
 
   /** What {@link Readiness} observes, for a test to set. */

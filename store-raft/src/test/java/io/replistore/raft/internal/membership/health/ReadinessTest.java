@@ -27,6 +27,7 @@ import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -50,22 +51,22 @@ class ReadinessTest {
   private final Members members = new Members("c", B, Map.of(A, "h:1", B, "h:2", C, "h:3"));
   private final FakeContext context = new FakeContext(members);
   private final FakeHealth.Sources own = new FakeHealth.Sources();
-  private final MemberReports reports = FakeHealth.reports(context.get(), () -> own.appliedIndex);
-  private Readiness readiness = new Readiness(context.with(o -> o.voters(3)), reports, own);
+  private final Prober prober = FakeHealth.prober(context.get(), () -> own.appliedIndex);
+  private Readiness readiness = new Readiness(context.with(o -> o.voters(3)), prober, own);
 
   private void responds(MemberId id, Role role, long committed) {
     responds(id, new ReportResponse(FakeHealth.report(role, committed, 0), false));
   }
 
   private void responds(MemberId id, ReportResponse response) {
-    CompletableFuture<?> unused = reports.query(id);
+    CompletableFuture<?> unused = prober.poll(id, prober.timeout());
     RpcCodec.Payload payload = new RpcCodec.Payload(HealthCodec.encode(response, true));
     context.calls.last().response().complete(new RpcCodec.Response.Done(payload));
   }
 
   private void timesOut(MemberId... ids) {
     for (MemberId id : ids) {
-      CompletableFuture<?> unused = reports.query(id);
+      CompletableFuture<?> unused = prober.poll(id, prober.timeout());
       context.calls.last().response().completeExceptionally(new IllegalStateException("timed out"));
     }
   }
@@ -277,7 +278,7 @@ class ReadinessTest {
 
   @Test
   void state_neverVotes_doesNotWaitForVotersToBeStarted() {
-    readiness = new Readiness(context.with(o -> o.join("a=h:1").neverVotes()), reports, own);
+    readiness = new Readiness(context.with(o -> o.join("a=h:1").neverVotes()), prober, own);
     notRunning(A, C);
     assertStateAfter(3_600, NO_QUORUM);
   }
@@ -337,7 +338,7 @@ class ReadinessTest {
     MemberTable back = before.begin(2, new MemberChange.Renew(B, 77)).settle(2, true);
     members.follow(new MemberTableHolder(back));
     assertState(AWAITING_VOTE);
-    assertThat(new Readiness(context.get(), reports, own).state()).isEqualTo(AWAITING_VOTE);
+    assertThat(new Readiness(context.get(), prober, own).state()).isEqualTo(AWAITING_VOTE);
 
     members.follow(
         new MemberTableHolder(back.begin(3, new MemberChange.Promote(B)).settle(3, true)));
@@ -383,7 +384,7 @@ class ReadinessTest {
   void state_notAdmitted_isNeverReady() {
     FakeContext joining =
         new FakeContext(Members.joining("c", MemberId.of("x"), "h:9", Map.of(A, "h:1")));
-    Readiness newcomer = new Readiness(joining.get(), reports, own);
+    Readiness newcomer = new Readiness(joining.get(), prober, own);
     joining.ticker.advance(Duration.ofHours(1));
     assertThat(newcomer.state()).isEqualTo(JOINING);
 

@@ -3,12 +3,17 @@ package io.replistore.raft.internal.membership.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -17,7 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,10 +43,10 @@ class ReplicationWatchdogTest {
   private long durable = Long.MAX_VALUE;
   private long missing;
   private boolean sendsSnapshot;
-  private Set<MemberId> withoutData = Set.of();
-  private final MemberReports reports = FakeHealth.reports(context.get(), () -> committed);
+
+  private final Prober prober = FakeHealth.prober(context.get(), () -> committed);
   private final ReplicationWatchdog watchdog =
-      new ReplicationWatchdog(context.get(), reports, new Control(), () -> withoutData);
+      new ReplicationWatchdog(context.get(), prober, new Control());
 
   private final class Control implements ReplicationControl {
     @Override
@@ -79,7 +84,7 @@ class ReplicationWatchdogTest {
 
   /** The member says that it is at {@code index}, then {@code time} passes. */
   private void report(long index, Duration time) {
-    var unused = reports.query(B);
+    var unused = prober.poll(B, prober.timeout());
     byte[] response =
         HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
     calls.last().response().complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
@@ -132,7 +137,11 @@ class ReplicationWatchdogTest {
 
   @Test
   void check_cameBackWithoutItsData_isLeftAlone() {
-    withoutData = Set.of(B);
+    List<MemberEntry> voters =
+        List.of(new MemberEntry(A, "h:1", true), new MemberEntry(B, "h:2", true));
+    context.members.follow(
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(voters))));
+    prober.known().onHeader(B, FakeHealth.header(false), Optional.empty());
     for (int i = 0; i < 5; i++) {
       report(0, TIMEOUT);
     }
@@ -172,7 +181,7 @@ class ReplicationWatchdogTest {
   @Test
   void check_silentMember_isNoCaseForIt() {
     report(50, TIMEOUT);
-    var unused = reports.query(B);
+    var unused = prober.poll(B, prober.timeout());
     calls.last().response().completeExceptionally(new IOException("nobody there"));
     watchdog.check();
     ticker.advance(TIMEOUT.multipliedBy(3));

@@ -1,0 +1,47 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.health.DataCheck;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * What the replication layer adds to a {@link LocalState}. Any thread; only {@link #admit} may
+ * block.
+ */
+public interface Host {
+  /** For a store without other members. */
+  Host NONE = new Host() {};
+
+  /**
+   * Called first by every request, on the thread of its caller. Tests block here to pause a member.
+   */
+  default void admit() {}
+
+  /** How long this member has been unable to apply writes; zero if it can. */
+  default Duration stalledFor() {
+    return Duration.ZERO;
+  }
+
+  /** Chooses between {@link LocalState#stop} and {@link LocalState#suspend} for a failure. */
+  default void onFailure(LocalState state, StoreException cause) {
+    state.stop(cause);
+  }
+
+  /** Called when the state has been stopped or suspended. */
+  default void onHalted(StoreException cause) {}
+
+  /**
+   * The alarms that replication raises, each with the text that local health adds, which may be
+   * empty.
+   */
+  default Map<Alarm, String> alarms() {
+    return Map.of();
+  }
+
+  /** The check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */
+  default DataCheck dataCheck() {
+    return DataCheck.NONE;
+  }
+}

@@ -1,0 +1,326 @@
+package io.replistore.raft.internal;
+
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.command.Command;
+import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberTable;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.bootstrap.SplitBrainGuard;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.corruption.CorruptionCheck;
+import io.replistore.raft.internal.corruption.Standing;
+import io.replistore.raft.internal.jraft.JRaftConfiguration;
+import io.replistore.raft.internal.jraft.JRaftReplication;
+import io.replistore.raft.internal.membership.AutopilotView;
+import io.replistore.raft.internal.membership.ClusterParts;
+import io.replistore.raft.internal.membership.autopilot.SettingsReporter;
+import io.replistore.raft.internal.membership.change.AddressLookup;
+import io.replistore.raft.internal.membership.change.AddressUpdates;
+import io.replistore.raft.internal.membership.change.MemberChangeDriver;
+import io.replistore.raft.internal.membership.change.MemberChangeRequests;
+import io.replistore.raft.internal.membership.change.MembershipLeader;
+import io.replistore.raft.internal.membership.control.ConfiguredPeers;
+import io.replistore.raft.internal.membership.control.ControlLoop;
+import io.replistore.raft.internal.membership.control.MembershipController;
+import io.replistore.raft.internal.membership.health.HealthView;
+import io.replistore.raft.internal.membership.health.Readiness;
+import io.replistore.raft.internal.membership.health.ReplicationWatchdog;
+import io.replistore.raft.internal.membership.health.SlowLeaderCheck;
+import io.replistore.raft.internal.peers.KnownPeers;
+import io.replistore.raft.internal.peers.Prober;
+import io.replistore.raft.internal.propose.RaftProposer;
+import io.replistore.raft.internal.wire.MessageHeader;
+import io.replistore.raft.internal.wire.ReportResponse;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The components that keep a member in its cluster, and the order in which the {@link ControlLoop}
+ * runs them.
+ */
+final class ControlPlane implements ControlLoop.Round {
+  private final MemberContext context;
+  private final LocalState state;
+  private final RaftProposer proposer;
+  private final MemberNode node;
+  private final Prober prober;
+  private final KnownPeers peers;
+  private final ControlLoop loop;
+  private final StallDetector stalls;
+  private final DirectoryWatch directory;
+  private final ReplicationControl replication;
+  private final MembershipLeader leader;
+  private final MemberChangeDriver driver;
+  private final MemberChangeRequests changes;
+  private final ConfiguredPeers configured;
+  private final SplitBrainGuard splitBrain;
+  private final ReplicationWatchdog watchdog;
+  private final SlowLeaderCheck slowLeader;
+  private final AddressUpdates addresses;
+  private final AddressLookup lookup;
+  private final SettingsReporter reporter;
+  private final MembershipController controller;
+  private final AutopilotView autopilot;
+  private final Readiness readiness;
+  private final HealthView health;
+  private final CorruptionCheck corruptionCheck;
+
+  ControlPlane(
+      MemberContext context,
+      MemberAssembly.Base base,
+      RequestServices requests,
+      MemberNode node,
+      Prober prober,
+      ClusterIdGuard clusterId,
+      Standing standing) {
+    this.context = context;
+    this.state = base.state();
+    this.proposer = requests.proposer();
+    this.node = node;
+    this.prober = prober;
+    this.peers = prober.known();
+    loop = new ControlLoop(context, base.threads().control(), this);
+    stalls = new StallDetector(context.ticker(), node, this::appliedElsewhere);
+    directory = new DirectoryWatch(context.config(), base.disk(), state, stalls);
+    replication = new JRaftReplication(node, requests.transfer(), this::proposeNoOp);
+    leader = new MembershipLeader(context, proposer, prober, replication);
+    driver =
+        new MemberChangeDriver(
+            context,
+            new JRaftConfiguration(node, context.ticker(), this::proposeNoOp),
+            bound -> proposer.proposeInTerm(bound.command(), bound.term(), bound.timeout()),
+            replication::transfer,
+            table ->
+                peers.allAcceptClusterId(table)
+                    ? OptionalLong.of(table.isEmpty() ? clusterId.own().id() : clusterId.offer())
+                    : OptionalLong.empty(),
+            peers::commonVersion);
+    changes = new MemberChangeRequests(context, leader, state.serving()::reason);
+    configured = new ConfiguredPeers(context, peers, state::fail);
+    splitBrain = new SplitBrainGuard(context, peers, prober, this::probesNonMembers);
+    watchdog = new ReplicationWatchdog(context, prober, replication);
+    slowLeader =
+        new SlowLeaderCheck(
+            context, prober, replication, node::stateIndex, node::takeSlowestReadNanos);
+    addresses = new AddressUpdates(context, prober);
+    lookup = new AddressLookup(context, base.storeThreads().events());
+    reporter = new SettingsReporter(context, () -> state.serving().failure() == null);
+    controller =
+        new MembershipController(context, loop, prober, leader, replication, configured, reporter);
+    autopilot = new AutopilotView(context, controller, reporter);
+    readiness =
+        new Readiness(
+            context,
+            prober,
+            new ReadinessSources(state, node, peers, context, reporter, autopilot));
+    health =
+        new HealthView(context, prober, readiness, state.serving()::failure, watchdog::isStalled);
+    corruptionCheck = new CorruptionCheck(context, state, standing);
+    context.leadership().addListener(this::onLeadership);
+    context.members().addListener(this::onTable);
+  }
+
+  /** Starts the loop, once this member can send requests. */
+  void start() {
+    configured.onTable();
+    loop.start();
+    driver.wake();
+  }
+
+  @Override
+  public CompletableFuture<Void> poll() {
+    return prober.round();
+  }
+
+  @Override
+  public void decide() {
+    // Observe this member and its configuration.
+    stalls.onRound();
+    configured.onRound();
+    splitBrain.onRound();
+    // Keep replication going. These may transfer leadership.
+    watchdog.check();
+    slowLeader.check();
+    // Spread addresses and settings.
+    addresses.check();
+    lookup.check();
+    reporter.check();
+    // Start at most one membership change.
+    controller.onRound();
+    if (context.members().table().version().isBefore(ClusterVersion.CURRENT)) {
+      driver.wake(); // The last member on an older release may have been upgraded.
+    }
+    // Report.
+    readiness.onRound();
+    corruptionCheck.onRound();
+    health.onChange();
+  }
+
+  @Override
+  public boolean isIdle() {
+    return health.isIdle();
+  }
+
+  /** The check may block on the disk, so it has another thread. */
+  @Override
+  public void onTick() {
+    context.timing().retries().soon(directory::check);
+  }
+
+  private void onLeadership(LeaderTracker.View view) {
+    leader.onLeadership(view);
+    reporter.onLeadership(view);
+    context.timing().retries().soon(readiness::onChange);
+    if (view.isLeading()) {
+      peers.onLeading();
+      driver.wake();
+      // A restored store reaches its revision with the first command, which must not need a client.
+      if (state.store().meta().isJumpPending()) {
+        context.timing().retries().soon(this::proposeNoOp);
+      }
+    }
+  }
+
+  private void onTable() {
+    leader.onTable(context.members().table());
+    driver.wake();
+    node.onTable();
+    configured.onTable();
+    context.timing().retries().soon(readiness::onChange);
+  }
+
+  private void proposeNoOp() {
+    CompletableFuture<?> unused =
+        proposer.proposeInTerm(
+            Command.noOp(), context.leadership().view().term(), context.config().requestTimeout());
+  }
+
+  /** The voters do; without a leader the learners do too, since they may have the last copy. */
+  private boolean probesNonMembers() {
+    return state.serving().failure() == null
+        && (context.members().isVoter() || context.leadership().view().leader() == null);
+  }
+
+  /**
+   * The highest index that another member has applied. One with a different history can report any
+   * index, so only the leader's counts beyond this member's commit index.
+   */
+  private long appliedElsewhere() {
+    MemberId leading = context.leadership().view().leader();
+    long committed = node.committedIndex();
+    return context.members().others().stream()
+        .mapToLong(
+            id -> {
+              long applied = peers.get(id).report().map(MemberReport::appliedIndex).orElse(0L);
+              return id.equals(leading) ? applied : Math.min(applied, committed);
+            })
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Responds to a status request.
+   *
+   * @param header the header of {@code sender}; null if it runs 0.1.0
+   */
+  ReportResponse reportTo(MemberId sender, @Nullable MessageHeader header) {
+    if (sender.equals(context.members().isolation().prober())) {
+      throw new UnavailableException("the probe has reached its own sender");
+    }
+    peers.onPolledBy(sender, header);
+    MemberTable table = context.members().table();
+    boolean isRemoved = table.removed().contains(sender);
+    boolean isReplaced =
+        !isRemoved
+            && table
+                .replaced()
+                .contains(
+                    new Incarnation(
+                        sender, header == null ? Incarnation.FIRST : header.incarnation()));
+    return new ReportResponse(
+        node.report(), isRemoved || isReplaced, isReplaced, Optional.of(readiness.state()));
+  }
+
+  /** The raised alarms with their texts. */
+  Map<Alarm, String> alarms() {
+    Map<Alarm, String> alarms = new EnumMap<>(Alarm.class);
+    if (configured.isAlarming()) {
+      alarms.put(Alarm.PEERS_MISSING, "");
+    }
+    if (splitBrain.isAlarming()
+        || (context.leadership().view().isLeading() && peers.hasForeignMember())) {
+      alarms.put(Alarm.CLUSTER_ID_MISMATCH, "");
+    }
+    if (corruptionCheck.isDisputed()) {
+      alarms.put(Alarm.CORRUPT, corruptionCheck.describeDispute());
+    }
+    if (corruptionCheck.isOverdue()) {
+      alarms.put(Alarm.DATA_UNVERIFIED, "");
+    }
+    return alarms;
+  }
+
+  ClusterParts parts(ReadBarrier barrier, LeaderTransfers transfers) {
+    return new ClusterParts(
+        context, node::role, transfers::request, health, changes, barrier, autopilot);
+  }
+
+  Duration stalledFor() {
+    return stalls.stalledFor();
+  }
+
+  ReplicationControl replication() {
+    return replication;
+  }
+
+  MembershipLeader leader() {
+    return leader;
+  }
+
+  SettingsReporter reporter() {
+    return reporter;
+  }
+
+  MembershipController controller() {
+    return controller;
+  }
+
+  CorruptionCheck corruptionCheck() {
+    return corruptionCheck;
+  }
+
+  HealthView health() {
+    return health;
+  }
+
+  DirectoryWatch directory() {
+    return directory;
+  }
+
+  /** Called when this member has failed with {@code cause}; it makes no more membership changes. */
+  void fail(StoreException cause) {
+    changes.close(cause);
+  }
+
+  void close() {
+    changes.close(new StoreClosedException());
+    loop.close();
+    corruptionCheck.close();
+    driver.close();
+  }
+}

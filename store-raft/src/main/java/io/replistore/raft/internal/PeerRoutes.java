@@ -1,0 +1,113 @@
+package io.replistore.raft.internal;
+
+import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.state.LocalAttributes;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.leader.LeaseLeader;
+import io.replistore.raft.internal.rpc.ForwardedWrites;
+import io.replistore.raft.internal.rpc.PeerService.Route;
+import io.replistore.raft.internal.rpc.PeerService.Sender;
+import io.replistore.raft.internal.wire.MemberSettings;
+import io.replistore.raft.internal.wire.PeerCall;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Connects each {@link PeerCall} to the component that handles it. */
+record PeerRoutes(
+    MemberContext context,
+    LocalState state,
+    RequestServices requests,
+    ControlPlane control,
+    LeaderTransfers transfers,
+    LocalAttributes attributes) {
+  List<Route<?, ?>> all() {
+    ForwardedWrites writes = new ForwardedWrites(this::propose);
+    LeaseLeader leases = requests.leases();
+    return List.of(
+        new Route<>(PeerCall.PROPOSE, writes::propose),
+        new Route<>(PeerCall.PROPOSE_ALL, writes::proposeAll),
+        new Route<>(PeerCall.KEEP_ALIVE, (id, from) -> leases.renewHere(id, from.timeout())),
+        new Route<>(PeerCall.KEEP_ALIVE_ALL, (ids, from) -> leases.renewAll(ids, from.timeout())),
+        new Route<>(PeerCall.TIME_TO_LIVE, (id, from) -> leases.timeToLiveHere(id, from.timeout())),
+        new Route<>(PeerCall.TRANSFER_LEADERSHIP, (target, from) -> transfers.start(target)),
+        Route.immediate(PeerCall.RELEASE, (term, from) -> transfers.release(term)),
+        new Route<>(
+            PeerCall.CHANGE_MEMBERS,
+            (request, from) -> control.leader().change(request, from.timeout())),
+        Route.immediate(PeerCall.REPORT, (sender, from) -> control.reportTo(sender, from.header())),
+        new Route<>(PeerCall.HEALTH, (none, from) -> isLeading() ? localHealth() : notLeader()),
+        new Route<>(
+            PeerCall.RELAYED_HEALTH,
+            (none, from) -> isLeading() ? localHealth() : control.health().queryLeader()),
+        new Route<>(PeerCall.ANNOUNCE, this::announce),
+        new Route<>(
+            PeerCall.ARRANGEMENT,
+            (none, from) ->
+                control
+                    .controller()
+                    .arrangement()
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(PeerRoutes::notLeader)),
+        Route.immediate(PeerCall.ATTRIBUTES, (none, from) -> attributes.all()),
+        Route.immediate(PeerCall.REVISION_AGES, (none, from) -> state.ages().export()),
+        Route.immediate(
+            PeerCall.CORRUPTION_CHECK,
+            (message, from) -> control.corruptionCheck().handle(message)),
+        Route.immediate(PeerCall.MOVED, (moved, from) -> onMoved(moved.getKey(), moved.getValue())),
+        Route.immediate(PeerCall.ADDRESS, (id, from) -> addressOf(id)));
+  }
+
+  /** The follower that has sent these responds to its callers once it has applied them too. */
+  private List<CompletableFuture<Outcome>> propose(List<byte[]> commands, Duration timeout) {
+    return requests.proposer().proposeAsLeader(commands, timeout).stream()
+        .map(outcome -> outcome.whenComplete((done, error) -> requests.announcer().announceSoon()))
+        .toList();
+  }
+
+  private boolean isLeading() {
+    return context.leadership().view().isLeading();
+  }
+
+  private CompletableFuture<ClusterHealth> localHealth() {
+    return CompletableFuture.completedFuture(control.health().local());
+  }
+
+  private static <T> CompletableFuture<T> notLeader() {
+    return CompletableFuture.failedFuture(new NotLeaderSignal());
+  }
+
+  private CompletableFuture<Boolean> announce(MemberSettings settings, Sender from) {
+    boolean isForAnyMember = !from.target().equals(context.members().self());
+    return isForAnyMember && !isLeading()
+        ? control.reporter().forward(settings)
+        : control.controller().onSettings(settings);
+  }
+
+  private PeerCall.Empty onMoved(MemberId id, String address) {
+    Members members = context.members();
+    if (id.equals(context.leadership().view().leader())) {
+      members.trustLeader(id);
+    }
+    if (members.mayContain(id) && !id.equals(members.self())) {
+      members.addresses().onAnnounced(id, address);
+    }
+    return PeerCall.Empty.VALUE;
+  }
+
+  private Map.Entry<MemberId, String> addressOf(MemberId id) {
+    return context
+        .members()
+        .table()
+        .get(id)
+        .map(member -> Map.entry(id, member.address()))
+        .orElseThrow(() -> new UnavailableException("there is no member " + id));
+  }
+}
