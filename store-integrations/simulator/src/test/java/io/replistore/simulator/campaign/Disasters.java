@@ -98,7 +98,8 @@ final class Disasters {
         new DataFiles(simulation, member).delete("IDENTITY");
       } else {
         new DataFiles(simulation, member).delete(dice.pick(List.of("meta/vote", "log/CURRENT")));
-        if (voters.contains(member)) {
+        // With discovery, a damaged learner may know nobody to ask, and then logs the same advice.
+        if (voters.contains(member) || deployment.plan.discovers()) {
           outdated.add(member);
         }
       }

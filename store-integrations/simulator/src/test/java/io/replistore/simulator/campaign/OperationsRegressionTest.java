@@ -200,6 +200,21 @@ class OperationsRegressionTest {
     assertThat(d.store().monitoring().repairs()).isEqualTo(1);
   }
 
+  @Simulated(seeds = 4)
+  void deletedDirectory_powerFailsAfterTheRescue_theBackupSurvives(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster(o -> o.size(1));
+    SimulatedMember member = cluster.leader();
+    member.store().kv().put("k", "v");
+    new DataFiles(simulation, member).delete("");
+    simulation.sleep(Duration.ofSeconds(10));
+    Path kept = member.dataDirectory().resolve("kept");
+    assertThat(kept).isNotEmptyDirectory();
+
+    member.kill();
+
+    assertThat(kept).isNotEmptyDirectory();
+  }
+
   @Test
   void leader_readsFromItsDiskAreSlow_handsOver(Simulation simulation) {
     SimulatedCluster cluster = simulation.cluster(o -> o.config(c -> c.cacheBytes(0)));
