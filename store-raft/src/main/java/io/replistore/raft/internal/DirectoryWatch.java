@@ -137,11 +137,17 @@ final class DirectoryWatch implements AutoCloseable {
     }
   }
 
-  /** Waits for a backup in progress, which needs the state. */
+  /**
+   * Waits for a backup in progress, which needs the state. A failed member may close before its
+   * next check.
+   */
   @Override
   public void close() {
     lock.lock();
     try {
+      if (state.serving().failure() instanceof StorageException) {
+        check();
+      }
       isEnded = true;
     } finally {
       lock.unlock();

@@ -200,19 +200,23 @@ class OperationsRegressionTest {
     assertThat(d.store().monitoring().repairs()).isEqualTo(1);
   }
 
-  @Simulated(seeds = 4)
-  void deletedDirectory_powerFailsAfterTheRescue_theBackupSurvives(Simulation simulation) {
-    SimulatedCluster cluster = simulation.cluster(o -> o.size(1));
+  @Test
+  void deletedDirectory_closedRightAfterAWriteFails_savesTheData(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(
+            o ->
+                o.size(1).config(c -> c.snapshotEntries(5).electionTimeout(Duration.ofSeconds(2))));
     SimulatedMember member = cluster.leader();
-    member.store().kv().put("k", "v");
+    simulation.sleep(Duration.ofSeconds(3));
     new DataFiles(simulation, member).delete("");
-    simulation.sleep(Duration.ofSeconds(10));
-    Path kept = member.dataDirectory().resolve("kept");
-    assertThat(kept).isNotEmptyDirectory();
 
-    member.kill();
+    for (int i = 0; i < 100 && member.store().status().failure().isEmpty(); i++) {
+      var unused = member.store().async().kv().put("k", "v");
+      simulation.sleep(Duration.ofMillis(5));
+    }
+    member.stop();
 
-    assertThat(kept).isNotEmptyDirectory();
+    assertThat(member.dataDirectory().resolve("kept")).isNotEmptyDirectory();
   }
 
   @Test

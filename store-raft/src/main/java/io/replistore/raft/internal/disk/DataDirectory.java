@@ -161,9 +161,8 @@ final class DataDirectory implements AutoCloseable {
    * would still remove. This member is about to rely on them.
    */
   private void syncLeftovers() throws IOException {
-    if (!Files.exists(root.resolve("IDENTITY"))) {
-      DurableFiles.syncNameIfPossible(root);
-    }
+    // Also with IDENTITY: a library may have recreated a directory that was deleted while in use.
+    DurableFiles.syncNameIfPossible(root);
     for (Path directory : List.of(root, metaDirectory(), snapshotDirectory())) {
       if (Files.isDirectory(directory)) {
         DurableFiles.syncDirectory(directory);

@@ -69,7 +69,7 @@ final class DirectoryFiles {
   /** Writes IDENTITY if it is missing, unless it would describe the files of another directory. */
   void recreate() throws IOException {
     OwnerOnly.createDirectory(directory.root());
-    DurableFiles.syncNameIfPossible(directory.root());
+
     if (Files.notExists(identity) && !isReplaced()) {
       DurableFiles.replace(identity, directory.identity().text().getBytes(UTF_8));
     }
