@@ -4,6 +4,7 @@ import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
@@ -196,6 +197,15 @@ public final class InvariantHooks {
       damageReported(cause);
     } else if (!World.current().excusesDamage(drive()) && drive().failedWrites() == 0) {
       fail("stops, but no write has failed: " + cause);
+    }
+  }
+
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.repair.Supervisor")
+  public static void onObsolete(Object supervisor, MemberRemovedException removal) {
+    Member member = member();
+    if (member != null && member.failedSupervisor != supervisor) {
+      member.failedSupervisor = supervisor;
+      damageReported(removal);
     }
   }
 
