@@ -156,13 +156,13 @@ final class RandomRun implements AutoCloseable {
     Duration ttl = random.ttl();
     return switch (random.below(6)) {
       case 0, 1 ->
-          Request.ofStore("grant " + id + " " + ttl, s -> AnswerWriter.lease(s.grant(id, ttl)));
-      case 2 -> Request.ofStore("revoke " + id, s -> AnswerWriter.plain(s.revoke(id)));
-      case 3 -> Request.ofStore("keepAlive " + id, s -> AnswerWriter.lease(s.keepAlive(id)));
+          Request.ofStore("grant " + id + " " + ttl, s -> ResponseWriter.lease(s.grant(id, ttl)));
+      case 2 -> Request.ofStore("revoke " + id, s -> ResponseWriter.plain(s.revoke(id)));
+      case 3 -> Request.ofStore("keepAlive " + id, s -> ResponseWriter.lease(s.keepAlive(id)));
       case 4 ->
           Request.ofStore(
-              "timeToLive " + id, s -> AnswerWriter.leaseStatus(s.timeToLive(id), true));
-      default -> Request.ofStore("list leases", s -> AnswerWriter.leaseList(s.leases()));
+              "timeToLive " + id, s -> ResponseWriter.leaseStatus(s.timeToLive(id), true));
+      default -> Request.ofStore("list leases", s -> ResponseWriter.leaseList(s.leases()));
     };
   }
 
@@ -173,7 +173,7 @@ final class RandomRun implements AutoCloseable {
     return Request.ofStore(
         "compact " + revision,
         store -> {
-          ObjectNode response = AnswerWriter.plain(store.compact(revision));
+          ObjectNode response = ResponseWriter.plain(store.compact(revision));
           compactRevision = revision.value();
           return response;
         });
@@ -218,10 +218,10 @@ final class RandomRun implements AutoCloseable {
           ArrayNode responses = JsonNodeFactory.instance.arrayNode();
           for (long r = Math.max(1, compactRevision); r <= revision(); r++) {
             RangeOptions options = RangeOptions.DEFAULT.atRevision(Revision.of(r));
-            responses.add(AnswerWriter.range(store.range(KeyRange.all(), options)));
+            responses.add(ResponseWriter.range(store.range(KeyRange.all(), options)));
           }
           for (LeaseId id : store.leases().leases()) {
-            responses.add(AnswerWriter.leaseStatus(store.timeToLive(id), true));
+            responses.add(ResponseWriter.leaseStatus(store.timeToLive(id), true));
           }
           return responses;
         });

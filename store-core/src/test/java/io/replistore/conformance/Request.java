@@ -29,25 +29,25 @@ record Request(String text, Function<OpenWatchers, JsonNode> call, @Nullable Txn
   static Request of(Op.Put put) {
     return new Request(
         put.toString(),
-        w -> AnswerWriter.put(w.store().put(put.key(), put.value(), put.options())),
+        w -> ResponseWriter.put(w.store().put(put.key(), put.value(), put.options())),
         TxnRequest.when().then(put));
   }
 
   static Request of(Op.Range range) {
     return new Request(
         range.toString(),
-        w -> AnswerWriter.range(w.store().range(range.range(), range.options())),
+        w -> ResponseWriter.range(w.store().range(range.range(), range.options())),
         TxnRequest.when().then(range));
   }
 
   static Request of(Op.Delete delete) {
     return ofStore(
         delete.toString(),
-        store -> AnswerWriter.delete(store.delete(delete.range(), delete.options())));
+        store -> ResponseWriter.delete(store.delete(delete.range(), delete.options())));
   }
 
   static Request of(TxnRequest txn) {
-    return new Request(txn.toString(), w -> AnswerWriter.txn(w.store().txn(txn)), txn);
+    return new Request(txn.toString(), w -> ResponseWriter.txn(w.store().txn(txn)), txn);
   }
 
   /** Sends the request to the store that {@code watchers} are open on. */

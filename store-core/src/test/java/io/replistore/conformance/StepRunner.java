@@ -52,7 +52,7 @@ final class StepRunner {
     if (rejection.isPresent()) {
       return Optional.of("expected " + rejection.get().getSimpleName() + ", but was " + response);
     }
-    Optional<String> difference = AnswerComparison.difference(step, response);
+    Optional<String> difference = ResponseComparison.difference(step, response);
     note(step);
     return difference.map(text -> text + "\nanswer: " + response);
   }
@@ -95,17 +95,17 @@ final class StepRunner {
     JsonNode op = step.op();
     return switch (step.type()) {
       case "put" ->
-          AnswerWriter.put(
+          ResponseWriter.put(
               store.put(
                   RequestReader.bytes(op.path("key")),
                   RequestReader.value(op),
                   RequestReader.putOptions(op)));
       case "range" -> range(step);
       case "delete" ->
-          AnswerWriter.delete(
+          ResponseWriter.delete(
               store.delete(RequestReader.range(op), RequestReader.deleteOptions(op)));
-      case "txn" -> AnswerWriter.txn(store.txn(RequestReader.txn(op)));
-      case "compact" -> AnswerWriter.plain(store.compact(Revision.of(op.path("rev").asLong())));
+      case "txn" -> ResponseWriter.txn(store.txn(RequestReader.txn(op)));
+      case "compact" -> ResponseWriter.plain(store.compact(Revision.of(op.path("rev").asLong())));
       case "watch", "watchCancel", "sync" -> watch(op);
       default -> lease(op);
     };
@@ -116,10 +116,10 @@ final class StepRunner {
     RangeOptions options = RequestReader.rangeOptions(op).notOlderThan(Revision.of(revision));
     RangeResult result = store.range(RequestReader.range(op), options);
     boolean limitCutsTies = step.json().path("tiesAtLimit").asBoolean();
-    if (limitCutsTies || step.hangsOn(AnswerComparison.LIMIT_BEFORE_SORT)) {
+    if (limitCutsTies || step.hangsOn(ResponseComparison.LIMIT_BEFORE_SORT)) {
       requirePrefix(result, options, op);
     }
-    return AnswerWriter.range(result);
+    return ResponseWriter.range(result);
   }
 
   /** A limited result must be a prefix of the unlimited one. */
@@ -134,11 +134,11 @@ final class StepRunner {
   private ObjectNode lease(JsonNode op) {
     LeaseId id = LeaseId.of(op.path("id").asLong());
     return switch (op.path("type").asText()) {
-      case "leaseGrant" -> AnswerWriter.lease(store.grant(id, ttl(op)));
-      case "leaseRevoke" -> AnswerWriter.plain(store.revoke(id));
-      case "leaseKeepAlive" -> AnswerWriter.lease(store.keepAlive(id));
+      case "leaseGrant" -> ResponseWriter.lease(store.grant(id, ttl(op)));
+      case "leaseRevoke" -> ResponseWriter.plain(store.revoke(id));
+      case "leaseKeepAlive" -> ResponseWriter.lease(store.keepAlive(id));
       case "leaseTimeToLive" -> timeToLive(id, op.path("keys").asBoolean());
-      case "leaseList" -> AnswerWriter.leaseList(store.leases());
+      case "leaseList" -> ResponseWriter.leaseList(store.leases());
       default -> throw new IllegalArgumentException("unknown request: " + op);
     };
   }
@@ -153,7 +153,7 @@ final class StepRunner {
     if (status.remaining().isNegative()) {
       throw new AssertionError("negative remaining TTL: " + status);
     }
-    return AnswerWriter.leaseStatus(status, withKeys);
+    return ResponseWriter.leaseStatus(status, withKeys);
   }
 
   private ObjectNode watch(JsonNode op) {

@@ -157,7 +157,7 @@ final class WatchLog implements WatchListener {
     for (Event event : unread) {
       byRevision
           .computeIfAbsent(event.revision(), r -> JsonNodeFactory.instance.arrayNode())
-          .add(AnswerWriter.event(event));
+          .add(ResponseWriter.event(event));
     }
     ArrayNode batches = JsonNodeFactory.instance.arrayNode();
     byRevision.forEach(

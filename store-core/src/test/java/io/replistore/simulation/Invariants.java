@@ -46,15 +46,18 @@ final class Invariants {
   }
 
   private void check(Slot slot, boolean awaited, Outcome outcome) {
-    Result expected = Answers.comparable(truth.outcome(slot.index()));
+    Result expected = NormalizedOutcomes.comparable(truth.outcome(slot.index()));
     if (expected != null && !awaited) {
       expected = new Outcome.Acknowledged(expected.header());
     }
-    Result result = Answers.comparable(outcome);
+    Result result = NormalizedOutcomes.comparable(outcome);
     assertThat(result).as("outcome of %s", slot).isEqualTo(expected);
     if (result == null) {
-      String first = rejections.computeIfAbsent(slot.index(), i -> Answers.rejection(outcome));
-      assertThat(Answers.rejection(outcome)).as("rejection of %s", slot).isEqualTo(first);
+      String first =
+          rejections.computeIfAbsent(slot.index(), i -> NormalizedOutcomes.rejection(outcome));
+      assertThat(NormalizedOutcomes.rejection(outcome))
+          .as("rejection of %s", slot)
+          .isEqualTo(first);
     } else {
       assertThat(((Outcome.Done) outcome).result().term().value()).isEqualTo(slot.term());
     }

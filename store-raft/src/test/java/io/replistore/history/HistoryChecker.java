@@ -31,7 +31,7 @@ public final class HistoryChecker {
     ChangeLog log = ChangeLog.of(history, report);
     LeaseEnds leaseEnds = new LeaseEnds(history, report);
     Ledger ledger = new Ledger(history, log, leaseEnds, neighbors, report);
-    AnswerCheck responses = new AnswerCheck(history, ledger, report);
+    ResponseCheck responses = new ResponseCheck(history, ledger, report);
     PreviousEntries previous = new PreviousEntries();
     Owners owners = new Owners(LockCheck.directories(history.locks()));
     LockCheck locks = new LockCheck(history.locks(), owners, report);
@@ -50,7 +50,7 @@ public final class HistoryChecker {
     responses.checkNothingLeft();
     Timeline timeline = new Timeline(history, ledger);
     new RealTimeCheck(history, ledger, report).run(timeline);
-    new RefusalCheck(history, timeline, neighbors, report).run(log.newest());
+    new RejectionCheck(history, timeline, neighbors, report).run(log.newest());
     new LeaseCheck(history, leaseEnds, timeline, leaseSlack, report).run(last);
     new LinearizabilityCheck(history, ledger, timeline, SEARCH_STEPS_MAX, report).run(REGISTER);
     locks.run(timeline);

@@ -89,7 +89,7 @@ class HistoryCheckerTest {
 
   static Stream<Mutation> mutations() {
     return Stream.of(
-            AnswerMutations.all(),
+            ResponseMutations.all(),
             LogMutations.all(),
             WatchMutations.all(),
             LeaseMutations.all(),

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What the parts of a member may know of each other, and who may know whose library. */
+/** Checks the dependencies between packages and on third-party libraries. */
 class ArchitectureTest {
   private static final String INTERNAL = "io.replistore.raft.internal";
   private static final String SHADED = "io.replistore.raft.shaded.";
@@ -73,7 +73,7 @@ class ArchitectureTest {
                   "wire")));
 
   @Test
-  void packages_importOnlyWhatTheyMay() {
+  void packages_importOnlyAllowedPackages() {
     LayeredArchitecture packages =
         Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers();
     packages = packages.layer("member").definedBy(INTERNAL);
@@ -108,9 +108,9 @@ class ArchitectureTest {
     slices().matching(INTERNAL + ".(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
-  /** What is below the public package knows its options, and nothing else of it. */
+  /** Internal packages depend only on the option types of the public package. */
   @Test
-  void internals_knowOnlyTheOptionsOfThePublicPackage() {
+  void internals_dependOnlyOnTheOptionsOfThePublicPackage() {
     noClasses()
         .that(resideInAnyPackage(INTERNAL + ".."))
         .should()
@@ -124,7 +124,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void wire_knowsOnlyTheApiTheEngineAndTheLibraryThatItEncodesWith() {
+  void wire_dependsOnlyOnApiEngineAndHessian() {
     classes()
         .that(resideInAnyPackage(INTERNAL + ".wire.."))
         .should()
@@ -153,7 +153,7 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /** The other callers pass on what an application has requested. */
+  /** The other callers only forward application requests. */
   @Test
   void membershipChanges_areStartedByOneClass() {
     noClasses()
@@ -172,7 +172,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void libraries_areKnownToFewPackages() {
+  void libraries_areConfinedToFewPackages() {
     knownTo(
         "alipay..",
         "jraft",
@@ -200,7 +200,7 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /** What we need of jraft's private state comes from its patches, which the compiler checks. */
+  /** jraft's private state is exposed through patches, which the compiler checks. */
   @Test
   void privateMembers_areNotAccessedByReflection() {
     noClasses()
@@ -210,7 +210,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void publicSignatures_nameNoThirdPartyAndNothingInternal() {
+  void publicSignatures_exposeNoThirdPartyOrInternalTypes() {
     JavaClasses exported =
         CLASSES.that(resideInAnyPackage("io.replistore.raft", "io.replistore.raft.testing"));
 

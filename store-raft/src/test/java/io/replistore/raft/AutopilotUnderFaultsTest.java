@@ -21,9 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A deployment grows from one instance to many and shrinks to three, while instances restart, are
- * cut off, and the leader is closed in the middle of its steps. {@code -Dreplistore.full=true} has
- * 30 instances instead of 7, {@code -Dreplistore.seed=42} repeats a run.
+ * A deployment grows from one instance to many and shrinks to three, while instances restart or are
+ * partitioned and the leader is closed mid-change. {@code -Dreplistore.full=true} uses 30 instances
+ * instead of 7; {@code -Dreplistore.seed=42} repeats a run.
  */
 @Tag("slow")
 class AutopilotUnderFaultsTest {
@@ -40,7 +40,7 @@ class AutopilotUnderFaultsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void voters_fromOneToManyAndBack_areThreeAfterEachFault(long seed) {
+  void voters_scaleUpAndDown_areThreeAfterEachFault(long seed) {
     try (TestCluster cluster = open(seed)) {
       Random random = new Random(seed);
       CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(cluster));
@@ -76,7 +76,7 @@ class AutopilotUnderFaultsTest {
                             .electionTimeout(Duration.ofMillis(300))));
   }
 
-  /** One fault, which the next one ends. */
+  /** Injects one fault, which lasts until the next. */
   private static void disturb(TestCluster cluster, Random random) {
     calm(cluster);
     List<TestMember> all = cluster.members();
@@ -99,7 +99,7 @@ class AutopilotUnderFaultsTest {
     }
   }
 
-  /** The length of a fault, which nothing depends on. */
+  /** The duration of a fault; no assertion depends on it. */
   private static void pause(int millis) {
     await().pollDelay(Duration.ofMillis(millis)).until(() -> true);
   }
@@ -112,7 +112,7 @@ class AutopilotUnderFaultsTest {
         all.get(i % all.size()).store().kv().put(key, "v", o -> o.timeout(Duration.ofSeconds(1)));
         acknowledged.add(key);
       } catch (StoreException | MemberStateException e) {
-        // Nobody was told that it is there.
+        // The instance was never announced.
       }
     }
   }

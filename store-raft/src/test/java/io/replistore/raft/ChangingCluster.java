@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A cluster in this JVM, in memory, whose members come and go. */
+/** An in-memory cluster in this JVM whose membership changes. */
 public final class ChangingCluster implements AutoCloseable {
   public static final Duration LONG = Duration.ofSeconds(60);
   private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -59,7 +59,8 @@ public final class ChangingCluster implements AutoCloseable {
     try {
       founders.keySet().forEach(this::start);
       open.get(names[0]).campaign(List.copyOf(open.values()));
-      // If one is late, the others may found without it, and it votes only a while after it came.
+      // The others may bootstrap without a late member, which then becomes a voter only after a
+      // delay.
       await().until(() -> all().stream().noneMatch(s -> s.status().role() == Role.LEARNER));
     } catch (RuntimeException e) {
       close();
@@ -71,23 +72,23 @@ public final class ChangingCluster implements AutoCloseable {
     return "changing-" + NUMBER.incrementAndGet();
   }
 
-  /** One whose first leader stays, however busy the machine is. */
+  /** A cluster that keeps its first leader even on a busy machine. */
   public static ChangingCluster calm(Path root, String... names) {
     return new ChangingCluster(newName(), root, LONG, Duration.ofSeconds(5), names);
   }
 
-  /** One with the given election timeout. */
+  /** A cluster with the given election timeout. */
   public static ChangingCluster electingAfter(Duration timeout, Path root, String... names) {
     return new ChangingCluster(newName(), root, LONG, timeout, names);
   }
 
-  /** Another cluster with the same name and the same names of members, elsewhere. */
+  /** A second cluster with the same cluster and member names at other addresses. */
   public ChangingCluster twin(Path otherRoot) {
     return new ChangingCluster(
         name, otherRoot, requestTimeout, electionTimeout, founders.keySet().toArray(String[]::new));
   }
 
-  /** Opens a member of a cluster of another name at the address that {@code member} would have. */
+  /** Opens a member of a differently named cluster at the address of {@code member}. */
   public ReplicatedStore startOutsider(String member) {
     RaftMember opened =
         RaftMember.open(
@@ -98,7 +99,7 @@ public final class ChangingCluster implements AutoCloseable {
     return opened.store();
   }
 
-  /** Opens a member; one that is no founder joins. */
+  /** Opens a member, which joins unless it is an initial member. */
   public ReplicatedStore start(String member) {
     return start(member, electionTimeout);
   }
@@ -133,13 +134,13 @@ public final class ChangingCluster implements AutoCloseable {
         .toArray(String[]::new);
   }
 
-  /** Where the member is reached, or will be. */
+  /** The member's current or future address. */
   public String address(String member) {
     return addresses.computeIfAbsent(
         member, m -> m + "." + name + ":" + lastPort.incrementAndGet());
   }
 
-  /** From its next start on the member is reached somewhere else. */
+  /** Gives the member a new address from its next start. */
   public String newAddress(String member) {
     addresses.remove(member);
     String address = address(member);
@@ -167,7 +168,7 @@ public final class ChangingCluster implements AutoCloseable {
     open.remove(member).store().close();
   }
 
-  /** Ends a member as a crash does. */
+  /** Simulates a crash of the member. */
   public void kill(String member) {
     RaftMember killed = open.remove(member);
     network.freeze(address(member));
@@ -176,19 +177,19 @@ public final class ChangingCluster implements AutoCloseable {
     disks.get(member).loseUnsynced();
   }
 
-  /** Has a member that is not open come back with an empty directory, and wait for the others. */
+  /** Restarts a closed member with an empty directory; it waits for its peers. */
   public ReplicatedStore startEmpty(String member) throws IOException {
     disks.remove(member);
     DurableFiles.deleteTree(root.resolve(member));
     return start(member, LONG);
   }
 
-  /** Whatever is sent to the member gets no answer, until {@link #heal}. */
+  /** Requests to the member get no response until {@link #heal}. */
   public void freeze(String member) {
     network.freeze(address(member));
   }
 
-  /** Nothing reaches the member, and nothing leaves it, until {@link #heal}. */
+  /** Partitions the member in both directions until {@link #heal}. */
   public void isolate(String member) {
     network.isolate(address(member));
   }
@@ -202,7 +203,7 @@ public final class ChangingCluster implements AutoCloseable {
     network.heal();
   }
 
-  /** Opens a new member and adds it as a voter, by a request to {@code by}. */
+  /** Opens a new member and adds it as a voter through {@code by}. */
   public ReplicatedStore add(String by, String member) {
     ReplicatedStore store = start(member);
     List<Member> unused = membership(by).add(id(member), address(member), LONG);
@@ -213,7 +214,7 @@ public final class ChangingCluster implements AutoCloseable {
     return MemberId.of(member);
   }
 
-  /** The leader, once those that are open and serve agree on it. */
+  /** The leader, once all open and serving members agree on it. */
   public String leader() {
     await()
         .atMost(LONG)
@@ -228,12 +229,12 @@ public final class ChangingCluster implements AutoCloseable {
     return all().stream().filter(s -> s.status().failure().isEmpty()).toList();
   }
 
-  /** Those that do not lead, in order. */
+  /** The followers, in order. */
   public List<String> followers() {
     return others(leader());
   }
 
-  /** All but {@code member}, in order. */
+  /** All members except {@code member}, in order. */
   public List<String> others(String member) {
     return open.keySet().stream().filter(m -> !m.equals(member)).toList();
   }

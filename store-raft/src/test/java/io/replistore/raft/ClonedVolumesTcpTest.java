@@ -23,7 +23,7 @@ class ClonedVolumesTcpTest extends ClonedVolumesFixture {
   }
 
   @Test
-  void originals_allNewAddressesLeadToTheSamePorts_haveMoved() {
+  void originals_allNewAddressesMapToTheSamePorts_countAsMoved() {
     List<String> renamed =
         PRODUCTION.stream().map(address -> address.replace("127.0.0.1", "localhost")).toList();
     ReplicatedStore a = original(0, renamed);
@@ -34,7 +34,7 @@ class ClonedVolumesTcpTest extends ClonedVolumesFixture {
   }
 
   @Test
-  void original_newAddressLeadsToTheSamePort_isNoCloneOfItself() {
+  void original_newAddressMapsToTheSamePort_isNotItsOwnClone() {
     List<String> renamed = new ArrayList<>(PRODUCTION);
     renamed.set(0, PRODUCTION.get(0).replace("127.0.0.1", "localhost"));
     ReplicatedStore a = original(0, renamed);

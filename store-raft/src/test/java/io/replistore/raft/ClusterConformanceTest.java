@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** The leader and a follower of three members answer as etcd does. */
+/** The leader and a follower of a three-member cluster respond as etcd does. */
 @Tag("slow")
 class ClusterConformanceTest {
   @Nested
@@ -29,7 +29,7 @@ class ClusterConformanceTest {
   }
 
   abstract static class OfThree extends ShortConformanceSuite {
-    /** Which member is asked. */
+    /** The member that receives the requests. */
     abstract TestMember choose(TestCluster cluster);
 
     @Override
@@ -42,7 +42,7 @@ class ClusterConformanceTest {
           store,
           (method, args) -> {
             if (method.getName().equals("leases")) {
-              // Leases are listed from what this member has applied: everything, after this read.
+              // Leases are listed from local state, which this read brings up to date.
               store.kv().get("any");
             }
             Object response = Proxies.call(store, method, args);

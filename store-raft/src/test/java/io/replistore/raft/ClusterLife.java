@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process in which a cluster starts, loses its leader, and ends, and which prints what it has
- * logged. Nothing is set for the log.
+ * A process that starts a cluster, stops its leader, shuts down and prints its log. It uses the
+ * default logging configuration.
  */
 final class ClusterLife {
   private static final ByteArrayOutputStream LOGGED = new ByteArrayOutputStream();
@@ -32,7 +32,7 @@ final class ClusterLife {
 
   public static void main(String[] args) {
     System.setErr(new PrintStream(LOGGED, true, UTF_8));
-    // Long, so that a busy machine brings no other changes of leaders than the one below.
+    // Long enough that a busy machine causes no leader change except the one below.
     Duration electionTimeout = Duration.ofSeconds(10);
     try (TestCluster cluster =
         TestCluster.open(o -> o.config(c -> c.electionTimeout(electionTimeout)))) {
@@ -46,7 +46,7 @@ final class ClusterLife {
     System.out.print(LOGGED.toString(UTF_8));
   }
 
-  /** Also those that came late, which have another line. */
+  /** Includes members that started late, which log a different line. */
   private static void awaitLeadersNotified(int count) {
     while (LOGGED.toString(UTF_8).split(" leader=", -1).length <= count) {
       LockSupport.parkNanos(1_000_000);

@@ -8,16 +8,16 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an application logs whose developer has set nothing. */
+/** What an application logs with the default logging configuration. */
 @Tag("heavy")
 class ClusterLogTest {
   @Test
-  void log_clusterStartsLosesItsLeaderAndEnds_isOneLineForEachThingThatMatters()
-      throws IOException {
+  void log_startFailoverAndShutdown_hasOneLinePerEvent() throws IOException {
     List<String> lines;
     do {
       lines = logOfOneLife();
-    } while (lines.stream().anyMatch(line -> line.contains("quorum regained"))); // a busy machine
+    } while (lines.stream()
+        .anyMatch(line -> line.contains("quorum regained"))); // on a busy machine
 
     String bootstrap =
         "WARN io.replistore.raft.internal.BootstrapAssembly - bootstrapping a new, EMPTY";
@@ -36,7 +36,7 @@ class ClusterLogTest {
   }
 
   private static List<String> logOfOneLife() throws IOException {
-    // What the JVM itself warns of is not the log.
+    // Ignore the JVM's own warnings.
     Process process =
         new ProcessBuilder(ClusterLife.command())
             .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -16,13 +16,13 @@ class DiscoveryTest {
   @TempDir Path root;
 
   @Test
-  void of_addresses_areThese() throws IOException {
+  void of_addresses_returnsThem() throws IOException {
     assertThat(Discovery.of("a:1", "[::1]:2").find()).containsExactly("a:1", "[::1]:2");
     assertThatThrownBy(() -> Discovery.of("a")).isInstanceOf(InvalidConfigException.class);
   }
 
   @Test
-  void dns_host_allItsAddressesWithThePort() throws IOException {
+  void dns_host_returnsAllAddressesWithThePort() throws IOException {
     assertThat(Discovery.dns("localhost", 7400).find()).contains("127.0.0.1:7400");
     assertThat(Discovery.dns("::1", 7400).find()).containsExactly("[0:0:0:0:0:0:0:1]:7400");
     assertThatThrownBy(() -> Discovery.dns("no-such-host.invalid", 7400).find())
@@ -32,7 +32,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void dnsService_srvRecords_hostsWithTheirPorts() throws IOException {
+  void dnsService_srvRecords_returnsHostsAndPorts() throws IOException {
     try (SmallNameServer server = new SmallNameServer("a.test:7400", "b.test:7401")) {
       Discovery records = new ServiceRecords(server.url(), "_raft._tcp.orders.test");
 
@@ -41,7 +41,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void dnsService_noSuchName_reportsIt() throws IOException {
+  void dnsService_noSuchName_throws() throws IOException {
     try (SmallNameServer server = new SmallNameServer()) {
       assertThatThrownBy(() -> new ServiceRecords(server.url(), "_raft._tcp.orders.test").find())
           .isInstanceOf(IOException.class)
@@ -49,7 +49,7 @@ class DiscoveryTest {
     }
   }
 
-  /** As Windows and people save them. */
+  /** Files as saved on Windows or edited by hand. */
   @Test
   void file_isReadEachTime() throws IOException {
     Path file = root.resolve("members.txt");

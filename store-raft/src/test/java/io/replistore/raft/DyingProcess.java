@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A process with one member, which writes numbers to one key, notes those that were acknowledged,
- * and dies at its point.
+ * A process with one member that writes numbers to one key, records the acknowledged ones, and
+ * halts at a given crash point.
  */
 final class DyingProcess {
-  /** Not a step of the member: dies when the first file of a snapshot has come. */
+  /** An extra crash point: the first file of a snapshot has arrived. */
   static final String TRANSFER = "TRANSFER";
 
   private DyingProcess() {}
@@ -45,7 +45,7 @@ final class DyingProcess {
     return Files.readString(notes.resolveSibling("output"));
   }
 
-  /** The last number that was acknowledged; 0 if none was. */
+  /** The last acknowledged number, or 0. */
   static int acknowledged(Path notes) throws IOException {
     if (!Files.exists(notes)) {
       return 0;
@@ -74,7 +74,7 @@ final class DyingProcess {
       dieDuringTransfer(config);
       run(RaftStore.open(config), Path.of(args[1]));
     } else {
-      // Of its own snapshots not the first: then there is one that the new one takes the place of.
+      // Skip the member's first snapshot, so that the new one replaces an older one.
       int time = peers.length == 1 ? 2 : 1;
       run(DyingMember.open(config, step, time), Path.of(args[1]));
     }
@@ -98,12 +98,12 @@ final class DyingProcess {
     try (Stream<Path> files = Files.walk(directory)) {
       return files.anyMatch(Files::isRegularFile);
     } catch (IOException | RuntimeException e) {
-      // It comes and goes.
+      // Files may be deleted concurrently.
       return false;
     }
   }
 
-  /** Writes until it dies; a member of several only waits for that. */
+  /** Writes until the crash; in a multi-member cluster it only waits for it. */
   private static void run(ReplicatedStore store, Path notes) throws IOException {
     boolean isAlone = store.cluster().members().size() == 1;
     for (int i = 1; ; i++) {

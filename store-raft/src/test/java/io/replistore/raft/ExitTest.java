@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A JVM ends with {@code System.exit} while its stores are written to. */
+/** A JVM calls {@code System.exit} during writes. */
 @Tag("heavy")
 class ExitTest {
   private static final int EXIT_CODE = 7;
@@ -28,7 +28,7 @@ class ExitTest {
   @TempDir Path directory;
 
   @Test
-  void exit_whileWriting_endsAsNotifiedAndKeepsWhatWasAcknowledged() throws Exception {
+  void exit_whileWriting_returnsTheExitCodeAndKeepsAcknowledgedWrites() throws Exception {
     Path output = directory.resolve("output");
     List<Integer> ports = TcpCluster.freePorts(2);
     Process process =
@@ -63,11 +63,11 @@ class ExitTest {
   }
 
   /**
-   * RocksDB takes them on a thread that nobody ends. It reads what the end of the process has
-   * already destroyed, and crashes it.
+   * RocksDB collects statistics on a thread that is never stopped. During exit it reads destroyed
+   * objects and crashes the process.
    */
   @Test
-  void open_allDatabases_takeNoStatisticsFromTimeToTime() throws IOException {
+  void open_allDatabases_disablePeriodicStatistics() throws IOException {
     open(directory, CLOSED, TcpCluster.freePorts(1).get(0)).close();
 
     for (String database : List.of("log", "state")) {
@@ -77,7 +77,7 @@ class ExitTest {
     }
   }
 
-  /** As RocksDB itself has written them down. */
+  /** The options as persisted by RocksDB. */
   private static List<String> periodsOfStatistics(Path database) throws IOException {
     List<String> periods = new ArrayList<>();
     try (Stream<Path> files = Files.walk(database)) {
@@ -103,7 +103,7 @@ class ExitTest {
             .build());
   }
 
-  /** That process. It leaves one store open, and closes the other in a shutdown hook. */
+  /** The child process. It leaves one store open and closes the other in a shutdown hook. */
   static final class Exiting {
     private static final int WRITERS = 4;
     private static final int PUTS_BEFORE = 20;
@@ -139,7 +139,7 @@ class ExitTest {
           written.countDown();
         }
       } catch (StoreException e) {
-        // It was closed.
+        // The store was closed.
       }
     }
 

@@ -24,16 +24,16 @@ class FoundersConfigTest {
   }
 
   @Test
-  void build_numberedHosts_addressesOfTheFoundersFollow() {
+  void build_numberedHosts_derivesTheFounderAddresses() {
     assertThat(named("orders-1").voters(3).build().peers())
         .containsExactly(
             Map.entry(MemberId.of("orders-0"), "orders-0.orders.prod.svc:7400"),
             Map.entry(MemberId.of("orders-1"), "orders-1.orders.prod.svc:7400"),
             Map.entry(MemberId.of("orders-2"), "orders-2.orders.prod.svc:7400"));
     RaftStoreConfig later = named("orders-7").voters(3).build();
-    assertThat(later.peers()).as("founds nothing").isEmpty();
+    assertThat(later.peers()).as("does not bootstrap").isEmpty();
     assertThat(later.contacts())
-        .as("where it joins")
+        .as("join addresses")
         .containsEntry(MemberId.of("orders-2"), "orders-2.orders.prod.svc:7400")
         .hasSize(3);
     assertThat(named("web-x2").voters(3).neverVotes().build().peers())
@@ -44,7 +44,7 @@ class FoundersConfigTest {
   }
 
   @Test
-  void build_foundersThatNobodyCanFind_isRejected() {
+  void build_unreachableFounders_isRejected() {
     assertThatThrownBy(
             () ->
                 RaftStoreConfig.builder()
@@ -58,7 +58,7 @@ class FoundersConfigTest {
   }
 
   @Test
-  void build_nothingButDiscovery_isCalledAsTheMachine() {
+  void build_onlyDiscovery_isNamedAfterTheHost() {
     RaftStoreConfig config =
         RaftStoreConfig.builder()
             .clusterName("orders")

@@ -9,12 +9,12 @@ import io.replistore.raft.testing.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A thread of the application has no stack left for what it asks the store. */
+/** An application thread overflows its stack inside a call to the store. */
 @Tag("heavy")
 class FullStackTest {
   /**
-   * Makes {@code request} at each depth of the stack, from its end on, until there is room for it.
-   * Returns whether there was.
+   * Runs {@code request} at each stack depth, deepest first, until it fits. Returns whether it ever
+   * did.
    */
   private static boolean isMade(Runnable request, int depth) {
     if (depth == Integer.MAX_VALUE) {
@@ -25,7 +25,7 @@ class FullStackTest {
         return true;
       }
     } catch (StackOverflowError e) {
-      // The end of the stack.
+      // Stack exhausted.
     }
     try {
       request.run();
@@ -36,7 +36,7 @@ class FullStackTest {
   }
 
   private static void assertServes(Runnable request, ReplicatedStore store) {
-    // A class whose initialization fails for want of stack cannot be used again.
+    // A class whose initialization overflows the stack cannot be used again.
     request.run();
     assertThat(OwnThread.call(() -> isMade(request, 0)).join()).isTrue();
 
@@ -45,7 +45,7 @@ class FullStackTest {
   }
 
   @Test
-  void get_stackIsFull_laterOnesAreServed() {
+  void get_stackOverflows_laterReadsAreServed() {
     try (TestCluster cluster = TestCluster.open()) {
       ReplicatedStore leader = cluster.leader().store();
       assertServes(() -> leader.kv().get("k"), leader);
@@ -53,7 +53,7 @@ class FullStackTest {
   }
 
   @Test
-  void put_stackIsFull_laterOnesAreServed() {
+  void put_stackOverflows_laterWritesAreServed() {
     try (TestCluster cluster = TestCluster.open()) {
       ReplicatedStore leader = cluster.leader().store();
       assertServes(() -> leader.kv().put("k", "v"), leader);

@@ -16,12 +16,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers that send objects get nothing created, and a store that goes on. */
+/** Serialized objects from peers are never instantiated, and the store keeps serving. */
 class HostilePeerTest {
   @TempDir Path root;
 
   @Test
-  void write_oneMemberRespondsWithObjects_isDoneAndNothingIsInstantiated() throws IOException {
+  void write_oneMemberRespondsWithObjects_succeedsAndNothingIsInstantiated() throws IOException {
     TcpCluster cluster = new TcpCluster(root, 3, o -> o.electionTimeout(Duration.ofMillis(200)));
     try (Hostile.Server hostile = new Hostile.Server(port(cluster, "c"), "c");
         cluster) {
@@ -57,7 +57,7 @@ class HostilePeerTest {
     }
   }
 
-  /** Sends both, and waits until there is an answer to each, or the connection is closed. */
+  /** Sends both and waits until each has a response or the connection is closed. */
   private static void send(int port, byte[] handshake, byte[] frame) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         DataInputStream in = new DataInputStream(socket.getInputStream())) {
@@ -66,7 +66,7 @@ class HostilePeerTest {
       socket.getOutputStream().write(frame);
       Hostile.read(in);
     } catch (EOFException e) {
-      // It has closed the connection, which is fine.
+      // The member may close the connection.
     }
   }
 

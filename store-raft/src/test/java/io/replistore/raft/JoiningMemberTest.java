@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that joins may know only some of the others, and not the leader, who has a snapshot. */
+/** A joining member may know only some peers, and not the leader, which has a snapshot. */
 class JoiningMemberTest {
   private static final int SNAPSHOT_ENTRIES = 100;
 
@@ -49,7 +49,7 @@ class JoiningMemberTest {
 
   @Test
   @Tag("slow")
-  void open_onlyAFollowerIsKnown_getsTheSnapshotOfTheLeader() {
+  void open_onlyAFollowerIsKnown_receivesTheLeadersSnapshot() {
     join(
         (cluster, o) -> {
           String follower = cluster.follower();
@@ -58,14 +58,14 @@ class JoiningMemberTest {
   }
 
   @Test
-  void open_onlyADiscovery_getsTheSnapshotOfTheLeader() {
+  void open_onlyDiscovery_receivesTheLeadersSnapshot() {
     join((cluster, o) -> o.discover(() -> List.of()));
   }
 
-  /** The first question goes to an address of which nobody knows who is there. */
+  /** The first request goes to an address whose member name is unknown. */
   @Test
   @Tag("slow")
-  void open_clusterArrangesItselfBehindTls_isAdmittedByItself() {
+  void open_autopilotWithTls_isAdmittedAutomatically() {
     UnaryOperator<RaftStoreConfig.Builder> options =
         o ->
             o.voters(1)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that votes alone, and one that learns from it and crashes. */
+/** A sole voter and a learner that crashes. */
 class LoneVoterTest {
   @TempDir Path root;
   private TestCluster cluster;
@@ -35,14 +35,14 @@ class LoneVoterTest {
   }
 
   @Test
-  void restart_nobodyWrites_learnerHasAll() {
+  void restart_noWrites_learnerHasAllData() {
     learner.restart();
     cluster.awaitConverged();
     assertThat(learner.store().kv().get("k").utf8()).isEqualTo("v");
   }
 
   @Test
-  void inspect_onlyTheLearnerIsLeft_hasAllOfItsLog() {
+  void inspect_onlyTheLearnerIsLeft_includesItsWholeLog() {
     assertThat(RaftRecovery.inspect(root.resolve("b")).revision()).isEqualTo(last);
   }
 }

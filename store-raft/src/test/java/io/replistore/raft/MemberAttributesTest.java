@@ -13,11 +13,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a member tells the others of itself. */
+/** Attributes that a member publishes to its peers. */
 @Tag("heavy")
 class MemberAttributesTest {
   @Test
-  void attribute_set_readByOthers_alsoAfterTheMemberIsGone() {
+  void attribute_set_isReadByPeersEvenAfterTheMemberIsGone() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember first = cluster.members().get(0);
       Cluster other = cluster.members().get(1).store().cluster();
@@ -34,7 +34,7 @@ class MemberAttributesTest {
   }
 
   @Test
-  void attribute_tooLong_rejected() {
+  void attribute_tooLong_isRejected() {
     try (TestCluster cluster = TestCluster.open(options -> options.size(1))) {
       Cluster own = cluster.members().get(0).store().cluster();
       assertThatThrownBy(() -> own.setAttribute("a", "x".repeat(5000)))

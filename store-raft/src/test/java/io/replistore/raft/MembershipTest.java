@@ -64,9 +64,9 @@ class MembershipTest {
     }
   }
 
-  /** Its options still say that it founds the cluster alone. */
+  /** Its options still list it as the only initial member. */
   @Test
-  void founderOfAGrownCluster_losesItsDisk_isTakenBack() throws IOException {
+  void founderOfAGrownCluster_losesItsDisk_isReadmitted() throws IOException {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       cluster.add("a", "b");
       ReplicatedStore c = cluster.add("a", "c");
@@ -82,7 +82,7 @@ class MembershipTest {
   }
 
   @Test
-  void addLearner_servesAllButDoesNotVote_S9_4_D21() {
+  void addLearner_servesAllRequestsButDoesNotVote_S9_4_D21() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       ReplicatedStore a = cluster.get("a");
       a.kv().put("k", "v");
@@ -112,7 +112,7 @@ class MembershipTest {
   }
 
   @Test
-  void addLearner_severalAtOnce_eachHasAllDataAndReceivesOfChanges() {
+  void addLearner_severalAtOnce_eachHasAllDataAndReceivesUpdates() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       ReplicatedStore a = cluster.get("a");
       a.kv().put("k", "1");
@@ -176,7 +176,7 @@ class MembershipTest {
   }
 
   @Test
-  void remove_follower_stopsItselfAndItsNameNeverComesBack_S9_2_S9_6() {
+  void remove_follower_stopsAndItsNameCannotBeReused_S9_2_S9_6() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String removed = cluster.others(leader).get(0);
@@ -218,7 +218,7 @@ class MembershipTest {
   }
 
   @Test
-  void remove_ofTheOneThatTheQuorumNeeds_isRejected_S9_6() {
+  void remove_memberNeededForQuorum_isRejected_S9_6() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String dead = cluster.others(leader).get(0);
@@ -269,7 +269,7 @@ class MembershipTest {
   }
 
   @Test
-  void changeAddress_memberMoves_continuesThere_S9_7() {
+  void changeAddress_memberMoves_resumesAtTheNewAddress_S9_7() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String moved = cluster.others(leader).get(0);
@@ -300,7 +300,7 @@ class MembershipTest {
       cluster.leader();
       assertThat(names(cluster.membership("a").list())).containsExactly("a", "c");
       cluster.get("c").kv().put("k", "v");
-      // The configuration of b still says that it is a founder.
+      // The configuration of b still lists it as an initial member.
       awaitStopped(cluster.start("b"), "b");
     }
   }
@@ -322,7 +322,7 @@ class MembershipTest {
     }
   }
 
-  /** The caller learns that it does not vote, although the time is over before it can answer. */
+  /** The caller learns that the member is not a voter, although the request times out first. */
   @Test
   void add_memberThatDoesNotRespond_isNotReady() {
     try (ChangingCluster cluster = new ChangingCluster(root, Duration.ofSeconds(2), "a")) {
@@ -338,7 +338,7 @@ class MembershipTest {
   }
 
   @Test
-  void open_twoClustersOfOneNameInThisJvm_areApart(@TempDir Path otherRoot) {
+  void open_twoClustersWithOneNameInThisJvm_areIsolated(@TempDir Path otherRoot) {
     try (ChangingCluster one = new ChangingCluster(root, "a", "b");
         ChangingCluster other = one.twin(otherRoot)) {
       one.get("a").kv().put("k", "one");

@@ -35,7 +35,7 @@ class MembershipUnderFaultsTest {
     return names;
   }
 
-  /** Writes until it is closed, on whichever member takes it; knows what was acknowledged. */
+  /** Writes to any available member until closed, and records the acknowledged writes. */
   private static final class Traffic implements AutoCloseable {
     private final ChangingCluster cluster;
     private final Set<String> acknowledged = new ConcurrentSkipListSet<>();
@@ -55,13 +55,13 @@ class MembershipUnderFaultsTest {
             store.kv().put(key, "v", o -> o.timeout(Duration.ofSeconds(5)));
             acknowledged.add(key);
           } catch (StoreException e) {
-            // A member that was stopped, or removed, or does not know.
+            // The member was stopped or removed, or the outcome is unknown.
           }
         }
       }
     }
 
-    /** Goes on until so many more were acknowledged. */
+    /** Waits for this many more acknowledged writes. */
     void advance(int count) {
       int enough = acknowledged.size() + count;
       await().atMost(ChangingCluster.LONG).until(() -> acknowledged.size() >= enough);
@@ -81,7 +81,7 @@ class MembershipUnderFaultsTest {
   }
 
   @Test
-  void replace_oneAfterTheOtherUnderTraffic_allAcknowledgedWritesAreThere() {
+  void replace_eachMemberUnderTraffic_keepsAllAcknowledgedWrites() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       cluster.leader();
       List<String> current = new ArrayList<>(List.of("a", "b", "c"));
@@ -105,7 +105,7 @@ class MembershipUnderFaultsTest {
         assertThat(names(cluster.membership(member).list())).containsExactly("d", "e", "f");
         assertThat(keys(cluster.get(member))).containsAll(traffic.acknowledged);
       }
-      // Whoever was a learner once stands for election like the others.
+      // A former learner campaigns like any other voter.
       String leader = cluster.leader();
       cluster.kill(leader);
       String next = cluster.leader();
@@ -114,7 +114,7 @@ class MembershipUnderFaultsTest {
   }
 
   @Test
-  void change_leaderIsKilledMeanwhile_isMadeOnceByTheNext() {
+  void change_leaderIsKilled_isAppliedOnceByTheNextLeader() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String querying = cluster.followers().get(0);
@@ -140,7 +140,7 @@ class MembershipUnderFaultsTest {
   }
 
   @Test
-  void change_twoAtOnce_oneIsMadeAndTheOtherRejectedOrMadeAfterIt() {
+  void change_twoAtOnce_secondIsRejectedOrAppliedAfterTheFirst() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       cluster.leader();
       List<CompletableFuture<String>> both =
@@ -168,7 +168,7 @@ class MembershipUnderFaultsTest {
 
   @Test
   @Tag("slow")
-  void change_pendingOneCannotBeFinished_othersAreRejected() {
+  void change_pendingChangeIsStuck_othersAreRejected() {
     try (ChangingCluster cluster = new ChangingCluster(root, Duration.ofSeconds(5), "a", "b")) {
       String leader = cluster.leader();
       String other = cluster.followers().get(0);
@@ -178,8 +178,8 @@ class MembershipUnderFaultsTest {
       await().until(() -> !cluster.get("c").cluster().members().isEmpty());
       cluster.kill(other);
 
-      // Two of three would be needed, and only the leader and the learner answer: that is enough.
-      // But the quorum of today is gone, so nothing can be agreed on.
+      // The leader and the learner would be a quorum of the new configuration, but the current
+      // quorum is lost, so nothing commits.
       assertThatExceptionOfType(StoreException.class)
           .isThrownBy(() -> membership.promote(id("c")))
           .matches(e -> e instanceof UnavailableException || e instanceof IndeterminateException);

@@ -30,7 +30,7 @@ abstract class MovedMembersFixture {
     return TcpCluster.freePorts(count).stream().map(port -> "127.0.0.1:" + port).toList();
   }
 
-  /** The member with this number; {@code known} are the addresses that it is told of. */
+  /** The member with this number; {@code known} are its configured peer addresses. */
   ReplicatedStore open(int member, List<String> known) {
     return RaftStore.open(config(member, known).build());
   }

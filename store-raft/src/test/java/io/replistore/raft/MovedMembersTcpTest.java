@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class MovedMembersTcpTest extends MovedMembersFixture {
   @Test
-  void open_oneMemberHasMoved_theOthersFindItWithoutBeingNotifiedAnew() {
+  void open_oneMemberHasMoved_peersFindItWithoutReconfiguration() {
     List<String> all = freeAddresses(4);
     List<String> before = all.subList(0, 3);
     openAll(before);
@@ -26,9 +26,9 @@ class MovedMembersTcpTest extends MovedMembersFixture {
     assertThat(stores.get(0).kv().get("k").utf8()).isEqualTo("2");
   }
 
-  /** A port forwarder stands for {@code docker run -p}. */
+  /** A port forwarder simulates {@code docker run -p}. */
   @Test
-  void open_portIsForwarded_othersReachItThere() throws IOException {
+  void open_portIsForwarded_peersUseTheForwardedPort() throws IOException {
     List<String> all = freeAddresses(4);
     try (PortForwarder forwarder = new PortForwarder(all.get(2), all.get(3))) {
       stores.add(open(0, all.subList(0, 3)));

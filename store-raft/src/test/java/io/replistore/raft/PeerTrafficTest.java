@@ -14,8 +14,8 @@ class PeerTrafficTest {
   private static final int VALUE_BYTES = 500_000;
 
   @Test
-  void peerTraffic_valueIsPut_goesFromTheLeaderToTheFollower(@TempDir Path root) {
-    // The first leader stays, however busy the machine is.
+  void peerTraffic_put_countsBytesFromLeaderToFollower(@TempDir Path root) {
+    // Keep the first leader even on a busy machine.
     try (TcpCluster cluster =
         TcpCluster.open(root, 2, o -> o.electionTimeout(Duration.ofSeconds(10)))) {
       ReplicatedStore follower = cluster.get(cluster.follower());
@@ -24,7 +24,7 @@ class PeerTrafficTest {
       leader.kv().put(Bytes.utf8("k"), Bytes.of(new byte[VALUE_BYTES]));
 
       await().until(() -> follower.monitoring().peerTraffic().receivedBytes() > VALUE_BYTES);
-      // What is sent may arrive before it is counted.
+      // Bytes may arrive before the sender counts them.
       await().until(() -> leader.monitoring().peerTraffic().sentBytes() > VALUE_BYTES);
       assertThat(leader.monitoring().peerTraffic().receivedBytes())
           .isPositive()

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Passes the bytes of all connections to one port of this machine on to another one. */
+/** Forwards all connections from one local port to another. */
 final class PortForwarder implements AutoCloseable {
   private final ServerSocket server;
   private final int target;
@@ -26,7 +26,7 @@ final class PortForwarder implements AutoCloseable {
     start(this::accept);
   }
 
-  /** How many connections there were. */
+  /** The number of connections so far. */
   int accepted() {
     return accepted.get();
   }
@@ -47,7 +47,7 @@ final class PortForwarder implements AutoCloseable {
               try {
                 work.run();
               } catch (IOException e) {
-                // One of the two sides has ended the connection, or the test is over.
+                // One side closed the connection, or the test has finished.
               }
             });
     thread.setDaemon(true);

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Automatic compaction in a cluster that has no operator. */
+/** Automatic compaction in an unattended cluster. */
 class RaftCompactionTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -43,7 +43,7 @@ class RaftCompactionTest {
 
   @Test
   @Tag("slow")
-  void keepFor_membersAreReplacedByEmptyOnesMoreOften_compacts() {
+  void keepFor_membersAreReplacedWithinTheRetention_compacts() {
     Duration retained = Duration.ofSeconds(10);
     try (TestCluster cluster =
         TestCluster.open(o -> o.config(c -> c.autoCompaction(AutoCompaction.keepFor(retained))))) {

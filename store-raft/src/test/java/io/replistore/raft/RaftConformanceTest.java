@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store of one member, replicated and on disk, answers as etcd does. */
+/** A single-member Raft store on disk responds as etcd does. */
 @Tag("heavy")
 class RaftConformanceTest extends ShortConformanceSuite {
   @TempDir Path directory;

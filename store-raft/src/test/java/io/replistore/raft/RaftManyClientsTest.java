@@ -12,12 +12,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** The contracts of the recipes, with each client on another member of a cluster. */
+/** The recipe contracts, with each client on a different member. */
 @Tag("slow")
 class RaftManyClientsTest {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
-  /** So long that the leader stays, whatever else the machine does. */
+  /** Long enough to keep the leader on a busy machine. */
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
   private static TestCluster cluster;
@@ -36,7 +36,7 @@ class RaftManyClientsTest {
     cluster.close();
   }
 
-  /** One cluster serves all tests, each with keys of its own. */
+  /** All tests share one cluster, each with its own keys. */
   @BeforeEach
   void begin() {
     tests++;

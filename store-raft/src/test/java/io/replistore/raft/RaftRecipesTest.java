@@ -14,14 +14,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 
-/** The contracts of the recipes, at a follower of three members; each test in a part of its own. */
+/** The recipe contracts on a follower of a three-member cluster, each test under its own prefix. */
 class RaftRecipesTest {
   private static final AtomicInteger parts = new AtomicInteger();
   private static TestCluster cluster;
 
   @BeforeAll
   static void open() {
-    // No test is about a change of leader, which would use up the little time of some requests.
+    // Avoid leader changes, which would exhaust the short timeouts of some requests.
     cluster = TestCluster.open(o -> o.config(c -> c.electionTimeout(Duration.ofSeconds(10))));
   }
 
@@ -46,7 +46,7 @@ class RaftRecipesTest {
 
     @Override
     protected void letPass(Duration duration) {
-      // It passes by itself.
+      // Real time advances by itself.
     }
   }
 
@@ -61,7 +61,7 @@ class RaftRecipesTest {
 
     @Override
     protected void letPass(Duration duration) {
-      // It passes by itself.
+      // Real time advances by itself.
     }
   }
 
@@ -76,7 +76,7 @@ class RaftRecipesTest {
 
     @Override
     protected void letPass(Duration duration) {
-      // It passes by itself.
+      // Real time advances by itself.
     }
   }
 
@@ -91,7 +91,7 @@ class RaftRecipesTest {
 
     @Override
     protected void letPass(Duration duration) {
-      // It passes by itself.
+      // Real time advances by itself.
     }
   }
 
@@ -106,7 +106,7 @@ class RaftRecipesTest {
 
     @Override
     protected void letPass(Duration duration) {
-      // It passes by itself.
+      // Real time advances by itself.
     }
   }
 
@@ -121,7 +121,7 @@ class RaftRecipesTest {
 
     @Override
     protected void letPass(Duration duration) {
-      // It passes by itself.
+      // Real time advances by itself.
     }
   }
 }

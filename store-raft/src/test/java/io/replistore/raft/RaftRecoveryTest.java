@@ -45,7 +45,7 @@ class RaftRecoveryTest {
     for (int i = 0; i < 100; i++) {
       last = store.kv().put("key-" + i, "value-" + i).revision();
     }
-    // Two of them are enough for a put, and tests look at what the third has.
+    // A put needs only two members, but tests inspect the third.
     cluster.all().forEach(each -> each.kv().get("key-99"));
   }
 
@@ -66,7 +66,7 @@ class RaftRecoveryTest {
         .isInstanceOf(CompactedException.class);
   }
 
-  /** It refuses each put, and can say why when it has heard from the others. */
+  /** The member rejects every put, and reports the reason once its peers have responded. */
   private static void assertHasNoLeader(ReplicatedStore store, String because) {
     ThrowingCallable put = () -> store.kv().put("x", "1", o -> o.timeout(Duration.ofSeconds(1)));
     await()
@@ -81,7 +81,7 @@ class RaftRecoveryTest {
 
   @Test
   @Tag("slow")
-  void foundAnew_majorityIsLost_continuesWithTheLastAndTakesTheOthersBack() throws IOException {
+  void foundAnew_majorityIsLost_continuesWithTheSurvivorAndReadmitsTheOthers() throws IOException {
     cluster.close();
     loseDirectory("a");
     loseDirectory("b");
@@ -112,7 +112,7 @@ class RaftRecoveryTest {
   }
 
   @Test
-  void foundAnew_othersHaveTheData_isRejected() throws IOException {
+  void foundAnew_peersHaveTheData_isRejected() throws IOException {
     cluster.stop("c");
     Path kept = Files.move(cluster.directory("c"), root.resolve("c-before"));
 
@@ -122,9 +122,9 @@ class RaftRecoveryTest {
     assertThat(RaftRecovery.inspect(kept).member()).isEqualTo(MemberId.of("c"));
   }
 
-  /** Its last changes are in the log alone. */
+  /** Its last writes are only in the log. */
   @Test
-  void backup_ofClosedMember_hasAllOfItsLog() throws IOException {
+  void backup_ofClosedMember_includesItsWholeLog() throws IOException {
     cluster.close();
 
     Path file = root.resolve("backup");
@@ -170,11 +170,11 @@ class RaftRecoveryTest {
   }
 
   /**
-   * As pods do, each of which knows only itself and the name of their service. They may found no
-   * other cluster than this one, which somebody wants.
+   * Like pods, which know only themselves and their service name. They may bootstrap only the
+   * explicitly restored cluster.
    */
   @Test
-  void restore_foundersDiscoverEachOther_theyTakeOneBackThatLosesItsDisk() throws IOException {
+  void restore_foundersDiscoverEachOther_readmitsAMemberThatLosesItsDisk() throws IOException {
     Path backup = root.resolve("backup");
     cluster.get("b").maintenance().backup(backup);
     cluster.close();
@@ -205,7 +205,7 @@ class RaftRecoveryTest {
 
   @Test
   @Tag("slow")
-  void restore_onSomeFoundersOnly_isNotOpenedWithTheRest() throws IOException {
+  void restore_onSomeFoundersOnly_doesNotJoinTheRest() throws IOException {
     Path backup = root.resolve("backup");
     cluster.get("b").maintenance().backup(backup);
     cluster.close();
@@ -222,11 +222,11 @@ class RaftRecoveryTest {
   }
 
   /**
-   * It has all of the data itself. But members that join it later would get only what came after
-   * the backup.
+   * The member has all data, but members that join later would get only the writes after the
+   * backup.
    */
   @Test
-  void restore_indexOfTheSnapshotIsDamagedLater_isNotOpened() throws IOException {
+  void restore_snapshotIndexIsDamagedLater_failsToOpen() throws IOException {
     Path backup = root.resolve("backup");
     cluster.get("b").maintenance().backup(backup);
     cluster.close();
@@ -245,7 +245,7 @@ class RaftRecoveryTest {
   }
 
   @Test
-  void restore_fails_directoryIsNotOpenedAndCanBeFilledAgain() throws IOException {
+  void restore_fails_directoryDoesNotOpenAndCanBeRestoredAgain() throws IOException {
     Path backup = root.resolve("backup");
     cluster.get("b").maintenance().backup(backup);
     cluster.close();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The addresses that members listen on and are reached at. */
+/** Listen and advertised addresses. */
 @Tag("heavy")
 class RaftStoreAddressTest {
   @TempDir Path root;
@@ -35,7 +35,7 @@ class RaftStoreAddressTest {
   }
 
   @Test
-  void open_hostCannotBeResolved_reportsIt() {
+  void open_hostCannotBeResolved_throws() {
     RaftStoreConfig config =
         config("a", "no-such-host.invalid:7400").allowPlaintextOutsideLoopback().build();
 
@@ -51,9 +51,9 @@ class RaftStoreAddressTest {
     }
   }
 
-  /** Members elsewhere might know it from before it lost its disk, so it first listens for them. */
+  /** Remote peers may know the member from before a disk loss, so it listens for them first. */
   @Test
-  void open_aloneWhereOthersCanReachIt_bootstrapsWhenNobodyHasRequestedIt() {
+  void open_aloneOnAReachableAddress_bootstrapsIfNoPeerCalls() {
     String address = "first.invalid:" + TcpCluster.freePorts(1).get(0);
     RaftStoreConfig.Builder config =
         config("first", address)
@@ -110,9 +110,9 @@ class RaftStoreAddressTest {
     }
   }
 
-  /** Addresses are compared as they are written; the operating system knows better. */
+  /** Addresses are compared as strings, so only the operating system detects the conflict. */
   @Test
-  void open_secondNameOfAnAddressThatIsTaken_isInUse() {
+  void open_aliasOfABoundAddress_isInUse() {
     int port = TcpCluster.freePorts(1).get(0);
     String[] peers = {"a=127.0.0.1:" + port, "b=localhost:" + port};
     try (ReplicatedStore first = RaftStore.open(config("a", "127.0.0.1:" + port, peers).build())) {

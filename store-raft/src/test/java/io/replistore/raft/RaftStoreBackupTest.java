@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of a cluster. */
 @Tag("heavy")
 class RaftStoreBackupTest {
   private static final int SNAPSHOT_ENTRIES = 100;
@@ -55,7 +54,7 @@ class RaftStoreBackupTest {
   }
 
   @Test
-  void backup_fromAnyMember_hasWhatWasAcknowledged_S10_3() {
+  void backup_fromAnyMember_containsAcknowledgedWrites_S10_3() {
     try (TestCluster cluster = TestCluster.open()) {
       ReplicatedStore leader = cluster.leader().store();
       for (int i = 0; i < 20; i++) {
@@ -93,9 +92,9 @@ class RaftStoreBackupTest {
     }
   }
 
-  /** They may be all that is left of a cluster that was lost, and founded anew. */
+  /** They may be the only remaining copy of a cluster that was lost and bootstrapped again. */
   @Test
-  void schedule_backupsOfAnotherClusterWithTheSameName_stay() throws IOException {
+  void schedule_backupsOfAnotherClusterWithTheSameName_areKept() throws IOException {
     BackupFolder folder = new BackupFolder(directory.resolve("kept"));
     try (TestCluster lost = TestCluster.open(o -> o.size(1));
         TestCluster fresh = TestCluster.open(o -> o.size(1))) {
@@ -114,7 +113,7 @@ class RaftStoreBackupTest {
     }
   }
 
-  /** Two members whose data is in RocksDB, which cannot be replaced while somebody reads it. */
+  /** Two members on RocksDB, whose data cannot be replaced while it is being read. */
   @Test
   @Tag("slow")
   void backup_whileTheMemberIsSentASnapshot_yields() throws Exception {
@@ -151,7 +150,7 @@ class RaftStoreBackupTest {
     }
   }
 
-  /** The index of the last entry that the log does not have any more. */
+  /** The index of the last entry that was truncated from the log. */
   private static long lastCut(ReplicatedStore store) {
     StoreMetrics.Log log = store.metrics().log();
     return log.lastIndex() - log.entries();
@@ -177,7 +176,7 @@ class RaftStoreBackupTest {
   }
 
   @Test
-  void scheduledBackups_resumeWhoeverLeads() {
+  void scheduledBackups_resumeAfterALeaderChange() {
     Instant begin = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     BackupTarget target = new BackupFolder(directory);
     try (TestCluster cluster = TestCluster.open()) {
@@ -202,7 +201,7 @@ class RaftStoreBackupTest {
 
   private static void awaitValue(BackupTarget target, String value) {
     await()
-        .ignoreExceptions() // the newest may be an old one by now, and gone
+        .ignoreExceptions() // retention may have deleted it meanwhile
         .until(() -> newestValue(target), Optional.of(value)::equals);
   }
 
@@ -216,7 +215,7 @@ class RaftStoreBackupTest {
   }
 
   @Test
-  void scheduledBackup_thatFails_isSeenInTheHealthOfTheCluster() {
+  void scheduledBackup_fails_isReportedInClusterHealth() {
     BackupTarget missing = new BackupFolder(Path.of("/dev/null/nowhere"));
     try (TestCluster cluster = TestCluster.open()) {
       cluster

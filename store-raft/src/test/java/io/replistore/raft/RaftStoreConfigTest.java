@@ -44,7 +44,7 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_onlyWhatMustBeGiven_hasTheDefaults() {
+  void build_onlyRequiredOptions_hasTheDefaults() {
     RaftStoreConfig config = valid().build();
 
     assertThat(config.clusterName()).isEqualTo("orders");
@@ -93,7 +93,7 @@ class RaftStoreConfigTest {
         .containsValue("127.0.0.1:7400");
   }
 
-  /** Otherwise each instance that knows nobody would found a cluster. */
+  /** Otherwise every instance without known peers would bootstrap its own cluster. */
   @Test
   void build_discoveryWithoutPeers_joins() {
     Discovery anybody = Discovery.of("127.0.0.1:7401");
@@ -102,9 +102,9 @@ class RaftStoreConfigTest {
     assertThat(valid().discover(anybody).build().peers()).hasSize(3);
   }
 
-  /** Nothing of it stays in the builder, which may be used for the next member. */
+  /** The defaults are not stored in the builder, which may be reused for the next member. */
   @Test
-  void build_discovery_nameAndAddressAreEachThoseOfTheMachineByDefault() {
+  void build_discovery_nameAndAddressDefaultToTheHost() {
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
             .clusterName("orders")
@@ -136,7 +136,7 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_somethingIsMissing_isRejected() {
+  void build_requiredOptionIsMissing_isRejected() {
     assertThatThrownBy(() -> RaftStoreConfig.builder().build())
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining("clusterName");
@@ -193,7 +193,7 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_reachableByOthersWithoutEncryption_mustBeRequested() {
+  void build_remotelyReachableWithoutTls_requiresOptIn() {
     UnaryOperator<RaftStoreConfig.Builder> everywhere = o -> o.bindHost("0.0.0.0");
     assertRejected("bindHost", everywhere);
     assertRejected("bindHost", o -> o.self("a", "10.0.0.1:7400").peers());
@@ -202,9 +202,9 @@ class RaftStoreConfigTest {
         .isEqualTo("0.0.0.0");
   }
 
-  /** The others would be told to connect to themselves. */
+  /** Peers would connect to themselves. */
   @Test
-  void build_addressThatNobodyIsReachedAt_isRejectedWithTheRemedy() {
+  void build_unroutableAdvertisedAddress_isRejectedWithTheRemedy() {
     for (String host : List.of("0.0.0.0", "0", "[::]", "[0:0::0]", "[::ffff:0.0.0.0]")) {
       String address = host + ":7400";
       UnaryOperator<RaftStoreConfig.Builder> open =
@@ -237,8 +237,8 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  @SuppressWarnings("NullAway") // what a caller without such checks does
-  void option_null_isANullPointerExceptionOfTheCall() {
+  @SuppressWarnings("NullAway") // simulates a caller without null checks
+  void option_null_throwsNullPointerExceptionImmediately() {
     List<Runnable> calls =
         List.of(
             () -> valid().clusterName(null),
@@ -258,7 +258,7 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_join_knowsContactsAndBootstrapsNothing() {
+  void build_join_hasContactsAndDoesNotBootstrap() {
     RaftStoreConfig config =
         RaftStoreConfig.builder()
             .clusterName("c")
@@ -275,7 +275,7 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_joinThatMakesNoSense_isRejected() {
+  void build_invalidJoin_isRejected() {
     for (UnaryOperator<RaftStoreConfig.Builder> bad :
         List.<UnaryOperator<RaftStoreConfig.Builder>>of(
             o -> o.join("d=127.0.0.1:9"),

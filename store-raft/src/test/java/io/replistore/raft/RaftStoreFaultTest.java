@@ -24,13 +24,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Members come and go under load; what was promised must hold. */
+/** The guarantees hold while members fail and restart under load. */
 @Tag("heavy")
 class RaftStoreFaultTest {
   private static final int WRITERS = 6;
   private static final int ROUNDS = 4;
 
-  /** What happens to a leader. */
+  /** The fault injected into the leader. */
   private enum Fault {
     STOP,
     KILL,
@@ -105,7 +105,7 @@ class RaftStoreFaultTest {
   private void write(TestCluster cluster, int writer) {
     for (int i = 0; !over.get(); i++) {
       String key = "w" + writer + "-" + i;
-      // One at each member: whoever asks one that stands still waits with it.
+      // One per member, because a client of a stalled member stalls too.
       TestMember member = cluster.members().get(writer % 3);
       try {
         member.store().kv().put(key, "v");
@@ -113,16 +113,16 @@ class RaftStoreFaultTest {
       } catch (UnavailableException | StoreClosedException e) {
         rejected.add(key);
       } catch (MemberStateException e) {
-        Thread.onSpinWait(); // It is down.
+        Thread.onSpinWait(); // The member is down.
       } catch (IndeterminateException e) {
-        // It may be there or not: both are right.
+        // Indeterminate: the write may or may not be applied.
       } catch (RuntimeException | Error e) {
         surprises.add(e);
       }
     }
   }
 
-  /** A write that was acknowledged before a read began must be seen by it, on every member. */
+  /** A read on any member must see every write acknowledged before it began. */
   private void readWhatWasAcknowledged(TestCluster cluster) {
     for (int i = 0; !over.get(); i++) {
       TestMember member = cluster.members().get(i % 3);
@@ -135,7 +135,7 @@ class RaftStoreFaultTest {
           surprises.add(new AssertionError("not seen: " + missing));
         }
       } catch (MemberStateException e) {
-        Thread.onSpinWait(); // It is down.
+        Thread.onSpinWait(); // The member is down.
       } catch (StoreException e) {
         if (!(e instanceof UnavailableException || e instanceof StoreClosedException)) {
           surprises.add(e);

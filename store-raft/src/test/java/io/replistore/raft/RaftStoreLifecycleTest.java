@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a store takes from the process, and gives back. */
+/** The resources that a store acquires and releases. */
 @Tag("heavy")
 class RaftStoreLifecycleTest {
   /**
-   * Threads that the Raft implementation keeps for the whole JVM, all daemons: pools of a bounded
-   * size, and one timer. None grows with the stores opened.
+   * JVM-wide daemon threads of jraft: bounded pools and one timer. Their number does not grow with
+   * the number of stores.
    */
   private static final String OF_THE_JVM =
       "(JRaft-Group-Default-Executor|JRaft-Internal-Closure-Executor|Append-Entries-Thread-Send"
@@ -82,7 +82,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_directoryInUse_isRejectedAndTheFirstContinues() {
+  void open_directoryInUse_isRejectedAndTheFirstStoreContinues() {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       assertThatThrownBy(() -> RaftStore.open(cluster.config("a").build()))
           .isInstanceOf(DataDirectoryInUseException.class);
@@ -91,7 +91,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_ofAnotherMember_isRejected() {
+  void open_directoryOfAnotherMember_isRejected() {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       cluster.stop("a");
       assertThatThrownBy(() -> RaftStore.open(cluster.config("a").clusterName("other").build()))
@@ -101,7 +101,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_addressInUse_isRejectedAndGivesEverythingBack() throws IOException {
+  void open_addressInUse_isRejectedAndReleasesResources() throws IOException {
     TcpCluster cluster = new TcpCluster(root, 1, o -> o);
     int port = Integer.parseInt(cluster.address("a").split(":")[1]);
     try (cluster) {
@@ -119,7 +119,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_addressOfAnotherMachine_isRejectedAndGivesEverythingBack() {
+  void open_addressOfAnotherMachine_isRejectedAndReleasesResources() {
     TcpCluster cluster =
         new TcpCluster(root, 1, o -> o.bindHost("192.0.2.1").allowPlaintextOutsideLoopback());
     try (cluster) {
@@ -147,7 +147,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void close_byAnInterruptedThread_writesAllDown() throws IOException {
+  void close_byAnInterruptedThread_persistsEverything() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       cluster.any().kv().put("k", "v");
       Thread.currentThread().interrupt();
@@ -159,7 +159,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_logIsBroken_isCorruptionAndGivesEverythingBack() throws IOException {
+  void open_logIsCorrupt_throwsAndReleasesResources() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       cluster.any().kv().put("k", "v");
       cluster.stop("a");
@@ -179,7 +179,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_termIsBroken_isCorruptionAndGivesEverythingBack() throws IOException {
+  void open_termIsCorrupt_throwsAndReleasesResources() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       cluster.any().kv().put("k", "v");
       cluster.stop("a");
@@ -199,7 +199,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_snapshotIsBroken_isNoticedBeforeItIsLoaded() throws IOException {
+  void open_snapshotIsCorrupt_isDetectedBeforeLoading() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 1, o -> o.snapshotEntries(10))) {
       for (int i = 0; i < 30; i++) {
         cluster.any().kv().put("k" + i, "v");
@@ -222,7 +222,7 @@ class RaftStoreLifecycleTest {
     }
   }
 
-  /** Changes one byte, and leaves other links to the same file alone. */
+  /** Changes one byte without affecting other hard links to the file. */
   private static void damage(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     bytes[bytes.length / 2] ^= 1;
@@ -243,14 +243,14 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_stateIsGone_isBuiltAgainFromTheSnapshotAndTheLog() throws IOException {
+  void open_stateIsMissing_isRebuiltFromSnapshotAndLog() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 1, o -> o.snapshotEntries(10))) {
       for (int i = 0; i < 25; i++) {
         cluster.any().kv().put("k", Integer.toString(i));
       }
       Path snapshots = cluster.directory("a").resolve("snapshot");
       await()
-          .ignoreExceptionsInstanceOf(UncheckedIOException.class) // a file is gone by now
+          .ignoreExceptionsInstanceOf(UncheckedIOException.class) // a file was deleted concurrently
           .until(() -> !filesBelow(snapshots, ".sst").isEmpty());
       cluster.stop("a");
       TestFiles.deleteAll(cluster.directory("a").resolve("state"));

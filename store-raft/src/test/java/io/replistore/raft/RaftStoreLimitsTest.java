@@ -19,7 +19,9 @@ import io.replistore.raft.testing.TestMember;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits that depend on the state: all members come to the same, whoever was asked. */
+/**
+ * State-dependent limits: all members reach the same result, whichever one receives the request.
+ */
 class RaftStoreLimitsTest {
   private static final long QUOTA = 20_000;
   private static final int RESPONSE = 8_000;
@@ -35,7 +37,7 @@ class RaftStoreLimitsTest {
 
   private static void fill(ReplicatedStore store) {
     for (int i = 0; i < 20; i++) {
-      // 1000 bytes each: 256, three of key, the rest of value.
+      // 1000 bytes each: 256 of overhead, 3 of key, and the value.
       store.kv().put(Bytes.utf8("k" + (10 + i)), Bytes.of(new byte[741]));
     }
     assertThatThrownBy(() -> store.kv().put("x", ""))

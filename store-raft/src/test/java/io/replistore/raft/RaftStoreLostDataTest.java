@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A member of three that does not know any more what it has confirmed to the others. All of them
- * were closed twice; what was there at the first time is the older copy.
+ * One of three members has lost data that it acknowledged. The cluster was closed twice; the older
+ * copy is from the first close.
  */
 @Tag("heavy")
 class RaftStoreLostDataTest {
@@ -92,7 +92,7 @@ class RaftStoreLostDataTest {
   }
 
   @Test
-  void open_allButTheIdentityIsGone_isRejected() throws IOException {
+  void open_onlyTheIdentityIsLeft_isRejected() throws IOException {
     for (String part : List.of("log", "meta", "snapshot", "state")) {
       TestFiles.deleteAll(part(MEMBER, part));
     }
@@ -101,23 +101,23 @@ class RaftStoreLostDataTest {
   }
 
   @Test
-  void open_voteIsGone_isRejected() throws IOException {
+  void open_voteIsMissing_isRejected() throws IOException {
     TestFiles.deleteAll(part(MEMBER, "meta"));
 
     assertRejected("the vote file is missing");
   }
 
   @Test
-  void open_anOlderVote_isRejected() throws IOException {
+  void open_olderVote_isRejected() throws IOException {
     replaceByOlder(MEMBER, "meta");
 
     assertRejected("this member had reached term");
   }
 
-  /** With the data of that time, or the data is ahead of the log as well. */
+  /** Also restores the older state, which would otherwise be ahead of the log. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void open_anOlderLog_isRejected(boolean withTheData) throws IOException {
+  void open_olderLog_isRejected(boolean withTheData) throws IOException {
     replaceByOlder(MEMBER, "log");
     if (withTheData) {
       replaceByOlder(MEMBER, "state");
@@ -138,9 +138,12 @@ class RaftStoreLostDataTest {
     }
   }
 
-  /** What the power failed at was not confirmed, and the data can be made of the log again. */
+  /**
+   * A write torn by a power failure was never acknowledged, and the state can be rebuilt from the
+   * log.
+   */
   @Test
-  void open_logIsTornOrDataIsGone_continues() throws IOException {
+  void open_logIsTornOrStateIsMissing_recovers() throws IOException {
     Path wal = newestWal(MEMBER);
     byte[] bytes = Files.readAllBytes(wal);
     byte[] torn = Arrays.copyOf(bytes, bytes.length + 3);

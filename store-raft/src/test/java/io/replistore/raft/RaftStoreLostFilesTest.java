@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Parts of a data directory that somebody has deleted. */
+/** Opening a partly deleted data directory. */
 @Tag("heavy")
 class RaftStoreLostFilesTest {
   @TempDir Path root;
@@ -43,7 +43,7 @@ class RaftStoreLostFilesTest {
     }
   }
 
-  /** A member that has forgotten entries which it acknowledged must not take part again. */
+  /** A member that has lost acknowledged entries must not participate again. */
   private void assertRejectedWithout(String name, String message) throws IOException {
     Path kept = root.resolve("kept");
     Files.move(part(name), kept);
@@ -59,12 +59,12 @@ class RaftStoreLostFilesTest {
   }
 
   @Test
-  void open_logIsGone_isRejected() throws IOException {
+  void open_logIsMissing_isRejected() throws IOException {
     assertRejectedWithout("log", "the Raft log is missing");
   }
 
   @Test
-  void open_anOlderLog_isRejected() throws IOException {
+  void open_olderLog_isRejected() throws IOException {
     Path older = root.resolve("older");
     Files.move(part("log"), older);
     TcpCluster other = new TcpCluster(root.resolve("other"), 1, o -> o);
@@ -83,7 +83,7 @@ class RaftStoreLostFilesTest {
   }
 
   @Test
-  void open_termAndVoteAreGone_isRejected() throws IOException {
+  void open_termAndVoteAreMissing_isRejected() throws IOException {
     assertRejectedWithout("meta", "the vote file is missing");
   }
 }

@@ -30,13 +30,13 @@ class RaftStoreMetricsTest {
 
   @TempDir Path root;
 
-  /** The first leader stays, however busy the machine is. */
+  /** Keeps the first leader even on a busy machine. */
   private static RaftStoreConfig.Builder calm(RaftStoreConfig.Builder options) {
     return options.electionTimeout(Duration.ofSeconds(10)).requestTimeout(TIMEOUT);
   }
 
   @Test
-  void metrics_memberFallsBehindAndComesBack_notifySo() {
+  void metrics_memberFallsBehindAndCatchesUp_reportBoth() {
     try (TcpCluster cluster =
         TcpCluster.open(root, 3, o -> o.snapshotEntries(20).requestTimeout(TIMEOUT))) {
       String late = cluster.follower();
@@ -49,7 +49,7 @@ class RaftStoreMetricsTest {
       await().until(() -> lags(cluster).getOrDefault(MemberId.of(late), 0L) >= ENTRIES);
       cluster.awaitLogsCut();
       assertThat(cluster.any().metrics().snapshots().made()).isPositive();
-      // Two members of three are there, which both have all that was acknowledged.
+      // Two of three members are up, so both have all acknowledged writes.
       await().until(() -> lags(cluster).containsValue(0L));
 
       ReplicatedStore back = cluster.start(late);
@@ -58,20 +58,20 @@ class RaftStoreMetricsTest {
       assertThat(back.metrics().snapshots().lastIndex()).isPositive();
       await().untilAsserted(() -> assertThat(lags(cluster).values()).containsExactly(0L, 0L));
 
-      // What it loads from its own disk was not installed.
+      // Loading a local snapshot does not count as an install.
       cluster.stop(late);
       assertThat(cluster.start(late).metrics().snapshots())
           .matches(snapshots -> snapshots.installed() == 0 && snapshots.lastIndex() > 0);
     }
   }
 
-  /** As the present leader sees them: on a busy machine it may be another one than before. */
+  /** As reported by the current leader, which may have changed on a busy machine. */
   private static Map<MemberId, Long> lags(TcpCluster cluster) {
     return cluster.get(cluster.leader()).metrics().followerLags();
   }
 
   @Test
-  void metrics_ofAFollower_notifyWhatIsThere() {
+  void metrics_ofAFollower_reportItsState() {
     try (TcpCluster cluster = TcpCluster.open(root, 3, RaftStoreMetricsTest::calm)) {
       ReplicatedStore follower = cluster.get(cluster.follower());
       follower.watch().prefix("", signal -> {});
@@ -91,7 +91,7 @@ class RaftStoreMetricsTest {
   }
 
   @Test
-  void monitoring_change_measuresEachStepOfTheLog() {
+  void monitoring_write_measuresEachStepOfTheLog() {
     try (TcpCluster cluster = TcpCluster.open(root, 3, RaftStoreMetricsTest::calm)) {
       Set<TimingListener.LogStep> atLeader = ConcurrentHashMap.newKeySet();
       Set<TimingListener.LogStep> atFollower = ConcurrentHashMap.newKeySet();
@@ -111,7 +111,7 @@ class RaftStoreMetricsTest {
   }
 
   @Test
-  void monitoring_leader_receivesWhichMembersResponse() {
+  void monitoring_leader_reportsWhichMembersRespond() {
     try (TcpCluster cluster = TcpCluster.open(root, 3, RaftStoreMetricsTest::calm)) {
       Set<String> responded = ConcurrentHashMap.newKeySet();
       Set<String> silent = ConcurrentHashMap.newKeySet();
@@ -150,7 +150,7 @@ class RaftStoreMetricsTest {
   }
 
   @Test
-  void metrics_withoutQuorum_countWhatWaits() {
+  void metrics_withoutQuorum_countPendingRequests() {
     TcpCluster cluster = new TcpCluster(root, 3, o -> o.requestTimeout(TIMEOUT));
     ReplicatedStore alone = cluster.start("a");
     var change = alone.async().kv().put("k", "v");

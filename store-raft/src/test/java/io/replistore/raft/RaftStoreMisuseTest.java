@@ -31,10 +31,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an application may do wrong is told to it, and does no harm to the store. */
+/** API misuse is reported to the caller and does not harm the store. */
 @Tag("heavy")
 class RaftStoreMisuseTest {
-  /** How long a close takes at least that waits for itself. */
+  /** The minimum duration of a close that waits for itself. */
   private static final Duration WAIT_FOR_ITSELF = Duration.ofSeconds(5);
 
   @TempDir Path root;
@@ -44,7 +44,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  void revoke_noneOnLeaderAndFollower_isRejectedAndNoMemberStops() {
+  void revoke_noLeaseOnLeaderAndFollower_isRejectedAndNoMemberStops() {
     try (TestCluster cluster = TestCluster.open()) {
       List<ReplicatedStore> stores = cluster.members().stream().map(TestMember::store).toList();
       for (ReplicatedStore store : stores) {
@@ -61,7 +61,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  void put_optionsThatCannotBe_isRejectedAndNoMemberStops() {
+  void put_invalidOptions_isRejectedAndNoMemberStops() {
     try (TestCluster cluster = alone()) {
       ReplicatedStore store = cluster.leader().store();
       for (PutOptions.LeaseMode mode : PutOptions.LeaseMode.values()) {
@@ -78,8 +78,8 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  @SuppressWarnings("NullAway") // what a caller without such checks does
-  void put_null_isRejectedAndNotTakenForATouch() {
+  @SuppressWarnings("NullAway") // simulates a caller without null checks
+  void put_null_isRejectedAndNotTreatedAsATouch() {
     try (TestCluster cluster = alone()) {
       ReplicatedStore store = cluster.leader().store();
       store.kv().put("k", "v");
@@ -90,7 +90,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  void failures_ofOtherThreads_showTheCallThatHasFailed() {
+  void failures_onOtherThreads_includeTheCallersStack() {
     try (TestCluster cluster =
         TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(1))))) {
       ReplicatedStore store = cluster.member("a").store();
@@ -117,7 +117,7 @@ class RaftStoreMisuseTest {
     assertDoesNotWaitForItself(
         (store, closed) -> {
           Revision next = store.status().revision().next();
-          // Of a future that is complete already, this thread would run the action.
+          // If the future were already complete, this thread would run the action.
           CompletableFuture<?> unused =
               store
                   .async()
@@ -143,14 +143,14 @@ class RaftStoreMisuseTest {
         });
   }
 
-  /** Closes {@code store}, and tells how long that took. */
+  /** Closes {@code store} and returns the duration. */
   private static void close(ReplicatedStore store, CompletableFuture<Duration> closed) {
     long begin = System.nanoTime();
     store.close();
     closed.complete(Duration.ofNanos(System.nanoTime() - begin));
   }
 
-  /** One quick close is enough: on a busy machine, another reason may make it slow for once. */
+  /** One fast close suffices: on a busy machine any single attempt may be slow. */
   private static void assertDoesNotWaitForItself(
       BiConsumer<ReplicatedStore, CompletableFuture<Duration>> begin) {
     await().until(() -> closingTime(begin).compareTo(WAIT_FOR_ITSELF) < 0);
@@ -182,7 +182,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  void open_aFileInThePlaceOfTheLog_isCorruptionAndGivesEverythingBack() throws IOException {
+  void open_fileInPlaceOfTheLogDirectory_isCorruptionAndReleasesResources() throws IOException {
     TcpCluster cluster = new TcpCluster(root, 1, o -> o);
     cluster.start("a").close();
     Path log = cluster.directory("a").resolve("log");
@@ -216,7 +216,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  void open_interrupted_reportsItAndGivesEverythingBack() {
+  void open_interrupted_throwsAndReleasesResources() {
     TcpCluster cluster = new TcpCluster(root, 1, o -> o);
     Thread.currentThread().interrupt();
 
@@ -231,7 +231,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  @SuppressWarnings("NullAway") // what a caller without such checks does
+  @SuppressWarnings("NullAway") // simulates a caller without null checks
   void addListener_null_isRejected() {
     try (TestCluster cluster = alone()) {
       assertThatThrownBy(() -> cluster.leader().store().cluster().addListener(null))

@@ -26,16 +26,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a member may answer, and when. */
+/** When a member may serve a read. */
 class RaftStoreReadsTest {
-  private static final int HANDOVERS = 3;
+  private static final int TRANSFERS = 3;
   private static final int LONG_LOG = 2_000;
 
   @TempDir Path root;
 
-  /** All of the log is applied before the first answer. */
+  /** The whole log is applied before the first response. */
   @Test
-  void get_oneMemberThatJustStarted_seesAllThatWasAcknowledged() throws IOException {
+  void get_singleMemberJustStarted_seesAllAcknowledgedWrites() throws IOException {
     try (TcpCluster cluster =
         TcpCluster.open(root, 1, o -> o.requestTimeout(Duration.ofMinutes(1)))) {
       List<CompletableFuture<?>> puts = new ArrayList<>();
@@ -43,7 +43,7 @@ class RaftStoreReadsTest {
         puts.add(cluster.any().async().kv().put("k", Integer.toString(i)));
       }
       puts.forEach(CompletableFuture::join);
-      // Puts that are made at once are put in any order.
+      // Concurrent puts are applied in any order.
       KeyValue newest = cluster.any().kv().get("k").keyValue();
       cluster.stop("a");
       TestFiles.deleteAll(cluster.directory("a").resolve("state"));
@@ -56,7 +56,7 @@ class RaftStoreReadsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("slow")
-  void get_whileLeadershipIsHandedOver_isFreshOnEveryMember(boolean byLease) throws Exception {
+  void get_duringLeadershipTransfer_isFreshOnEveryMember(boolean byLease) throws Exception {
     try (TcpCluster cluster = TcpCluster.open(root, 3, lease(byLease))) {
       cluster.any().kv().put("k", "0");
       cluster.leader();
@@ -69,7 +69,7 @@ class RaftStoreReadsTest {
       }
       readers.forEach(Thread::start);
 
-      for (int i = 0; i < HANDOVERS; i++) {
+      for (int i = 0; i < TRANSFERS; i++) {
         write(cluster.any(), written);
         String target = cluster.follower();
         cluster.any().cluster().transferLeadership(MemberId.of(target));
@@ -112,7 +112,7 @@ class RaftStoreReadsTest {
   }
 
   @Test
-  void get_withoutQuorum_getsAResponseOnlyIfSerializable() {
+  void get_withoutQuorum_succeedsOnlyIfSerializable() {
     try (TcpCluster cluster =
         TcpCluster.open(root, 3, o -> o.requestTimeout(Duration.ofMillis(300)))) {
       String leader = cluster.leader();
@@ -133,7 +133,7 @@ class RaftStoreReadsTest {
 
   @Test
   @Tag("slow")
-  void get_byLeaseOfALeaderThatIsPartitioned_getsNoResponseLater() {
+  void get_leaseReadOnPartitionedLeader_failsAfterTheLeaseExpires() {
     Duration election = Duration.ofSeconds(1);
     try (TcpCluster cluster =
         TcpCluster.open(root, 3, o -> o.leaderLeaseReads().requestTimeout(election))) {
@@ -144,7 +144,8 @@ class RaftStoreReadsTest {
       cluster.names().stream().filter(name -> !name.equals(leader)).forEach(cluster::stop);
       long partitioned = System.nanoTime();
 
-      // Within the lease it may answer. After it, never: no round can succeed any more.
+      // The leader may respond during its lease, but not afterwards: no ReadIndex round can
+      // succeed.
       await().until(() -> System.nanoTime() - partitioned > election.toNanos());
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(() -> store.kv().get("k")).isInstanceOf(UnavailableException.class);

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Leadership moves, and leaders stop or crash, under load: no caller at another member hears of it,
- * each change is made once, and each answer is that of the change that was made.
+ * Leadership moves and leaders stop or crash under load. Callers on other members see no error,
+ * each write is applied once, and each response belongs to that write.
  */
 @Tag("slow")
 class RaftStoreRetryTest {
@@ -39,7 +39,7 @@ class RaftStoreRetryTest {
   private final AtomicInteger sharedIncrements = new AtomicInteger();
   private final AtomicInteger keys = new AtomicInteger();
 
-  /** Counts up in a key of its own, and in one that it shares, until it is told to stop. */
+  /** Increments a private and a shared key until stopped. */
   private final class Client extends Thread {
     final String key;
     final AtomicBoolean over = new AtomicBoolean();
@@ -93,7 +93,7 @@ class RaftStoreRetryTest {
   }
 
   @Test
-  void leadershipMovesAndEndsUnderLoad_callersGetTheResponsesOfChangesMadeOnce() throws Exception {
+  void leaderChangesUnderLoad_writesAreAppliedOnceWithTheirResponses() throws Exception {
     try (TestCluster cluster =
         TestCluster.open(
             o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(60)).snapshotEntries(500)))) {
@@ -107,7 +107,7 @@ class RaftStoreRetryTest {
       awaitMoreResponses();
       for (int i = 0; i < STOPS; i++) {
         TestMember leader = cluster.leader();
-        // Those at the member that ends would be told so.
+        // Callers on the stopped member would get an error.
         end(clients.stream().filter(c -> c.key.startsWith(leader.name())).toList());
         awaitMoreResponses();
         endMember(leader, i);
@@ -120,11 +120,11 @@ class RaftStoreRetryTest {
   }
 
   /**
-   * Callers of the leader that stands still have commands on their way, some of them in its log
-   * only. When it wakes up, another member leads.
+   * Callers of the stalled leader have commands in flight, some only in its log. When it resumes,
+   * another member leads.
    */
   @Test
-  void leadersStallUnderLoad_theirCallersGetTheResponsesOfChangesMadeOnceToo() throws Exception {
+  void leadersStallUnderLoad_theirWritesAreAppliedOnceWithTheirResponses() throws Exception {
     try (TestCluster cluster =
         TestCluster.open(
             o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(60)).snapshotEntries(500)))) {
@@ -134,7 +134,7 @@ class RaftStoreRetryTest {
         awaitMoreResponses();
         TestMember leader = cluster.leader();
         leader.pause();
-        // From the others, once one of them leads.
+        // Query the other members, once one of them leads.
         awaitMoreResponses();
         leader.resume();
       }
@@ -158,7 +158,7 @@ class RaftStoreRetryTest {
     }
   }
 
-  /** In turns in good order, and as a crash does. */
+  /** Alternates between a graceful close and a crash. */
   private static void endMember(TestMember member, int round) {
     if (round % 2 == 0) {
       member.kill();

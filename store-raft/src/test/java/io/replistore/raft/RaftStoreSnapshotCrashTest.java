@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Processes that are killed while a snapshot is saved, sent or loaded. One point of saving and of
- * loading by default; {@code -Dreplistore.full=true} takes all.
+ * Kills processes while a snapshot is saved, sent or loaded. Tests one crash point each for saving
+ * and loading; {@code -Dreplistore.full=true} tests all.
  */
 class RaftStoreSnapshotCrashTest {
   private static final int SNAPSHOT_ENTRIES = 40;
@@ -54,7 +54,7 @@ class RaftStoreSnapshotCrashTest {
   @ParameterizedTest
   @MethodSource("savingSteps")
   @Tag("slow")
-  void open_killedWhileItSavedASnapshot_hasAllThatWasAcknowledged(String step) throws Exception {
+  void open_killedWhileSavingASnapshot_keepsAcknowledgedWrites(String step) throws Exception {
     try (TcpCluster cluster =
         new TcpCluster(root, 1, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT))) {
       runUntilItDies(cluster.config("a").build(), step);
@@ -66,7 +66,7 @@ class RaftStoreSnapshotCrashTest {
       assertThat(found).isBetween(acknowledged, acknowledged + 1);
       assertThat(store.kv().get("k").keyValue().version()).isEqualTo(found);
 
-      // It goes on to take snapshots, and nothing of the broken one stays.
+      // Snapshots continue, and the incomplete one is removed.
       for (int i = 0; i < SNAPSHOT_ENTRIES + 1; i++) {
         store.kv().put("k", Integer.toString(found + 1 + i));
       }
@@ -78,7 +78,7 @@ class RaftStoreSnapshotCrashTest {
   @ParameterizedTest
   @MethodSource("loadingSteps")
   @Tag("slow")
-  void open_killedWhileItGotASnapshot_isBroughtUpToDate(String step) throws Exception {
+  void open_killedWhileReceivingASnapshot_catchesUp(String step) throws Exception {
     TcpCluster cluster =
         new TcpCluster(root, 3, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT));
     try (cluster) {
@@ -96,7 +96,7 @@ class RaftStoreSnapshotCrashTest {
       assertThat(cluster.all())
           .extracting(store -> store.maintenance().hash(revision).hash())
           .containsOnly(back.maintenance().hash(revision).hash());
-      // What was installed is given back when there is a newer one.
+      // The installed snapshot is deleted once there is a newer one.
       write(cluster.any(), SNAPSHOT_ENTRIES);
       await().until(() -> back.metrics().snapshots().made() > 0);
       await().untilAsserted(() -> assertThat(filesIn(cluster, "c")).hasSize(1));

@@ -44,7 +44,7 @@ class RaftStoreSnapshotTest {
   }
 
   @Test
-  void start_emptyMemberWhileOthersWrite_isBroughtUpToDate() throws Exception {
+  void start_emptyMemberDuringWrites_catchesUp() throws Exception {
     AtomicBoolean over = new AtomicBoolean();
     Queue<Throwable> surprises = new ConcurrentLinkedQueue<>();
     try (TcpCluster cluster = newCluster(root, 3, 2 * SNAPSHOT_ENTRIES)) {
@@ -60,10 +60,10 @@ class RaftStoreSnapshotTest {
         ReplicatedStore late = cluster.start("c");
         late.kv().get("k0");
         assertThat(late.metrics().snapshots().installed()).isPositive();
-        // It goes on with the log, and makes snapshots of its own.
+        // It continues from the log and takes its own snapshots.
         await().until(() -> made(late) >= 1);
         cluster.stop("c");
-        // Either of the others may lead, and have cut its log.
+        // Either peer may lead and have truncated its log.
         long made = cluster.all().stream().mapToLong(store -> made(store)).max().orElseThrow();
         await().until(() -> cluster.all().stream().allMatch(store -> made(store) >= made + 3));
         ReplicatedStore back = cluster.start("c");
@@ -100,21 +100,21 @@ class RaftStoreSnapshotTest {
     }
   }
 
-  /** One snapshot, and of the log what came since the one before. */
+  /** One snapshot, plus the log since the previous one. */
   private static void assertDiskIsGivenBack(TcpCluster cluster) {
     for (String member : cluster.names()) {
       await().untilAsserted(() -> assertThat(snapshotsOf(cluster, member)).hasSize(1));
       StoreMetrics metrics = cluster.get(member).metrics();
       assertThat(metrics.snapshots().failed()).isZero();
-      // A snapshot takes a while, during which entries go on.
+      // Entries are still appended while a snapshot is taken.
       assertThat(metrics.log().entries()).isLessThan(metrics.log().lastIndex());
       assertThat(metrics.log().lastIndex() - metrics.log().entries())
-          .as("what was cut off")
+          .as("truncated entries")
           .isLessThanOrEqualTo(metrics.snapshots().lastIndex());
     }
   }
 
-  /** Temporary directories among them. */
+  /** Includes temporary directories. */
   private static List<Path> snapshotsOf(TcpCluster cluster, String member) throws IOException {
     try (Stream<Path> files = Files.list(cluster.directory(member).resolve("snapshot"))) {
       return files.toList();
@@ -122,7 +122,7 @@ class RaftStoreSnapshotTest {
   }
 
   @Test
-  void open_closedBeforeTheSnapshot_countsWhatIsInTheLog() {
+  void open_closedBeforeTheSnapshot_countsExistingLogEntries() {
     try (TcpCluster cluster = newCluster(root, 1)) {
       int entries = SNAPSHOT_ENTRIES * 3 / 4;
       writeSmall(cluster.start("a"), entries);
@@ -136,7 +136,7 @@ class RaftStoreSnapshotTest {
   /** A slow machine may take longer, but never less. */
   @Test
   @Tag("slow")
-  void start_limitIsLow_theSnapshotTakesAsLongAsThat() {
+  void start_lowRateLimit_throttlesTheSnapshot() {
     try (TcpCluster cluster =
         new TcpCluster(
             root,
@@ -149,7 +149,7 @@ class RaftStoreSnapshotTest {
       cluster.start("b");
       writeMuch(cluster.any());
       await().until(() -> cluster.all().stream().allMatch(store -> made(store) == 1));
-      // With the second, the log before the first is cut off.
+      // The second snapshot truncates the log up to the first.
       writeSmall(cluster.any(), SNAPSHOT_ENTRIES);
       cluster.awaitLogsCut();
 
@@ -159,7 +159,7 @@ class RaftStoreSnapshotTest {
       Duration taken = Duration.ofNanos(System.nanoTime() - begin);
 
       assertThat(late.metrics().snapshots().installed()).isEqualTo(1);
-      // 4 MB that cannot be compressed; what two seconds allow may come at once.
+      // 4 MB of incompressible data; two seconds' worth may arrive in a burst.
       assertThat(taken).isGreaterThan(Duration.ofMillis(1_500));
     }
   }
@@ -180,7 +180,7 @@ class RaftStoreSnapshotTest {
   }
 
   @Test
-  void open_snapshotIsNotAsItWasWritten_isRejected() throws IOException {
+  void open_snapshotIsModified_isRejected() throws IOException {
     try (TcpCluster cluster = newCluster(root, 1)) {
       ReplicatedStore store = cluster.start("a");
       for (int i = 0; i < 2 * SNAPSHOT_ENTRIES; i++) {

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members over TCP and on disk, as applications have them. */
+/** Members over TCP and on disk, as in production. */
 class RaftStoreTcpTest {
   private static final int LARGEST = 8 << 20;
 
-  /** Enough for two snapshots: the second cuts the log at the first. */
+  /** Enough for two snapshots: the second truncates the log up to the first. */
   private static final int KEYS = 150;
 
   @TempDir Path root;
@@ -51,9 +51,9 @@ class RaftStoreTcpTest {
     }
   }
 
-  /** The thread of the network handles the short ones itself, and leaves the others to pools. */
+  /** The network thread handles small writes inline and passes large ones to pools. */
   @Test
-  void put_shortAndLongAtAllMembersAtOnce_eachIsMadeOnceAndHasItsOwnResponse() {
+  void put_smallAndLargeConcurrentlyOnAllMembers_eachIsAppliedOnceWithItsOwnResponse() {
     try (TcpCluster cluster = TcpCluster.open(root, 3)) {
       Map<String, CompletableFuture<PutResult>> puts = new HashMap<>();
       for (int i = 0; i < 90; i++) {
@@ -99,9 +99,9 @@ class RaftStoreTcpTest {
     }
   }
 
-  /** One of them may have lost its disk, and not know yet what the cluster is called. */
+  /** A member that lost its disk may not know the cluster name yet. */
   @Test
-  void findClusterName_membersNotifyDifferentOnes_isRejected() {
+  void findClusterName_membersReportDifferentNames_isRejected() {
     List<Integer> ports = TcpCluster.freePorts(3);
     List<ReplicatedStore> others = new ArrayList<>();
     RaftStoreConfig.Builder queries = member("c", ports.get(2));
@@ -148,7 +148,7 @@ class RaftStoreTcpTest {
       cluster.stop(late);
       Lease lease = cluster.any().leases().grant(Duration.ofMinutes(5));
       for (int i = 0; i < KEYS; i++) {
-        // One after the other: those that come together share an entry.
+        // Sequentially, because concurrent writes share an entry.
         cluster.any().kv().put(key(i), key(i), o -> o.lease(lease.id()));
       }
       cluster.awaitLogsCut();
@@ -164,7 +164,7 @@ class RaftStoreTcpTest {
       await().until(() -> seen.equals(List.of("new")));
       assertThat(root.resolve(late).resolve("snapshot")).isNotEmptyDirectory();
 
-      // And again from its own disk.
+      // Restart again, now from its own disk.
       cluster.stop(late);
       assertThat(cluster.start(late).kv().range(KeyRange.prefix("k")).count()).isEqualTo(KEYS);
     }
@@ -175,7 +175,7 @@ class RaftStoreTcpTest {
   }
 
   @Test
-  void restart_afterASnapshot_appliesNothingAgain() {
+  void restart_afterASnapshot_reappliesNothing() {
     try (TcpCluster cluster = TcpCluster.open(root, 1, o -> o.snapshotEntries(20))) {
       for (int i = 0; i < 75; i++) {
         cluster.any().kv().put("k", Integer.toString(i));
@@ -193,13 +193,13 @@ class RaftStoreTcpTest {
     }
   }
 
-  /** Each travels in one piece, beside the heartbeats; nobody loses leadership over it. */
+  /** Each value is one message that competes with the heartbeats; it must not cause an election. */
   @Test
   @Tag("slow")
-  void put_asLargeAsCanBeAllowed_fromAllMembersAtOnce() {
+  void put_largestAllowedValue_succeedsConcurrentlyOnAllMembers() {
     StoreLimits limits =
         StoreLimits.builder().requestBytesMax(LARGEST).valueBytesMax(LARGEST).build();
-    try (TcpCluster cluster = TcpCluster.open(root, 3, o -> patient(o).limits(limits))) {
+    try (TcpCluster cluster = TcpCluster.open(root, 3, o -> withLongTimeouts(o).limits(limits))) {
       String leader = cluster.leader();
       Bytes value = Bytes.of(new byte[LARGEST - 100]);
       List<CompletableFuture<?>> puts = new ArrayList<>();
@@ -218,10 +218,10 @@ class RaftStoreTcpTest {
 
   @Test
   @Tag("slow")
-  void majorityReturnsEmpty_aMemberWithTheOldData_isNotTakenForOneOfThem() throws IOException {
+  void majorityRestartsEmpty_memberWithTheOldData_doesNotJoinTheNewCluster() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 3)) {
       cluster.any().kv().put("old", "1");
-      // A member that has not heard that anything was committed may follow any founding.
+      // A member that has seen no commit may follow any bootstrap.
       cluster.all().forEach(store -> store.kv().get("old"));
       cluster.names().forEach(cluster::stop);
       for (String lost : List.of("a", "b")) {
@@ -239,8 +239,8 @@ class RaftStoreTcpTest {
   }
 
   @Test
-  void members_areThoseOfTheConfiguration() {
-    try (TcpCluster cluster = TcpCluster.open(root, 3, RaftStoreTcpTest::patient)) {
+  void members_matchTheConfiguration() {
+    try (TcpCluster cluster = TcpCluster.open(root, 3, RaftStoreTcpTest::withLongTimeouts)) {
       assertThat(cluster.any().cluster().members())
           .extracting(m -> m.id().name())
           .containsExactly("a", "b", "c");
@@ -253,8 +253,8 @@ class RaftStoreTcpTest {
     }
   }
 
-  /** For much work at once on a busy machine: nobody loses leadership over it. */
-  private static RaftStoreConfig.Builder patient(RaftStoreConfig.Builder options) {
+  /** Avoids elections under heavy load on a busy machine. */
+  private static RaftStoreConfig.Builder withLongTimeouts(RaftStoreConfig.Builder options) {
     return options.electionTimeout(Duration.ofSeconds(10)).requestTimeout(Duration.ofMinutes(1));
   }
 }

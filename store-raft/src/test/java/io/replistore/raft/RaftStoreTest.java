@@ -32,9 +32,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What a store promises, on whichever member it is asked. */
+/** The store's guarantees, on the leader and on followers. */
 class RaftStoreTest {
-  /** For tests in which nobody fails: on a busy machine too, nobody loses leadership. */
+  /** For tests without faults: avoids elections on a busy machine. */
   private static TestCluster calm() {
     return TestCluster.open(
         o ->
@@ -75,9 +75,9 @@ class RaftStoreTest {
         .commit();
   }
 
-  /** Hessian writes bytes in chunks of 32 KiB, and has several forms for what is left. */
+  /** Hessian writes bytes in chunks of 32 KiB and has several encodings for the remainder. */
   @Test
-  void put_valueLengthsAroundEachChunk_comeBackFromTheLog() {
+  void put_valueLengthsAroundChunkBoundaries_areReadBackFromTheLog() {
     try (TestCluster cluster = calm()) {
       ReplicatedStore store = cluster.leader().store();
       for (int chunks : new int[] {1, 2, 31}) {
@@ -144,11 +144,11 @@ class RaftStoreTest {
   }
 
   @Test
-  void grant_onAFollower_isKeptAliveAndEndsEverywhere() {
+  void grant_onAFollower_isKeptAliveAndExpiresEverywhere() {
     try (TestCluster cluster = calm()) {
       ReplicatedStore follower = cluster.followers().get(0).store();
       Lease unused = grantAndKeepAlive(follower, Duration.ofSeconds(30));
-      // On a busy machine this one may end meanwhile.
+      // On a busy machine this lease may expire meanwhile.
       Lease brief =
           await()
               .ignoreExceptionsInstanceOf(LeaseNotFoundException.class)
@@ -173,7 +173,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void lease_leaderCrashes_livesOn() {
+  void lease_leaderCrashes_survives() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember first = cluster.leader();
       Lease lease = first.store().leases().grant(Duration.ofSeconds(30));
@@ -187,7 +187,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void transferLeadership_fromAFollower_arrivesAndListenersReceiveOfIt() {
+  void transferLeadership_fromAFollower_succeedsAndNotifiesListeners() {
     try (TestCluster cluster = calm()) {
       TestMember leader = cluster.leader();
       leader.store().kv().put("k", "v");
@@ -214,7 +214,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void put_manyAtOnceFromAllMembers_allAreThere() {
+  void put_manyConcurrentlyOnAllMembers_allAreApplied() {
     try (TestCluster cluster = calm()) {
       List<CompletableFuture<?>> puts = new ArrayList<>();
       for (int i = 0; i < 1_000; i++) {
@@ -230,7 +230,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void close_requestsAfterwards_areRejected() {
+  void close_laterRequests_areRejected() {
     TestCluster cluster = TestCluster.open(o -> o.size(1));
     ReplicatedStore store = cluster.leader().store();
     store.kv().put("k", "v");

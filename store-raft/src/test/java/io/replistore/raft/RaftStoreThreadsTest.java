@@ -3,7 +3,7 @@ package io.replistore.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.raft.fault.ProcessFigures;
+import io.replistore.raft.fault.ProcessResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,22 +18,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What is left the moment close returns: nothing of the store, and no more after many rounds, of
- * which there are 200 with {@code -Dreplistore.full=true}.
+ * The store holds no resources when close returns, and repeated rounds leak none. {@code
+ * -Dreplistore.full=true} runs 200 rounds.
  */
 class RaftStoreThreadsTest {
   private static final int ROUNDS = Boolean.getBoolean("replistore.full") ? 200 : 12;
 
-  /** Far more than a round takes on a machine that does other things as well. */
+  /** Far more than a round takes on a busy machine. */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** Daemons that all stores of the JVM share: pools of a bounded size, and one timer. */
+  /** Daemon threads shared by all stores in the JVM: bounded pools and one timer. */
   private static final String OF_THE_JVM =
       "(Append-Entries-Thread-Send|read-index.timeout.scanner|replistore-raft-closure"
           + "|replistore-raft-shared).*";
 
-  /** What the JDK and the tools of the tests have. */
-  private static final String OF_OTHERS =
+  /** Threads of the JDK and the test tools. */
+  private static final String FOREIGN_THREADS =
       "(process reaper|Common-Cleaner|ForkJoinPool|Attach Listener|awaitility).*";
 
   private static final Pattern OF_A_MEMBER = Pattern.compile("replistore-[abc]-(.+?)(-\\d+)?");
@@ -42,7 +42,7 @@ class RaftStoreThreadsTest {
 
   @Test
   @Tag("slow")
-  void close_manyRounds_leavesNothing() throws IOException {
+  void close_manyRounds_leaksNothing() throws IOException {
     TcpCluster one = newCluster(1);
     TcpCluster three = newCluster(3);
     Set<Thread> before = threads();
@@ -53,26 +53,26 @@ class RaftStoreThreadsTest {
 
       assertThat(threads())
           .filteredOn(thread -> !before.contains(thread))
-          .filteredOn(thread -> !thread.getName().matches(OF_OTHERS))
+          .filteredOn(thread -> !thread.getName().matches(FOREIGN_THREADS))
           .filteredOn(thread -> !isEnding(thread))
           .allMatch(thread -> thread.isDaemon() && thread.getName().matches(OF_THE_JVM));
-      // Each database, of the data and of the log, holds a lock file at least.
-      assertThat(ProcessFigures.openFilesBelow(root)).isEmpty();
+      // The state and log databases each hold at least a lock file.
+      assertThat(ProcessResources.openFilesBelow(root)).isEmpty();
       if (i == ROUNDS / 4) {
-        openFiles = ProcessFigures.openFiles();
-        residentBytes = ProcessFigures.residentBytes();
+        openFiles = ProcessResources.openFiles();
+        residentBytes = ProcessResources.residentBytes();
       }
     }
-    // A round that left something would leave it so many times.
+    // A leak would grow with each round.
     int rounds = ROUNDS - 1 - ROUNDS / 4;
-    assertThat(ProcessFigures.openFiles()).isLessThan(openFiles + rounds);
-    long grown = ProcessFigures.residentBytes() - residentBytes;
+    assertThat(ProcessResources.openFiles()).isLessThan(openFiles + rounds);
+    long grown = ProcessResources.residentBytes() - residentBytes;
     System.out.printf("rounds=%d residentBytes=%d grown=%d%n", rounds, residentBytes, grown);
   }
 
-  /** By their names, without that of the member and the number. */
+  /** Thread names without the member name and number. */
   @Test
-  void threads_ofMembersAtWork_standInTheDocumentation() throws IOException {
+  void threads_ofRunningMembers_areDocumented() throws IOException {
     try (TcpCluster cluster = newCluster(3)) {
       cluster.startAll();
       for (ReplicatedStore store : cluster.all()) {
@@ -120,7 +120,7 @@ class RaftStoreThreadsTest {
     return Thread.getAllStackTraces().keySet();
   }
 
-  /** A pool has ended a moment before its last thread has: one that is left would wait. */
+  /** A pool terminates just before its last thread does; a leaked thread would be waiting. */
   private static boolean isEnding(Thread thread) {
     Thread.State state = thread.getState();
     return state == Thread.State.TERMINATED || state == Thread.State.RUNNABLE;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that show each other certificates. */
+/** Members that use mutual TLS. */
 @Tag("heavy")
 class RaftStoreTlsTest {
   private static final TlsConfig MEMBER = TestCertificates.config("member", "ca");
@@ -30,13 +30,13 @@ class RaftStoreTlsTest {
 
   @TempDir Path root;
 
-  private static RaftStoreConfig.Builder patient(RaftStoreConfig.Builder options) {
+  private static RaftStoreConfig.Builder withLongTimeouts(RaftStoreConfig.Builder options) {
     return options.requestTimeout(Duration.ofMinutes(1));
   }
 
   @Test
-  void put_membersOfTheAuthority_isSeenByAllWhateverStrangersSend() throws IOException {
-    try (TcpCluster cluster = TcpCluster.open(root, 3, o -> patient(o).tls(MEMBER))) {
+  void put_membersOfTheSameCa_isReplicatedDespiteUntrustedTraffic() throws IOException {
+    try (TcpCluster cluster = TcpCluster.open(root, 3, o -> withLongTimeouts(o).tls(MEMBER))) {
       String name = cluster.config("a").build().clusterName();
       int number = 0;
       for (Hostile.Body body : Hostile.bodies()) {
@@ -51,7 +51,7 @@ class RaftStoreTlsTest {
     }
   }
 
-  /** What would be understood if nothing were encrypted. */
+  /** A message that would be valid without encryption. */
   private static void send(String address, byte[] handshake, Hostile.Body body) throws IOException {
     int port = Integer.parseInt(address.split(":")[1]);
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -59,14 +59,14 @@ class RaftStoreTlsTest {
       socket.getOutputStream().write(Hostile.request(1, body));
       assertThat(socket.getInputStream().read()).isIn(CLOSED, TLS_ALERT);
     } catch (IOException e) {
-      // It has closed the connection while we were talking.
+      // The member closed the connection during the write.
     }
   }
 
   @Test
   @Tag("slow")
-  void put_oneMemberHasAForgedCertificate_takesNoPart() {
-    TcpCluster cluster = new TcpCluster(root, 3, RaftStoreTlsTest::patient);
+  void put_oneMemberHasAForgedCertificate_excludesThatMember() {
+    TcpCluster cluster = new TcpCluster(root, 3, RaftStoreTlsTest::withLongTimeouts);
     RaftStoreConfig forger =
         cluster.config("c").tls(TestCertificates.config("forger", "ca")).build();
     try (ReplicatedStore first = RaftStore.open(cluster.config("a").tls(MEMBER).build());
@@ -82,7 +82,7 @@ class RaftStoreTlsTest {
   }
 
   @Test
-  void localHealth_certificatesHaveExpired_isRejectedAndCallsThemExpired() {
+  void localHealth_certificatesHaveExpired_isRejectedAndReportsExpiry() {
     TlsConfig expired = TestCertificates.config("expired", "issuer-of-expired");
     try (TcpCluster cluster = new TcpCluster(root, 2, o -> o.tls(expired))) {
       cluster.startAll();
@@ -97,7 +97,7 @@ class RaftStoreTlsTest {
   }
 
   @Test
-  void open_certificateCannotBeUsed_reportsItAndTakesNothing() {
+  void open_unusableCertificate_throwsAndHoldsNoResources() {
     TcpCluster cluster = new TcpCluster(root, 1, o -> o);
     TlsConfig mixed =
         TlsConfig.pemFiles(
@@ -114,7 +114,7 @@ class RaftStoreTlsTest {
   }
 
   @Test
-  void build_withTls_mayListenEverywhere() {
+  void build_withTls_mayListenOnAllInterfaces() {
     RaftStoreConfig config =
         new TcpCluster(root, 1, o -> o.bindHost("0.0.0.0").tls(MEMBER)).config("a").build();
 

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Views, namespaces, and compaction by itself, on the members of a cluster. */
+/** Views, namespaces and automatic compaction in a cluster. */
 class RaftStoreViewTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final KeyRange RANGE = KeyRange.prefix("/a/");
@@ -33,7 +33,7 @@ class RaftStoreViewTest {
   }
 
   @Test
-  void views_onEveryMember_followOverAChangeOfLeader() {
+  void views_onEveryMember_surviveALeaderChange() {
     try (TestCluster cluster = open()) {
       TestMember first = cluster.leader();
       first.store().kv().put("/a/1", "x");
@@ -56,7 +56,7 @@ class RaftStoreViewTest {
   }
 
   @Test
-  void view_withoutALeader_startsWhenThereIsOne() {
+  void view_withoutALeader_startsAfterTheElection() {
     try (TestCluster cluster =
         TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofMillis(200))))) {
       cluster.members().forEach(TestMember::kill);
@@ -98,7 +98,7 @@ class RaftStoreViewTest {
   }
 
   @Test
-  void autoCompaction_compactsTheSameOnAllMembers_alsoAfterAChangeOfLeader() {
+  void autoCompaction_isIdenticalOnAllMembers_alsoAfterALeaderChange() {
     AutoCompaction rule = AutoCompaction.keepFor(Duration.ofMillis(300));
     try (TestCluster cluster =
         TestCluster.open(o -> o.config(c -> c.autoCompaction(rule).requestTimeout(TIMEOUT)))) {
@@ -108,9 +108,12 @@ class RaftStoreViewTest {
     }
   }
 
-  /** The refusal of a lease with keys outside comes from the leader to the member that asked. */
+  /**
+   * The leader's rejection of a lease with keys outside the namespace reaches the requesting
+   * member.
+   */
   @Test
-  void namespaces_onEveryMember_areOfTheSameKeys() {
+  void namespaces_onEveryMember_shareTheSameKeys() {
     try (TestCluster cluster = open()) {
       ReplicatedStore leader = cluster.leader().store();
       LeaseId lease = leader.leases().grant(TIMEOUT).id();

@@ -29,9 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * A member that holds one of each, and leads the cluster as well, is gone, for a while or for good.
- */
+/** The leader, which also holds one of each recipe, fails temporarily or permanently. */
 class RecipesUnderFaultsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration TTL = Duration.ofSeconds(1);
@@ -81,7 +79,7 @@ class RecipesUnderFaultsTest {
   @ParameterizedTest
   @EnumSource(Fault.class)
   @Tag("slow")
-  void holderIsGone_theNextOnesHoldAndItsGuardsFail(Fault fault) {
+  void holderFails_waitersAcquireAndItsGuardsFail(Fault fault) {
     try (TestCluster cluster =
         TestCluster.open(
             o -> o.config(c -> c.limits(StoreLimits.builder().leaseTtlMin(TTL).build())))) {
@@ -96,7 +94,7 @@ class RecipesUnderFaultsTest {
       for (int i = 0; i < holder.held.size(); i++) {
         Fenced lost = holder.held.get(i);
         Fenced now = waiters.get(i).value();
-        // Without waiting: whoever has lost it knew that before another one could have it.
+        // No wait is needed: the old holder detects the loss before a new one can acquire.
         assertThat(lost.isHeld()).isFalse();
         assertThat(now.token()).isGreaterThan(lost.token());
         eventually(() -> !write(other, lost));
@@ -121,7 +119,7 @@ class RecipesUnderFaultsTest {
         .until(condition);
   }
 
-  /** One that holds one of each. */
+  /** A client that holds one of each recipe. */
   private static final class Holder {
     final Session session;
     final List<Fenced> held = new ArrayList<>();
@@ -144,15 +142,13 @@ class RecipesUnderFaultsTest {
       throw new HoldLostException(reason);
     }
 
-    /**
-     * One that holds all of them at some moment; a machine may be too slow for the time to live.
-     */
+    /** Retries until a holder has all of them at once; a slow machine may exceed the TTL. */
     static Holder of(ReplicatedStore store) {
       while (true) {
         try {
           return new Holder(store);
         } catch (HoldLostException e) {
-          // The session was lost on the way; another one may be faster.
+          // The session expired; retry with a new one.
         }
       }
     }
@@ -171,7 +167,7 @@ class RecipesUnderFaultsTest {
             }));
   }
 
-  /** How many places there are that {@code session} has not taken. */
+  /** The number of permits that {@code session} does not hold. */
   private static long waiting(ReplicatedStore store, Session session) {
     return store.kv().range(KeyRange.prefix("/coordination/")).keyValues().stream()
         .filter(key -> !key.lease().isNone() && !key.lease().equals(session.lease()))

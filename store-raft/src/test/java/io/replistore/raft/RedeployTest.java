@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application that is deployed in a server, and stopped while the server goes on. */
+/** An application is undeployed while its application server keeps running. */
 @Tag("heavy")
 class RedeployTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -28,7 +28,7 @@ class RedeployTest {
   @TempDir Path directory;
 
   @Test
-  void close_classLoaderOfTheApplication_canBeCollected() throws Exception {
+  void close_applicationClassLoader_canBeCollected() throws Exception {
     WeakReference<ClassLoader> stopped = runInLoaderOfItsOwn(Application.class);
 
     runInLoaderOfItsOwn(Neighbour.class);
@@ -48,7 +48,7 @@ class RedeployTest {
     ClassLoader ofTheServer = thread.getContextClassLoader();
     try (URLClassLoader loader =
         new URLClassLoader(classPath(), ClassLoader.getPlatformClassLoader())) {
-      thread.setContextClassLoader(loader); // as servers do
+      thread.setContextClassLoader(loader); // as application servers do
       Object application = loader.loadClass(type.getName()).getConstructor().newInstance();
       ((Consumer<Path>) application).accept(directory);
       return new WeakReference<>(loader);
@@ -65,7 +65,7 @@ class RedeployTest {
     return urls.toArray(URL[]::new);
   }
 
-  /** Opens a store on the thread of the server, uses it and closes it. */
+  /** Opens, uses and closes a store on the server's thread. */
   public static final class Application implements Consumer<Path> {
     @Override
     public void accept(Path directory) {
@@ -88,8 +88,8 @@ class RedeployTest {
   }
 
   /**
-   * Compares records. The JDK keeps a class of the record that was compared last, whoever did it,
-   * until the next is compared or, as of JDK 20, memory is short.
+   * Compares records. The JDK retains the class of the last compared record until the next
+   * comparison or, since JDK 20, until memory is low.
    */
   public static final class Neighbour implements Consumer<Path> {
     private record Compared(Neighbour component) {}

@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Answers each question to the DNS with the same SRV records, or with "no such name". */
+/** A DNS server that responds to every query with the same SRV records, or with NXDOMAIN. */
 final class SmallNameServer implements AutoCloseable {
   private static final short SRV = 33;
   private static final short INTERNET = 1;
@@ -33,26 +33,26 @@ final class SmallNameServer implements AutoCloseable {
     byte[] bytes = new byte[512];
     try {
       while (true) {
-        DatagramPacket question = new DatagramPacket(bytes, bytes.length);
-        socket.receive(question);
-        byte[] response = response(ByteBuffer.wrap(bytes, 0, question.getLength()));
-        socket.send(new DatagramPacket(response, response.length, question.getSocketAddress()));
+        DatagramPacket query = new DatagramPacket(bytes, bytes.length);
+        socket.receive(query);
+        byte[] response = response(ByteBuffer.wrap(bytes, 0, query.getLength()));
+        socket.send(new DatagramPacket(response, response.length, query.getSocketAddress()));
       }
     } catch (IOException e) {
-      // The test is over.
+      // The test has finished.
     }
   }
 
-  private byte[] response(ByteBuffer question) {
+  private byte[] response(ByteBuffer query) {
     int end = HEADER;
-    while (question.get(end) != 0) {
-      end += 1 + question.get(end);
+    while (query.get(end) != 0) {
+      end += 1 + query.get(end);
     }
     end += 5; // the root, type and class
     ByteBuffer out = ByteBuffer.allocate(512);
-    out.putShort(question.getShort(0)).putShort(hostsAndPorts.length > 0 ? RESPONSE : NO_SUCH_NAME);
+    out.putShort(query.getShort(0)).putShort(hostsAndPorts.length > 0 ? RESPONSE : NO_SUCH_NAME);
     out.putShort((short) 1).putShort((short) hostsAndPorts.length).putInt(0);
-    out.put(question.array(), HEADER, end - HEADER);
+    out.put(query.array(), HEADER, end - HEADER);
     for (String one : hostsAndPorts) {
       putRecord(out, one.split(":"));
     }

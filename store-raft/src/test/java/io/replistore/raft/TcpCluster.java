@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
-/** Members of one cluster in this JVM, over loopback TCP, each with a directory of its own. */
+/** A cluster in this JVM over loopback TCP, with one directory per member. */
 final class TcpCluster implements AutoCloseable {
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -46,7 +46,8 @@ final class TcpCluster implements AutoCloseable {
     TcpCluster cluster = new TcpCluster(root, size, options);
     try {
       cluster.startAll();
-      // If one is late, the others may found without it, and it votes only a while after it came.
+      // The others may bootstrap without a late member, which then becomes a voter only after a
+      // delay.
       await().until(() -> cluster.all().stream().noneMatch(s -> s.status().role() == Role.LEARNER));
       return cluster;
     } catch (RuntimeException e) {
@@ -63,7 +64,7 @@ final class TcpCluster implements AutoCloseable {
     return options.apply(
         RaftStoreConfig.builder()
             .clusterName(name)
-            // Longer than by default: tests run on machines that do other things as well.
+            // Longer than the default, because test machines are busy.
             .electionTimeout(Duration.ofSeconds(1))
             .requestTimeout(Duration.ofMinutes(1))
             .self(member, addresses.get(member))
@@ -86,12 +87,12 @@ final class TcpCluster implements AutoCloseable {
     return List.copyOf(addresses.keySet());
   }
 
-  /** Starts all members, and lets the first one stand for election, as nobody else would yet. */
+  /** Starts all members and makes the first one campaign, ahead of any election timeout. */
   void startAll() {
     bootstrap(names());
   }
 
-  /** As {@link #startAll}, for a majority, which does not wait for the other members. */
+  /** Like {@link #startAll}, but starts a majority, which does not wait for the other members. */
   void bootstrap(List<String> members) {
     members.forEach(this::start);
     if (members.size() < addresses.size()) {
@@ -148,15 +149,16 @@ final class TcpCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until each open member has removed the beginning of its log. A member that starts then
-   * and lacks it gets a snapshot.
+   * Waits until each open member has truncated its log, so that a member started later needs a
+   * snapshot.
    */
   void awaitLogsCut() {
     await()
         .pollInterval(Duration.ofMillis(5))
         .until(
             () -> {
-              // A snapshot that began late has in it what was to bring about the next one.
+              // A snapshot that started late already covers the writes meant to trigger the next
+              // one.
               any().kv().put("more", "v");
               return all().stream().map(s -> s.metrics().log()).allMatch(TcpCluster::isCut);
             });

@@ -7,18 +7,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Does to files what nobody should do to those of a member. */
+/** File operations for damaging a member's data directory. */
 public final class TestFiles {
   private TestFiles() {}
 
-  /** Deletes {@code root} with all below it, if it is there. */
+  /** Deletes {@code root} recursively, if it exists. */
   static void deleteAll(Path root) throws IOException {
     for (Path path : below(root, Comparator.reverseOrder())) {
       Files.delete(path);
     }
   }
 
-  /** Copies {@code from} with all below it. */
+  /** Copies {@code from} recursively. */
   public static void copyAll(Path from, Path to) throws IOException {
     for (Path path : below(from, Comparator.naturalOrder())) {
       Files.copy(path, to.resolve(from.relativize(path).toString()));

@@ -13,13 +13,13 @@ import io.replistore.core.threads.Dispatcher;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
 
-/** States of members that do everything on the thread of the test. */
+/** Member states that run everything on the test thread. */
 public final class TestState {
   private static final long CACHE_BYTES = 1 << 20;
 
   private TestState() {}
 
-  /** One with what {@code storage} holds, which is closed with it. */
+  /** A state backed by {@code storage}, which is closed with it. */
   public static LocalState open(OrderedStorage storage, Ticker ticker) {
     return open(storage, ticker, StoreLimits.DEFAULT, Host.NONE);
   }
@@ -37,7 +37,7 @@ public final class TestState {
         host);
   }
 
-  /** An empty one, whose requests all run {@code gate} first. */
+  /** An empty state whose requests all run {@code gate} first. */
   public static LocalState gatedBy(StoreLimits limits, Runnable gate) {
     return open(
         new InMemoryStorage(),

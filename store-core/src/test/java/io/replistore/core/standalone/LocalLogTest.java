@@ -19,19 +19,21 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Whose command is applied next when several threads propose to a store of one member. */
+/** Fairness between threads that propose to a single-member store. */
 class LocalLogTest {
   private static final Command PUT =
       new Command.Put(new Op.Put(Bytes.utf8("a"), Bytes.utf8("1"), PutOptions.DEFAULT), 0);
 
-  /** How many commands the busy writer has made before another one comes; enough to be quick. */
+  /**
+   * The number of commands that the busy writer makes before another arrives; enough to warm it up.
+   */
   private static final int BEFORE = 2_000;
 
   private final List<String> applied = Collections.synchronizedList(new ArrayList<>());
   private final CountDownLatch resume = new CountDownLatch(1);
 
   @Test
-  void propose_tooManyWait_isRejectedUntilOneIsApplied() throws InterruptedException {
+  void propose_tooManyPending_isRejectedUntilOneIsApplied() throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(1);
     Runnable gate =
         () -> {
@@ -55,7 +57,7 @@ class LocalLogTest {
   }
 
   @Test
-  void propose_besideABusyWriter_isNextInTurn() throws InterruptedException {
+  void propose_concurrentWithABusyWriter_isAppliedNext() throws InterruptedException {
     try (LocalState state = TestState.gatedBy(StoreLimits.DEFAULT, this::recordAndWait)) {
       LocalLog log = new LocalLog(state, new AfterApply());
       Thread busy = start("busy", log, 2 * BEFORE);

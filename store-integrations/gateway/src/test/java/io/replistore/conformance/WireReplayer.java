@@ -92,7 +92,7 @@ final class WireReplayer {
   private WireOutcome ofResponse(Step step, ObjectNode response) {
     // Without its marks: unlike a store, the gateway applies a limit before it sorts, as etcd does.
     Step unmarked = new Step(step.line(), step.json().deepCopy().without("quirks"));
-    Optional<String> difference = AnswerComparison.difference(unmarked, response);
+    Optional<String> difference = ResponseComparison.difference(unmarked, response);
     if (difference.isEmpty()) {
       return WireOutcome.SAME;
     }
@@ -201,12 +201,12 @@ final class WireReplayer {
 
   private ObjectNode response(JsonNode op) {
     return switch (op.path("type").asText()) {
-      case "put" -> WireAnswers.put(keyValues.put(WireRequests.put(op)));
-      case "range" -> WireAnswers.range(keyValues.range(WireRequests.range(op)));
-      case "delete" -> WireAnswers.delete(keyValues.deleteRange(WireRequests.delete(op)));
-      case "txn" -> WireAnswers.txn(keyValues.txn(WireRequests.txn(op)));
+      case "put" -> WireResponses.put(keyValues.put(WireRequests.put(op)));
+      case "range" -> WireResponses.range(keyValues.range(WireRequests.range(op)));
+      case "delete" -> WireResponses.delete(keyValues.deleteRange(WireRequests.delete(op)));
+      case "txn" -> WireResponses.txn(keyValues.txn(WireRequests.txn(op)));
       case "compact" ->
-          WireAnswers.plain(
+          WireResponses.plain(
               keyValues
                   .compact(
                       CompactionRequest.newBuilder()
@@ -226,17 +226,17 @@ final class WireReplayer {
         LeaseGrantResponse granted =
             leases.leaseGrant(
                 LeaseGrantRequest.newBuilder().setID(id).setTTL(op.path("ttl").asLong()).build());
-        yield WireAnswers.lease(granted.getHeader(), granted.getID(), granted.getTTL());
+        yield WireResponses.lease(granted.getHeader(), granted.getID(), granted.getTTL());
       }
       case "leaseRevoke" ->
-          WireAnswers.plain(
+          WireResponses.plain(
               leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(id).build()).getHeader());
       case "leaseKeepAlive" -> {
         LeaseKeepAliveResponse kept = keepAlive(id);
-        yield WireAnswers.lease(kept.getHeader(), kept.getID(), kept.getTTL());
+        yield WireResponses.lease(kept.getHeader(), kept.getID(), kept.getTTL());
       }
       case "leaseTimeToLive" ->
-          WireAnswers.timeToLive(
+          WireResponses.timeToLive(
               leases.leaseTimeToLive(
                   LeaseTimeToLiveRequest.newBuilder()
                       .setID(id)
@@ -249,7 +249,7 @@ final class WireReplayer {
 
   private ObjectNode list() {
     LeaseLeasesResponse list = leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance());
-    ObjectNode node = WireAnswers.plain(list.getHeader());
+    ObjectNode node = WireResponses.plain(list.getHeader());
     ArrayNode ids = node.putArray("leases");
     list.getLeasesList().stream().map(LeaseStatus::getID).sorted().forEach(ids::add);
     return node;
@@ -296,7 +296,7 @@ final class WireReplayer {
     WireWatch watch = new WireWatch(WatchGrpc.newStub(channel), WireRequests.watch(op));
     WatchResponse created = watch.created();
     ObjectNode response =
-        WireAnswers.plain(created.getHeader()).put("created", created.getCreated());
+        WireResponses.plain(created.getHeader()).put("created", created.getCreated());
     if (created.getCanceled()) {
       return response
           .put("canceled", true)

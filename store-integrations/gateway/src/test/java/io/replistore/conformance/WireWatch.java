@@ -123,7 +123,7 @@ final class WireWatch implements StreamObserver<WatchResponse> {
       byRevision
           .computeIfAbsent(
               event.getKv().getModRevision(), r -> JsonNodeFactory.instance.arrayNode())
-          .add(WireAnswers.event(event));
+          .add(WireResponses.event(event));
     }
     ArrayNode batches = JsonNodeFactory.instance.arrayNode();
     byRevision.forEach((rev, events) -> batches.addObject().put("rev", rev).set("events", events));

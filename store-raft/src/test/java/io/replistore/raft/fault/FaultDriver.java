@@ -280,8 +280,8 @@ public final class FaultDriver {
         .put("leader_changes", metrics.leaderChanges())
         .put("snapshots_made", metrics.snapshots().made())
         .put("snapshots_installed", metrics.snapshots().installed())
-        .put("rss", ProcessFigures.residentBytes())
-        .put("fds", ProcessFigures.openFiles());
+        .put("rss", ProcessResources.residentBytes())
+        .put("fds", ProcessResources.openFiles());
   }
 
   private ObjectNode hash(JsonNode request) {

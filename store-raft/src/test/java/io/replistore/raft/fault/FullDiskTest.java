@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A file system without space, on which all members are; space comes later. Where a test may mount
- * file systems; {@code -Dreplistore.full=true} fills that of three members, too.
+ * All members share a file system that fills up and is freed later. Requires permission to mount
+ * file systems; {@code -Dreplistore.full=true} also tests three members.
  */
 @Tag("slow")
 class FullDiskTest {
@@ -59,7 +59,7 @@ class FullDiskTest {
 
   @ParameterizedTest
   @MethodSource("sizes")
-  void fill_andFreeLater_nothingIsLostAndNobodyLiedTo(int size) throws IOException {
+  void fill_andFreeLater_losesNoAcknowledgedWrite(int size) throws IOException {
     try (LoopDisk disk = LoopDisk.create(directory);
         TestCluster cluster =
             TestCluster.open(
@@ -73,13 +73,13 @@ class FullDiskTest {
         write(cluster.members().get(i % size).store());
       }
       Path ballast = disk.fill();
-      // The last one of three has nobody any more to write with.
+      // The last of the three members has no quorum.
       await().atMost(TIMEOUT).until(() -> failures(cluster).size() > size / 2);
       assertThat(failures(cluster))
           .allMatch(failure -> failure instanceof StorageException)
           .allMatch(failure -> failure.getMessage().contains("No space left on device"));
       cluster.members().forEach(TestMember::stop);
-      disk.fill(); // what they have given back
+      disk.fill(); // the space that they have released
       assertThatThrownBy(cluster.members().get(0)::restart).isInstanceOf(StorageException.class);
 
       Files.delete(ballast);
@@ -96,9 +96,9 @@ class FullDiskTest {
     }
   }
 
-  /** The members are elsewhere, so they are well. */
+  /** The members are on another file system, so they stay healthy. */
   @Test
-  void backup_toFullDisk_leavesTheOneBefore() throws IOException {
+  void backup_toFullDisk_keepsThePreviousBackup() throws IOException {
     try (LoopDisk disk = LoopDisk.create(directory);
         TestCluster cluster = TestCluster.open(o -> o.patience(TIMEOUT))) {
       ReplicatedStore store = cluster.members().get(0).store();
@@ -121,7 +121,7 @@ class FullDiskTest {
     }
   }
 
-  /** Those of all members, after another write at each. */
+  /** The hashes of all members, after another write on each. */
   private List<StoreException> failures(TestCluster cluster) {
     cluster.members().forEach(member -> write(member.store()));
     return cluster.members().stream()
@@ -135,7 +135,7 @@ class FullDiskTest {
       store.kv().put(Bytes.utf8(key), VALUE);
       acknowledged.add(key);
     } catch (IndeterminateException e) {
-      // It may be there or not: both are right.
+      // Indeterminate: the write may or may not be applied.
     } catch (StoreException e) {
       rejected.add(key);
     }

@@ -29,13 +29,13 @@ final class ProcessEndpoint implements Endpoint {
   private final Incarnation incarnation;
   private final MemberProcess process;
   private final RequestLine requests = new RequestLine(new ObjectMapper());
-  private final AnswerLine responses;
+  private final ResponseParser responses;
   private final AtomicLong watches = new AtomicLong();
 
   ProcessEndpoint(Incarnation incarnation, MemberProcess process) {
     this.incarnation = incarnation;
     this.process = process;
-    this.responses = new AnswerLine(incarnation.member());
+    this.responses = new ResponseParser(incarnation.member());
   }
 
   @Override

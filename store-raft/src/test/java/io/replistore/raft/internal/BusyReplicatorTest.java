@@ -17,11 +17,13 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leader sends a member much of the log, and nobody else can send to it in the meantime. */
+/**
+ * The leader sends a follower a large part of the log, which blocks other senders to that follower.
+ */
 class BusyReplicatorTest {
   @TempDir Path root;
 
-  /** Runs {@code call} on {@code leader} while it sends to one of the others. */
+  /** Runs {@code call} on {@code leader} while it replicates to a follower. */
   private static <T> T whileSending(ChangingCluster cluster, RaftMember leader, Supplier<T> call) {
     ReplicatorGroup replicators = leader.node().get().node().replicatorGroup();
     ThreadId busy =
@@ -47,7 +49,7 @@ class BusyReplicatorTest {
   }
 
   @Test
-  void get_leaderIsSendingToAMember_doesNotHoldUpTheCaller() {
+  void get_leaderIsReplicatingToAMember_doesNotBlockTheCaller() {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       RaftMember leader = cluster.member(cluster.leader());
       leader.store().kv().put("k", "v");
@@ -60,7 +62,7 @@ class BusyReplicatorTest {
   }
 
   @Test
-  void transfer_leaderIsSendingToAMember_anotherOneIsToLead() {
+  void transfer_leaderIsReplicatingToAMember_choosesAnotherTarget() {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       RaftMember leader = cluster.member(cluster.leader());
       leader.store().kv().put("k", "v");

@@ -7,19 +7,19 @@ import io.replistore.raft.internal.snapshot.SnapshotCounts.Step;
 import java.util.Arrays;
 import java.util.List;
 
-/** Opens a member whose process dies when a snapshot has come to a step. */
+/** Opens a member whose process halts at a given snapshot step. */
 public final class DyingMember {
-  /** What it says before it dies. */
+  /** Printed before the process halts. */
   public static final String LAST_WORDS = "dies at ";
 
   private DyingMember() {}
 
-  /** The steps at which it can die. */
+  /** The crash points. */
   public static List<String> steps() {
     return Arrays.stream(Step.values()).map(Step::name).toList();
   }
 
-  /** Opens one that dies when it comes to {@code step} for the {@code time}-th time. */
+  /** Opens a member that halts when it reaches {@code step} for the {@code time}-th time. */
   public static ReplicatedStore open(RaftStoreConfig config, String step, int time) {
     Step last = Step.valueOf(step);
     return RaftMember.open(
@@ -27,7 +27,7 @@ public final class DyingMember {
         .store();
   }
 
-  /** Ends the process without any shutdown. */
+  /** Halts the process without running shutdown hooks. */
   public static void die(String step) {
     System.out.println(LAST_WORDS + step);
     System.out.flush();

@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clusters and members with the same names, in one JVM at the same time. */
+/** Clusters and members with identical names, running concurrently in one JVM. */
 class EqualNamesTest {
   @TempDir Path root;
 
-  /** As parallel tests do: one opens its store while another is in the middle of it. */
+  /** As in parallel tests: one store opens while another is still opening. */
   @Test
-  void open_whileAnotherOfTheSameNameIsOpened_bothWork() {
+  void open_concurrentlyWithTheSameName_bothWork() {
     AtomicReference<RaftMember> inner = new AtomicReference<>();
     MemberDisk disk = new MemoryDisk(root.resolve("outer"));
     MemberDisk interrupted =

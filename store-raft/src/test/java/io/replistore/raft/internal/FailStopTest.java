@@ -30,11 +30,11 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A thread of the Raft implementation has no memory for a moment. */
+/** A jraft thread gets a transient {@link OutOfMemoryError}. */
 class FailStopTest {
   @TempDir Path directory;
 
-  /** Whether the next thread that asks has memory. */
+  /** Controls whether the next allocation fails. */
   private final AtomicBoolean isExhausted = new AtomicBoolean();
 
   private void allocate(long index) {
@@ -59,9 +59,9 @@ class FailStopTest {
     return member;
   }
 
-  /** The entry was counted, but would never be written, and the node take no other one. */
+  /** The entry has an index but would never be written, and the node would accept no more. */
   @Test
-  void put_noMemoryToAppendIt_memberStops() {
+  void put_outOfMemoryWhileAppending_memberStops() {
     RaftMember member = open();
     member.node().get().progress().log().addLastLogIndexListener(this::allocate);
 
@@ -69,7 +69,7 @@ class FailStopTest {
   }
 
   @Test
-  void put_noMemoryToReportThatItIsApplied_memberStops() {
+  void put_outOfMemoryWhileReportingTheApply_memberStops() {
     RaftMember member = open();
     member.node().get().progress().applier().addLastAppliedLogIndexListener(this::allocate);
 
@@ -157,9 +157,9 @@ class FailStopTest {
     member.store().close();
   }
 
-  /** The thread would keep the lock of who sends to that member, and everybody wait for it. */
+  /** The thread would keep the replicator's lock and block all other threads. */
   @Test
-  void put_noMemoryToCountWhoHasIt_anotherMemberLeads() {
+  void put_outOfMemoryWhileCountingAcknowledgements_anotherMemberLeads() {
     try (ChangingCluster cluster = ChangingCluster.calm(directory, "a", "b", "c")) {
       String former = cluster.leader();
       NodeProgress progress = cluster.member(former).node().get().progress();
@@ -194,7 +194,10 @@ class FailStopTest {
     }
   }
 
-  /** Whether this thread writes the log. It counts the leader itself, and holds no such lock. */
+  /**
+   * Whether this is the log writer thread. It counts the leader's own acknowledgement and holds no
+   * replicator lock.
+   */
   private static boolean isWriter() {
     return Thread.currentThread().getName().contains("LogManager");
   }

@@ -32,23 +32,23 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disk of a follower stands still, and then says that it has not written the log. */
+/** A follower's disk stalls and then fails the log write. */
 class FailedLogTest {
   @TempDir Path root;
 
   /** Completes when the disk fails. */
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
 
-  /** Completes when it is asked to write what it is going to fail with. */
+  /** Completes when the write that will fail has started. */
   private final CompletableFuture<Void> writing = new CompletableFuture<>();
 
   private volatile boolean isHeld;
 
   private final List<Object> responses = new CopyOnWriteArrayList<>();
 
-  /** The leader hears nothing for a while, and sends its entries again. */
+  /** The leader gets no response and resends its entries. */
   @Test
-  void append_writeFailsAfterTheEntriesCameAgain_acknowledgesNeither() {
+  void append_writeFailsAfterEntriesWereResent_acknowledgesNeither() {
     RaftMember member = open();
     try {
       member.store().kv().put("k", "v");
@@ -70,7 +70,7 @@ class FailedLogTest {
 
   /** A vote waits until the log is written. */
   @Test
-  void vote_writeFailsMeanwhile_getsAResponseWithAnError() {
+  void vote_concurrentWriteFails_respondsWithAnError() {
     RaftMember member = open();
     try {
       member.store().kv().put("k", "v");
@@ -142,7 +142,7 @@ class FailedLogTest {
         });
   }
 
-  /** {@code target}, but of what it makes the parts of one type are replaced. */
+  /** A proxy for {@code target} that replaces its results of one type. */
   private static <T, P> T replaced(
       Class<T> type, T target, Class<P> part, UnaryOperator<P> replacement) {
     return Proxies.of(
@@ -182,7 +182,7 @@ class FailedLogTest {
             .get()
             .service()
             .handleAppendEntriesRequest(request, new RpcRequestClosure(new Requester()));
-    assertThat(response).as("an answer before anything is written").isNull();
+    assertThat(response).as("a response before anything is written").isNull();
   }
 
   private final class Requester implements RpcContext {

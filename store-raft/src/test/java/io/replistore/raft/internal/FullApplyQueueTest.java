@@ -17,14 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The apply thread has so much to do that its queue has no room left. It must not add to that queue
- * itself, as it would wait for itself for ever.
- */
+/** The apply queue is full. The apply thread must not enqueue to it, or it would deadlock. */
 class FullApplyQueueTest {
   private static final int TASKS_MAX = new RaftOptions().getDisruptorBufferSize();
 
-  /** More than a member writes by itself. */
+  /** More tasks than a member generates by itself. */
   private static final String VALUE = "v".repeat(64 << 10);
 
   @TempDir Path directory;
@@ -44,7 +41,7 @@ class FullApplyQueueTest {
         index -> counts);
   }
 
-  /** Fills the queue each time that the apply thread has applied something. */
+  /** Refills the queue after each apply. */
   private static final class Filler implements TimingListener {
     private final FSMCaller applier;
     private final Runnable whenFull;
@@ -64,7 +61,7 @@ class FullApplyQueueTest {
       }
     }
 
-    /** With news that it has heard before. */
+    /** Fills the queue with redundant commit notifications. */
     private void fill() {
       for (int i = 0; i <= TASKS_MAX; i++) {
         applier.onCommitted(0);
@@ -73,7 +70,7 @@ class FullApplyQueueTest {
   }
 
   @Test
-  void put_snapshotIsDue_isTakenWhenThereIsSpace() {
+  void put_snapshotIsDue_isTakenOnceTheQueueHasSpace() {
     SnapshotCounts counts = new SnapshotCounts(0);
     RaftMember member = open(counts);
     Filler filler = new Filler(member, () -> {});
@@ -83,7 +80,7 @@ class FullApplyQueueTest {
 
     await().until(() -> counts.read().made() == 1);
     filler.filling.join();
-    member.store().close(); // which would not return if the apply thread waited for itself
+    member.store().close(); // would hang if the apply thread deadlocked
   }
 
   @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which thread of a leader on a real network appends to its log. */
+/** Which thread appends to the leader's log, on a real network. */
 class InlineAppendTest {
   private static final String NETWORK = "replistore-a-network";
   private static final String LONG = "v".repeat(3 * InlineAppend.BYTES_MAX);
@@ -59,9 +59,9 @@ class InlineAppendTest {
     store.close();
   }
 
-  /** Not each of them, as timers take the lock of the node now and then. */
+  /** Not every put, because timers occasionally hold the node's lock. */
   @Test
-  void put_short_isAppendedByTheThreadOfTheNetwork() {
+  void put_small_isAppendedByTheNetworkThread() {
     await()
         .untilAsserted(
             () -> {
@@ -71,7 +71,7 @@ class InlineAppendTest {
   }
 
   @Test
-  void put_long_isLeftToTheThreadOfTheNode() {
+  void put_large_isAppendedByTheNodeThread() {
     store.kv().put("k", LONG);
 
     assertThat(appenders).last().asString().contains("NodeImpl");
@@ -79,14 +79,14 @@ class InlineAppendTest {
 
   /** A leader with a stalled disk keeps committing, and rejects writes once that queue is full. */
   @Test
-  void queueOfTheNode_isSmallerThanThoseThatOutlastAStall() {
+  void nodeQueue_isSmallerThanTheQueuesThatOutlastAStall() {
     assertThat(node.node().applyQueue().getBufferSize()).isEqualTo(1_024);
     assertThat(node.node().logManager().disruptor().getBufferSize()).isEqualTo(16_384);
     assertThat(node.node().fsmCaller().disruptor().getBufferSize()).isEqualTo(16_384);
   }
 
   @Test
-  void put_nodeIsLocked_waitsInItsQueueAndNotOnTheNetwork() {
+  void put_nodeIsLocked_isQueuedWithoutBlockingTheNetworkThread() {
     Lock lock = node.node().writeLock();
     RingBuffer<?> queue = node.node().applyQueue();
     CompletableFuture<PutResult> put;
@@ -104,7 +104,7 @@ class InlineAppendTest {
   }
 
   @Test
-  void put_shortOnesBehindLongOnes_doNotOvertake() {
+  void put_smallAfterLarge_keepsTheOrder() {
     List<CompletableFuture<PutResult>> puts =
         IntStream.range(0, 60)
             .mapToObj(i -> store.async().kv().put("k", i % 2 == 0 ? LONG : "v"))
@@ -113,9 +113,9 @@ class InlineAppendTest {
     assertThat(puts.stream().map(put -> put.join().revision().value()).toList()).isSorted();
   }
 
-  /** The entry was counted, but would never be written. */
+  /** The entry has an index but would never be written. */
   @Test
-  void put_noMemoryToAppendIt_memberStops() {
+  void put_outOfMemoryWhileAppending_memberStops() {
     node.progress()
         .log()
         .addLastLogIndexListener(

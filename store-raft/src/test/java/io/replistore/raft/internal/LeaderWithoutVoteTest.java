@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leader removes itself, because nobody could take over before. */
+/** The leader removes itself because no leadership transfer was possible. */
 class LeaderWithoutVoteTest {
   @TempDir Path root;
 
@@ -35,7 +35,7 @@ class LeaderWithoutVoteTest {
     return response.join();
   }
 
-  /** The other one, which votes alone from now on, may have elected itself. */
+  /** The other member is now the sole voter and may have elected itself. */
   @Test
   void read_leaderIsPartitionedWhileItIsRemoved_isRejected() {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b")) {

@@ -8,7 +8,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.AbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** A logger at level info that keeps its lines. */
+/** An INFO logger that records its lines. */
 public final class LogLines extends AbstractLogger {
   private static final long serialVersionUID = 1L;
 

@@ -22,9 +22,11 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Opening gives back what it took, whichever step fails, and with whatever. */
+/** A failed open releases all resources, whichever step fails and whatever it throws. */
 class OpenFailureTest {
-  /** What opening asks the disk and the network for. Each answer of these types is watched too. */
+  /**
+   * The disk and network interfaces that open calls. Results of these types are intercepted too.
+   */
   private static final List<Class<?>> PARTS =
       List.of(
           MemberDisk.class,
@@ -37,13 +39,13 @@ class OpenFailureTest {
 
   @TempDir Path directory;
 
-  /** How many calls are still answered. */
+  /** The number of calls left before the failure. */
   private int callsLeft;
 
   private final Thread opener = Thread.currentThread();
 
   @Test
-  void open_eachStepFailsWithAnError_givesEverythingBack() {
+  void open_eachStepFailsWithAnError_releasesResources() {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     int steps = 0;
     while (!opens(steps)) {
@@ -56,7 +58,7 @@ class OpenFailureTest {
     assertThat(steps).isGreaterThan(10);
   }
 
-  /** Opens a member that gets no answer after {@code calls}; returns whether it needs no more. */
+  /** Opens a member whose calls fail after the first {@code calls}; returns whether it opened. */
   private boolean opens(int calls) {
     callsLeft = calls;
     MemberDisk disk = watched(MemberDisk.class, new MemoryDisk(directory));

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The gate, and the timers behind it. */
+/** The pause gate and the timers that it controls. */
 class PauseGateTest {
   private final PauseGate gate = new PauseGate();
   private final CountDownLatch passed = new CountDownLatch(1);
@@ -51,7 +51,7 @@ class PauseGateTest {
   }
 
   @Test
-  void pass_shut_waitsUntilItOpens() throws InterruptedException {
+  void pass_closed_waitsUntilItOpens() throws InterruptedException {
     gate.shut();
     gate.shut();
     Thread thread = passer();
@@ -64,7 +64,7 @@ class PauseGateTest {
   }
 
   @Test
-  void pass_shutAndInterrupted_waitsOnAndKeepsTheFlag() throws InterruptedException {
+  void pass_closedAndInterrupted_keepsWaitingAndKeepsTheFlag() throws InterruptedException {
     gate.shut();
     Thread thread = passer();
     thread.interrupt();
@@ -77,7 +77,7 @@ class PauseGateTest {
   }
 
   @Test
-  void end_shut_opensForGood() throws InterruptedException {
+  void end_closed_opensPermanently() throws InterruptedException {
     gate.shut();
     passer();
 
@@ -90,7 +90,7 @@ class PauseGateTest {
   }
 
   @Test
-  void timers_gateIsShut_actWhenItOpens() throws InterruptedException {
+  void timers_gateIsClosed_fireWhenItOpens() throws InterruptedException {
     try (RaftTimers timers = new RaftTimers("timer-test-", gate, new NoHeartbeats())) {
       gate.shut();
       CountDownLatch acted = new CountDownLatch(2);
@@ -105,7 +105,7 @@ class PauseGateTest {
   }
 
   @Test
-  void timers_cancelledOrClosed_doNotAct() {
+  void timers_cancelledOrClosed_doNotFire() {
     CountDownLatch acted = new CountDownLatch(1);
     try (RaftTimers timers = new RaftTimers("timer-test-", gate, new NoHeartbeats())) {
       assertThat(timers.newTimeout(timeout -> acted.countDown(), 1, TimeUnit.HOURS).cancel())
@@ -117,7 +117,7 @@ class PauseGateTest {
   }
 
   @Test
-  void ticker_gateIsShut_timeContinuesButTasksWait() throws InterruptedException {
+  void ticker_gateIsClosed_timeAdvancesButTasksWait() throws InterruptedException {
     try (SystemTicker clock = new SystemTicker("ticker-test");
         ScopedTicker ticker = new ScopedTicker(clock, gate::pass)) {
       gate.shut();

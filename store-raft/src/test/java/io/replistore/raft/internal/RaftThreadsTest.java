@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class RaftThreadsTest {
   @Test
-  void rejecting_noThreadCanBeMade_rejectsTheTaskAndNeverRunsIt() {
+  void rejecting_threadCreationFails_rejectsTheTaskAndNeverRunsIt() {
     AtomicInteger runs = new AtomicInteger();
     StarvedPool pool = new StarvedPool();
 
@@ -28,9 +28,9 @@ class RaftThreadsTest {
     pool.shutdownNow();
   }
 
-  /** As for all requests of other members: otherwise the connection would be lost. */
+  /** As for all peer requests: otherwise the connection would be lost. */
   @Test
-  void urgent_cannotTakeMore_rejectsTheRequest() {
+  void urgent_saturated_rejectsTheRequest() {
     RaftThreads threads =
         new RaftThreads("test-", new ScopedTicker(new ManualTicker(), () -> {}), new PauseGate());
     CompletableFuture<Void> end = new CompletableFuture<>();
@@ -47,7 +47,7 @@ class RaftThreadsTest {
     threads.close();
   }
 
-  /** Keeps a task for which the system has no thread. */
+  /** Keeps a task for which no thread could be created. */
   private static final class StarvedPool extends ThreadPoolExecutor {
     StarvedPool() {
       super(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());

@@ -2,11 +2,11 @@ package io.replistore.raft.internal;
 
 import io.replistore.raft.RaftStoreConfig;
 
-/** Opens members as applications do, for tests that ask more of them than applications can. */
+/** Opens production members for tests that need access to internals. */
 public final class RealMembers {
   private RealMembers() {}
 
-  /** Opens a member on the disk and the network of this machine. */
+  /** Opens a member on the real disk and network. */
   public static RaftMember open(RaftStoreConfig config) {
     return RaftMember.open(config, MemberEnvironment.real(config));
   }

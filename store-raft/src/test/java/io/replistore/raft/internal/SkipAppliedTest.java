@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that starts does not read again what its data already holds. */
+/** A starting member does not reread log entries that its state already contains. */
 class SkipAppliedTest {
   private static final int WRITES = 100;
 
   @TempDir Path directory;
 
   @Test
-  void open_dataHoldsTheLog_readsHardlyAnyOfIt() {
+  void open_stateContainsTheLog_readsFewEntries() {
     AtomicInteger reads = new AtomicInteger();
     MemberDisk disk = countingReads(new MemoryDisk(directory), reads);
     openAndWrite(disk);
@@ -107,7 +107,7 @@ class SkipAppliedTest {
 
   /** As after a crash in which the log lost entries that only the others had synced. */
   @Test
-  void open_logLacksWhatWasApplied_getsItFromTheOthers() throws IOException {
+  void open_logLacksAppliedEntries_fetchesThemFromPeers() throws IOException {
     try (TestCluster cluster =
         TestCluster.open(o -> o.directory(directory).patience(Duration.ofMinutes(1)))) {
       write(cluster);
@@ -156,16 +156,16 @@ class SkipAppliedTest {
     assertThat(partsWith(null).skipApplied(7, 2)).isZero();
   }
 
-  /** What was applied has replaced it, but this was not written to the log before a crash. */
+  /** The applied entry replaced it, but a crash prevented the log write. */
   @Test
-  void skipApplied_logHasAnotherEntryThere_skipsNothing() {
+  void skipApplied_logHasAConflictingEntry_skipsNothing() {
     LogEntry other = new LogEntry(EntryType.ENTRY_TYPE_DATA);
     other.setId(new LogId(7, 1));
 
     assertThat(partsWith(other).skipApplied(7, 2)).isZero();
   }
 
-  /** A node that would fail if it were told to go on elsewhere. */
+  /** A node that fails if it is made to skip entries. */
   private static NodeProgress partsWith(@Nullable LogEntry entry) {
     LogManager log = Proxies.of(LogManager.class, null, (method, args) -> entry);
     return new NodeProgress(new BallotBox(), new FSMCallerImpl(), log, new ReplicatorGroupImpl());

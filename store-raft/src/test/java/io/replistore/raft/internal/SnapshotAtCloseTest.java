@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application that always ends just when a snapshot is being taken. */
+/** An application that always closes while a snapshot is being taken. */
 class SnapshotAtCloseTest {
   private static final int SNAPSHOT_BYTES = 1 << 20;
   private static final int VALUE_BYTES = 64 << 10;
@@ -32,10 +32,10 @@ class SnapshotAtCloseTest {
 
   @TempDir Path directory;
 
-  /** The Raft implementation forgets to cut the log then. */
+  /** jraft does not truncate the log in this case. */
   @Test
   @Tag("slow")
-  void open_eachSnapshotEndedWhileClosing_logIsCut() throws Exception {
+  void open_eachSnapshotFinishedDuringClose_truncatesTheLog() throws Exception {
     for (int i = 0; i < ROUNDS; i++) {
       assertThat(closeWithinSnapshot(Step.LISTED).read().made()).isEqualTo(1);
     }
@@ -50,9 +50,9 @@ class SnapshotAtCloseTest {
     }
   }
 
-  /** It would take long to read all the data once more. */
+  /** Reading all data again would delay the close. */
   @Test
-  void close_filesOfSnapshotAreNotReadYet_givesItUp() throws Exception {
+  void close_snapshotFilesAreNotReadYet_abortsTheSnapshot() throws Exception {
     SnapshotCounts counts = closeWithinSnapshot(Step.FLUSHED);
 
     try (Stream<Path> snapshots = Files.list(directory.resolve("snapshot"))) {
@@ -69,7 +69,7 @@ class SnapshotAtCloseTest {
       for (int i = 0; i <= SNAPSHOT_BYTES / VALUE_BYTES; i++) {
         byte[] value = new byte[VALUE_BYTES];
         random.nextBytes(value);
-        // Nobody waits for it: the apply thread may be held up by then.
+        // Do not wait for it: the apply thread may already be blocked.
         var unused = member.store().async().kv().put(Bytes.utf8("k"), Bytes.of(value), o -> o);
       }
       counts.saved.await();
@@ -98,7 +98,7 @@ class SnapshotAtCloseTest {
         index -> counts);
   }
 
-  /** Goes on after the last step of a snapshot only when the node is being closed. */
+  /** Blocks after the last snapshot step until the node is closing. */
   private static final class EndingWithTheNode extends SnapshotCounts {
     private final AtomicReference<NodeImpl> node = new AtomicReference<>();
     private final CountDownLatch saved = new CountDownLatch(1);

@@ -21,7 +21,7 @@ public final class Coexistence {
 
   /** Runs the whole life cycle of our cluster while the host's Raft group is running. */
   private static void theirsFirst(Path root) throws Exception {
-    try (Theirs theirs = new Theirs(root.resolve("theirs"), Members.CLUSTER);
+    try (HostRaftGroup theirs = new HostRaftGroup(root.resolve("theirs"), Members.CLUSTER);
         TheirCalls calls = new TheirCalls()) {
       String handler = Host.signalHandler();
       Object statics = Statics.theirs();
@@ -52,7 +52,7 @@ public final class Coexistence {
       members.get(leader).kv().put("k0", "v0");
       long term = members.get(leader).status().term().value();
 
-      try (Theirs theirs = new Theirs(root.resolve("theirs"), Members.CLUSTER);
+      try (HostRaftGroup theirs = new HostRaftGroup(root.resolve("theirs"), Members.CLUSTER);
           TheirCalls calls = new TheirCalls()) {
         members.get("b").kv().put("k1", "v1");
         theirs.requireAlive();

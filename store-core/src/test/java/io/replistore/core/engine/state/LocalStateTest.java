@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How the state of a member begins to serve, and ends. */
+/** Startup and shutdown of a member's state. */
 class LocalStateTest {
   private static final Op.Put PUT =
       new Op.Put(Bytes.utf8("a"), Bytes.utf8("1"), PutOptions.DEFAULT);
@@ -64,7 +64,7 @@ class LocalStateTest {
   }
 
   @Test
-  void check_hostBlocks_holdsRequestsBack() throws InterruptedException {
+  void check_hostBlocks_delaysRequests() throws InterruptedException {
     CountDownLatch arrived = new CountDownLatch(1);
     CountDownLatch open = new CountDownLatch(1);
     Runnable gate =

@@ -47,7 +47,7 @@ class QuotaTest {
     }
 
     @Test
-    void alarm_withALargerQuota_endsWithTheNextPut() {
+    void alarm_withALargerQuota_clearsOnTheNextPut() {
       fill();
       reopen(2 * QUOTA);
       assertThat(store.status().alarms()).containsExactly(Alarm.NO_SPACE);
@@ -56,7 +56,7 @@ class QuotaTest {
     }
 
     @Test
-    void alarm_withAQuotaThatIsHardlyLarger_stays() {
+    void alarm_withASlightlyLargerQuota_stays() {
       fill();
       reopen(QUOTA + QUOTA / 10);
       assertThatThrownBy(() -> put("x")).isInstanceOf(NoSpaceException.class);
@@ -64,7 +64,7 @@ class QuotaTest {
     }
 
     @Test
-    void alarm_withoutAQuota_endsWithTheNextPut() {
+    void alarm_withoutAQuota_clearsOnTheNextPut() {
       fill();
       reopen(0);
       put("x");

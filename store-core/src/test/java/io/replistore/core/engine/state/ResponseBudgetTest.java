@@ -29,7 +29,7 @@ class ResponseBudgetTest {
   }
 
   @Test
-  void give_othersTakeTheSpace_isRejectedUntilTheyHaveTheirResponses() {
+  void give_budgetIsInUse_isRejectedUntilOtherResponsesAreDelivered() {
     read(
         8,
         () -> {
@@ -43,7 +43,7 @@ class ResponseBudgetTest {
   }
 
   @Test
-  void give_responseIsUsed_keepsItsSpace() {
+  void give_responseIsInUse_keepsItsReservation() {
     space.give(
         meter -> {
           meter.add(0, 8 * STEP);
@@ -54,12 +54,12 @@ class ResponseBudgetTest {
   }
 
   @Test
-  void give_moreThanAllTheSpace_isTooLarge() {
+  void give_moreThanTheWholeBudget_isTooLarge() {
     assertThatThrownBy(() -> read(11)).isInstanceOf(AnswerTooLargeException.class);
   }
 
   @Test
-  void give_oneEntry_isAllowedHoweverLarge() {
+  void give_singleEntry_isAllowedAtAnySize() {
     int bytes = 50 * STEP;
     space.give(
         meter -> {

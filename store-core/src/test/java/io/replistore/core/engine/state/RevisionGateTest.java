@@ -19,7 +19,7 @@ class RevisionGateTest {
   private final RevisionGate gate = new RevisionGate(1, ticker, 10);
 
   @Test
-  void waiters_forOneRevision_areNotifiedApart() {
+  void waiters_forOneRevision_timeOutIndependently() {
     List<CompletableFuture<Void>> shortly = new ArrayList<>();
     List<CompletableFuture<Void>> longer = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -38,7 +38,7 @@ class RevisionGateTest {
   }
 
   @Test
-  void reached_letsThroughWhatIsNotAbove() {
+  void reached_releasesWaitersUpToThatRevision() {
     CompletableFuture<Void> five = gate.await(5, LONG);
     CompletableFuture<Void> three = gate.await(3, LONG);
     CompletableFuture<Void> four = gate.await(4, LONG);

@@ -52,7 +52,7 @@ class RaftStateMachineTest {
           failures::add);
   private final JRaftPort port = new JRaftPort(Runnable::run, Runnable::run, 1);
 
-  /** Remembers what it was given. */
+  /** Records its input. */
   private static final class FakeMachine implements StateMachine {
     final List<List<LogEntry>> batches = new ArrayList<>();
     Predicate<LogEntry> breaksAt = entry -> false;
@@ -101,7 +101,7 @@ class RaftStateMachineTest {
         new Outcome.Acknowledged(new Header(SELF, Revision.of(revision), new Term(1))));
   }
 
-  /** Entries as the Raft implementation hands them out. */
+  /** Entries as jraft delivers them. */
   private static final class FakeIterator implements Iterator {
     private final long first;
     private final List<byte[]> entries;
@@ -220,9 +220,9 @@ class RaftStateMachineTest {
     assertThat(second.received).containsExactly("applied 6");
   }
 
-  /** Its caller would otherwise be told that a change was made which is in no log. */
+  /** Otherwise the caller would see success for a write that is in no log. */
   @Test
-  void onApply_nodeHasLostAProposal_reportsNobodyTheOutcomeOfAnother() {
+  void onApply_nodeHasLostAProposal_deliversNoMismatchedOutcome() {
     Listener lost = new Listener();
     Listener next = new Listener();
     List<byte[]> entries = commands(3);
@@ -238,7 +238,7 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void onApply_severalCommandsInOneEntry_haveItsIndexAndEachItsOutcome() {
+  void onApply_severalCommandsInOneEntry_shareItsIndexAndHaveOwnOutcomes() {
     Listener listener = new Listener();
     byte[] both = CommandCodec.join(List.of(withOrigin(1), withOrigin(2)));
     List<byte[]> entries = List.of(both, commands(1).get(0), both);
@@ -259,7 +259,7 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void onApply_afterARestart_passesOverWhatIsApplied() {
+  void onApply_afterARestart_skipsAppliedEntries() {
     machine.applied = 6;
     adapter.onApply(new FakeIterator(5, commands(4), List.of()));
 
@@ -286,7 +286,7 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void onApply_veryMany_areSeveralBatchesEachCommitted() {
+  void onApply_manyEntries_areCommittedInSeveralBatches() {
     FakeIterator iterator = new FakeIterator(1, commands(2_500), List.of());
     adapter.onApply(iterator);
 
@@ -318,7 +318,7 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void onError_ofTheLog_isAFailureOfTheStorage() {
+  void onError_ofTheLog_isAStorageFailure() {
     adapter.onError(new RaftException(ErrorType.ERROR_TYPE_LOG));
     adapter.onError(new RaftException(ErrorType.ERROR_TYPE_STATE_MACHINE));
 
@@ -327,7 +327,7 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void onError_forWantOfMemory_reportsIt() {
+  void onError_outOfMemory_isReported() {
     RaftException error =
         new RaftException(ErrorType.ERROR_TYPE_LOG, RaftError.EIO, "Fail to append log entries");
     error.initCause(new OutOfMemoryError("Java heap space"));
@@ -340,7 +340,7 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void onApply_entryThatCannotBeRead_stops() {
+  void onApply_unreadableEntry_stops() {
     List<byte[]> entries = new ArrayList<>(commands(2));
     entries.add(new byte[] {1, 2, 3});
     FakeIterator iterator = new FakeIterator(5, entries, List.of());

@@ -138,7 +138,7 @@ class BootstrapTest {
   }
 
   @Test
-  void onSilence_nobodyAnswers_neverFounds() {
+  void onSilence_noPeerResponds_neverBootstraps() {
     Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
     miss(bootstrap, B);
     miss(bootstrap, C);
@@ -147,7 +147,7 @@ class BootstrapTest {
   }
 
   @Test
-  void reason_mayNotFound_namesTheOptionWhenAllFoundersAreNew() {
+  void reason_bootstrapIsDisabled_namesTheOptionWhenAllFoundersAreNew() {
     Bootstrap bootstrap = bootstrap(Rule.NEVER, 0);
     bootstrap.onHeader(B, NEW, Optional.empty());
     assertThat(bootstrap.reason()).get().asString().contains("[c]").doesNotContain("neverFounds");
@@ -283,15 +283,15 @@ class BootstrapTest {
   }
 
   @Test
-  void onOlderRelease_beginsAsThatExpects() {
+  void onOlderRelease_startsAsTheFirstIncarnation() {
     Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
     bootstrap.onOlderRelease(B);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
-  /** They know it from before it lost its disk; alone, it would be a quorum. */
+  /** Its peers know it from before its disk loss; alone, it would be a quorum. */
   @Test
-  void onOlderRelease_loneFounder_joinsThem() {
+  void onOlderRelease_soleFounder_joinsThePeers() {
     Members members = new Members("test", A, Map.of(A, "h:1"));
     bootstrap(members, Rule.ALONE, 0).onOlderRelease(B);
     assertThat(decisions).containsExactly(Incarnation.FIRST);

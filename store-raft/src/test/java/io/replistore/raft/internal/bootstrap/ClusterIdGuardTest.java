@@ -101,7 +101,7 @@ class ClusterIdGuardTest {
   }
 
   @Test
-  void certain_receivesItsOwnBootstrapOnly_alsoWhenOpenedAgain() {
+  void certain_admitsOnlyItsOwnClusterId_alsoAfterReopening() {
     open(true).onCommitted(NEW);
 
     ClusterIdGuard guard = open(true);
@@ -115,7 +115,7 @@ class ClusterIdGuardTest {
   }
 
   @Test
-  void empty_takesTheBootstrapOfWhoSendsEntries_beforeTheyAreStored() {
+  void empty_adoptsTheSendersClusterId_beforeStoringEntries() {
     ClusterIdGuard guard = open(true);
     long offered = guard.own().id();
     assertThat(ClusterId.isOfNewCluster(offered)).isTrue();
@@ -140,7 +140,7 @@ class ClusterIdGuardTest {
   }
 
   @Test
-  void entriesOfAFirstLeaderThatWasLost_yieldToOthers_butAreNeverTakenForEqual() {
+  void entriesOfALostFirstLeader_areOverwritten_butNeverMatched() {
     ClusterIdGuard guard = open(true);
     long lost = guard.own().id();
     terms.addAll(List.of(1L, 1L));
@@ -168,9 +168,9 @@ class ClusterIdGuardTest {
     assertThat(guard.offer()).isEqualTo(UPGRADED);
   }
 
-  /** Members of different releases read these bytes: a change here is a change of the protocol. */
+  /** Members of different releases read these bytes: changing them changes the protocol. */
   @Test
-  void encode_givesTheBytesOfTheProtocol() {
+  void encode_matchesTheProtocolBytes() {
     byte[] plain = vote().toByteArray();
     assertThat(HexFormat.of().formatHex(ClusterIdTag.encode(vote(), NEW)))
         .isEqualTo(HexFormat.of().formatHex(plain) + "c13e" + "0100000000000e7c");
@@ -186,7 +186,7 @@ class ClusterIdGuardTest {
   }
 
   @Test
-  void isOutsider_dependsOnDataThatCannotBelongTogether() {
+  void isOutsider_dependsOnIncompatibleData() {
     MessageHeader bootstrapped = new MessageHeader(new ClusterId(NEW, true), true, 1, 0);
     MessageHeader upgraded = new MessageHeader(new ClusterId(UPGRADED, true), true, 1, 0);
     MessageHeader older = new MessageHeader(ClusterId.NONE, true, 1, 0);

@@ -22,9 +22,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three founders in random worlds, in which messages, crashes and lost disks come in any order: a
- * second cluster is never founded while a disk has the data of the first. Elections are simplified,
- * {@link Bootstrap} is the real one.
+ * Three initial members under random orders of messages, crashes and disk losses: a second cluster
+ * is never bootstrapped while a disk has the data of the first. Elections are simplified; {@link
+ * Bootstrap} is the real class.
  */
 class ClusterIdModelTest {
   private static final int WORLDS = Integer.getInteger("replistore.worlds", 5_000);
@@ -32,7 +32,7 @@ class ClusterIdModelTest {
   private static final List<MemberId> NAMES =
       List.of(MemberId.of("a"), MemberId.of("b"), MemberId.of("c"));
 
-  /** A member; what comes first is on its disk. */
+  /** A member; the first fields are persistent. */
   private static final class Node {
     final MemberId id;
     int incarnation;
@@ -102,7 +102,7 @@ class ClusterIdModelTest {
     void crash() {
       up = false;
       if (entries == 0 && incarnation == Incarnation.FIRST) {
-        incarnation = 0; // it may not have taken part in anything
+        incarnation = 0; // it may never have participated
       }
     }
 
@@ -197,7 +197,7 @@ class ClusterIdModelTest {
   }
 
   @Test
-  void bootstrap_anyOrderOfEvents_neverBesideTheDataOfAnother() {
+  void bootstrap_anyOrderOfEvents_neverWhileAnotherClustersDataExists() {
     int worldsWithOne = 0;
     int worldsWithMore = 0;
     for (int seed = 0; seed < WORLDS; seed++) {
@@ -212,7 +212,7 @@ class ClusterIdModelTest {
       worldsWithOne += bootstrapped.isEmpty() ? 0 : 1;
       worldsWithMore += bootstrapped.size() > 1 ? 1 : 0;
     }
-    assertThat(worldsWithOne).as("clusters are founded at all").isGreaterThan(WORLDS / 2);
-    assertThat(worldsWithMore).as("when all disks are lost, anew").isPositive();
+    assertThat(worldsWithOne).as("some clusters are bootstrapped").isGreaterThan(WORLDS / 2);
+    assertThat(worldsWithMore).as("bootstrapped again after all disks are lost").isPositive();
   }
 }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What member a, which leads, knows of the others. */
+/** What the leader, a, knows about its peers. */
 class KnownPeersTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
@@ -38,7 +38,7 @@ class KnownPeersTest {
   private final KnownPeers peers =
       new KnownPeers(members, () -> guard.header(members), Optional::empty, ticker);
 
-  /** The table of a cluster that an older release has founded. */
+  /** The member table of a cluster bootstrapped by an older release. */
   private final MemberTable table =
       MemberTable.EMPTY.begin(
           1,
@@ -61,7 +61,7 @@ class KnownPeersTest {
     assertThat(peers.mayVoteForEmpty(B)).as("c may have data by now").isFalse();
   }
 
-  /** It could not read the command that brings the id, and would stop. */
+  /** It could not decode the command that sets the ID, and would stop. */
   @Test
   void allAcceptClusterId_memberOfAnOlderReleaseQueries_waitsForItsUpgrade() {
     peers.onHeader(B, UPGRADED, Optional.empty());
@@ -74,9 +74,9 @@ class KnownPeersTest {
     assertThat(peers.allAcceptClusterId(table)).isTrue();
   }
 
-  /** Meanwhile a member may have gone back to the older release, which only its leader knows. */
+  /** A member may have been downgraded meanwhile, which only its leader knows. */
   @Test
-  void allAcceptClusterId_respondsFromBeforeItLed_queriesAgain() {
+  void allAcceptClusterId_responsesPredateItsLeadership_queriesAgain() {
     peers.onHeader(B, UPGRADED, Optional.empty());
     peers.onHeader(C, UPGRADED, Optional.empty());
     ticker.advance(Duration.ofMillis(1));
@@ -89,7 +89,7 @@ class KnownPeersTest {
     assertThat(peers.allAcceptClusterId(table)).isTrue();
   }
 
-  /** It does not say that it has entries, but votes. */
+  /** It does not report whether it has entries, but it votes. */
   @Test
   void withData_memberOfAnOlderRelease_canElectALeader() {
     peers.onOlderRelease(B);

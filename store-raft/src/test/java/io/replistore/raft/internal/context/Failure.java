@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** What a future has failed with. */
+/** Extracts the exception of a failed future. */
 public final class Failure {
   private Failure() {}
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Other members whose answers the test gives. */
+/** Peers whose responses the test controls. */
 public final class FakeCalls implements PeerCalls {
   public record Call(
       MemberId target,
@@ -39,8 +39,8 @@ public final class FakeCalls implements PeerCalls {
   public final Set<MemberId> notRunning = new HashSet<>();
   public final Set<MemberId> behindProxy = new HashSet<>();
 
-  /** Calls to these fail at once, without being sent. */
-  public final Set<MemberId> refusing = new HashSet<>();
+  /** Calls to these members fail immediately without being sent. */
+  public final Set<MemberId> unreachable = new HashSet<>();
 
   @Override
   public boolean closesConnections(MemberId member) {
@@ -58,7 +58,7 @@ public final class FakeCalls implements PeerCalls {
     MemberId target = to.id();
     Call call = new Call(target, kind, payload, timeout, new CompletableFuture<>());
     calls.add(call);
-    if (refusing.contains(target)) {
+    if (unreachable.contains(target)) {
       call.response().completeExceptionally(new NotSentException(new IOException("refused")));
     }
     return call.response();

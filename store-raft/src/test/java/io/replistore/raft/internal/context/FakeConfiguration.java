@@ -10,13 +10,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** A configuration without a log: changes are committed at once, unless a test says otherwise. */
+/**
+ * A configuration without a log: changes commit immediately unless a test overrides the outcome.
+ */
 public final class FakeConfiguration implements LogConfiguration {
   public final Set<Incarnation> voters = new TreeSet<>();
   public final Set<Incarnation> learners = new TreeSet<>();
   public final List<String> changes = new ArrayList<>();
 
-  /** What comes of the next changes; when there is no more, they are committed. */
+  /** The outcomes of the next changes; once it is empty, changes commit. */
   public final Deque<Result> results = new ArrayDeque<>();
 
   @Override

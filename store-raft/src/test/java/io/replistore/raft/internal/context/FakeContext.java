@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** What the parts of a member work with, made of what a test can see and move. */
+/** A member context built from fakes that a test can inspect and control. */
 public final class FakeContext {
   public static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -20,7 +20,7 @@ public final class FakeContext {
   public final LeaderTracker leadership;
   public final ManualTicker ticker;
 
-  /** What this member has applied; tests open it further. */
+  /** The applied revision, which tests advance. */
   public final RevisionGate gate;
 
   public FakeContext(Members members, LeaderTracker leadership, ManualTicker ticker) {
@@ -30,7 +30,7 @@ public final class FakeContext {
     this.gate = new RevisionGate(REVISION, ticker, 1);
   }
 
-  /** A member of which nothing else is known. */
+  /** A context with default settings. */
   public FakeContext(Members members) {
     this(members, new LeaderTracker(members.self()), new ManualTicker());
   }
@@ -43,7 +43,7 @@ public final class FakeContext {
     return new ReadYourWrites(members.self(), gate, ticker);
   }
 
-  /** With other options than the defaults. */
+  /** A context with custom options. */
   public MemberContext with(UnaryOperator<RaftStoreConfig.Builder> options) {
     RaftStoreConfig.Builder config =
         RaftStoreConfig.builder()

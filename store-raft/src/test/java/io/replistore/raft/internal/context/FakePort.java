@@ -5,9 +5,9 @@ import io.replistore.core.command.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A Raft node whose answers the test gives. */
+/** A Raft node whose responses the test controls. */
 public final class FakePort implements RaftPort {
-  @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Proposed(byte[] command, long term, EntryListener listener) {
     public void applied(Outcome... outcomes) {
       listener.onApplied(List.of(outcomes));
@@ -23,7 +23,7 @@ public final class FakePort implements RaftPort {
     proposals.add(new Proposed(entry, term, listener));
   }
 
-  /** An entry of which it does not matter what is in it. */
+  /** Proposes an entry with arbitrary content. */
   public void proposeSomething() {
     propose(new byte[0], 1, null);
   }
@@ -38,10 +38,10 @@ public final class FakePort implements RaftPort {
     confirmations.add(listener);
   }
 
-  /** Those that were told what is committed. */
+  /** The members that were sent the commit index. */
   public final List<MemberId> reported = new ArrayList<>();
 
-  /** Those that have not acknowledged the newest entry. */
+  /** The members that have not acknowledged the newest entry. */
   public final List<MemberId> behind = new ArrayList<>();
 
   @Override

@@ -15,7 +15,7 @@ class LeaderTrackerTest {
   private final LeaderTracker leadership = new LeaderTracker(A);
 
   @Test
-  void changeFrom_viewThatIsOver_isThereAtOnce() {
+  void changeFrom_outdatedView_completesImmediately() {
     View before = leadership.view();
     leadership.follow(MemberId.of("b"), 1);
 
@@ -24,7 +24,7 @@ class LeaderTrackerTest {
   }
 
   @Test
-  void changeFrom_presentView_comesWithTheNextOne() {
+  void changeFrom_currentView_completesOnTheNextChange() {
     CompletableFuture<View> change = leadership.changeFrom(leadership.view());
     CompletableFuture<View> cancelled = leadership.changeFrom(leadership.view());
     cancelled.cancel(false);
@@ -34,9 +34,9 @@ class LeaderTrackerTest {
     assertThat(change).isCompletedWithValue(new View(A, 2, true));
   }
 
-  /** Whoever hears of a change and asks at once must not wait for the next one. */
+  /** A listener that calls from its notification must not wait for the next change. */
   @Test
-  void changeFrom_whileListenersAreNotified_knowsTheNewView() {
+  void changeFrom_whileListenersAreNotified_seesTheNewView() {
     View before = leadership.view();
     List<Boolean> known = new ArrayList<>();
     Runnable unused =

@@ -24,7 +24,7 @@ class MemberAddressesTest {
           id -> id.equals(A) ? Optional.of(List.of("table:1", "config:1")) : Optional.empty());
 
   @Test
-  void next_noMember_isNone() {
+  void next_unknownMember_isEmpty() {
     assertThat(addresses.next(OUTSIDER)).isEmpty();
   }
 
@@ -49,7 +49,7 @@ class MemberAddressesTest {
   }
 
   @Test
-  void next_memberHasReportedWhereItIs_triesThereFirst() {
+  void next_memberHasReportedItsAddress_triesItFirst() {
     addresses.onMissed(A);
     addresses.onAnnounced(A, "new:1");
     assertThat(addresses.next(A)).contains("new:1");
@@ -57,12 +57,12 @@ class MemberAddressesTest {
     addresses.onMissed(A);
     addresses.onAnnounced(A, "new:1");
     assertThat(addresses.next(A))
-        .as("it says so again, though nobody is there")
+        .as("it reports the unreachable address again")
         .contains("table:1");
   }
 
   @Test
-  void next_reachedElsewhere_staysThere() {
+  void next_reachedAtAnotherAddress_keepsUsingIt() {
     addresses.onMissed(A);
     addresses.onReached(A, "config:1");
 
@@ -70,20 +70,20 @@ class MemberAddressesTest {
   }
 
   @Test
-  void moved_onlyThoseThatResponseSomewhereElse() {
+  void moved_listsOnlyMembersReachedAtAnotherAddress() {
     assertThat(addresses.moved(List.of(A))).isEmpty();
     addresses.onAnnounced(A, "new:1");
-    assertThat(addresses.moved(List.of(A))).as("only heard of").isEmpty();
+    assertThat(addresses.moved(List.of(A))).as("reported but not reached").isEmpty();
     addresses.onReached(A, "new:1");
     assertThat(addresses.moved(List.of(A))).containsExactly(Map.entry(A, "new:1"));
     addresses.onMissed(A);
-    assertThat(addresses.moved(List.of(A))).as("lost again").isEmpty();
+    assertThat(addresses.moved(List.of(A))).as("unreachable again").isEmpty();
     addresses.onReached(A, "table:1");
     assertThat(addresses.moved(List.of(A))).isEmpty();
   }
 
   @Test
-  void moved_tableReportsWhereTheMemberIsGoingToBe_isBelieved() {
+  void moved_tableHasAFutureAddress_isTrusted() {
     addresses.onReached(A, "table:1");
 
     table = "next:1";
@@ -93,7 +93,7 @@ class MemberAddressesTest {
 
   /** The member has moved twice, and the entry for its first move is applied late. */
   @Test
-  void moved_tableChangesToAnEarlierAddress_isNoticed() {
+  void moved_tableChangesToAnEarlierAddress_isDetected() {
     publish("first:1");
     MemberAddresses followed = follow();
     followed.onReached(A, "third:1");
@@ -104,7 +104,7 @@ class MemberAddressesTest {
   }
 
   @Test
-  void moved_futureAddressIsSetAfterAMoveWasRecorded_isBelieved() {
+  void moved_futureAddressIsSetAfterAMoveWasRecorded_isTrusted() {
     publish("first:1");
     MemberAddresses followed = follow();
     followed.onReached(A, "second:1");
@@ -116,7 +116,7 @@ class MemberAddressesTest {
   }
 
   @Test
-  void moved_futureAddressOfAMemberReachedBeforeThereWasATable_isBelieved() {
+  void moved_futureAddressOfAMemberReachedBeforeThereWasATable_isTrusted() {
     MemberAddresses followed = follow();
     followed.onReached(A, "first:1");
     publish("first:1");
@@ -137,18 +137,18 @@ class MemberAddressesTest {
     holder.publish(new MemberTable(entries, Set.of(), Optional.empty(), List.of()));
   }
 
-  /** For the leader, which may not have heard of it. */
+  /** The leader may not know the address yet. */
   @Test
-  void rumours_memberHasReportedWhereItIs_isPassedOnUntilTheTableHasChanged() {
+  void rumours_memberHasReportedItsAddress_isForwardedUntilTheTableChanges() {
     addresses.onAnnounced(A, "new:1");
     assertThat(addresses.rumours(List.of(A))).containsExactly(Map.entry(A, "new:1"));
     table = "newer:1";
     assertThat(addresses.rumours(List.of(A))).isEmpty();
   }
 
-  /** A member reaches the others before it has applied the entries that bring the table. */
+  /** A member reaches its peers before it has applied the entries that contain the table. */
   @Test
-  void moved_reachedBeforeThereWasATable_isNoticed() {
+  void moved_reachedBeforeThereWasATable_isDetected() {
     table = "";
     addresses.onReached(A, "new:1");
     table = "table:1";
@@ -156,9 +156,9 @@ class MemberAddressesTest {
     assertThat(addresses.moved(List.of(A))).containsExactly(Map.entry(A, "new:1"));
   }
 
-  /** The leader may have reached it just before the table gave up where it was. */
+  /** The leader may have reached it just before the table dropped its old address. */
   @Test
-  void moved_tableHasGivenUpTheAddress_isNoticed() {
+  void moved_tableHasDroppedTheAddress_isDetected() {
     addresses.onReached(A, "new:1");
     table = MemberAddresses.nowhere(A);
     assertThat(addresses.moved(List.of(A))).containsExactly(Map.entry(A, "new:1"));
@@ -168,7 +168,7 @@ class MemberAddressesTest {
   }
 
   @Test
-  void moved_tableHasGivenUpWhereTheMemberWasReached_isBelieved() {
+  void moved_tableHasDroppedTheLastReachedAddress_isTrusted() {
     addresses.onReached(A, "table:1");
 
     table = MemberAddresses.nowhere(A);
@@ -177,10 +177,10 @@ class MemberAddressesTest {
   }
 
   @Test
-  void moved_toWhereTheTableHasASilentMember_thatOneIsNowhere() {
+  void moved_toTheAddressOfAnUnreachableMember_invalidatesThatMembersAddress() {
     addresses.onReached(OUTSIDER, "table:1");
     assertThat(addresses.moved(List.of(A, OUTSIDER)))
-        .as("perhaps both answer")
+        .as("both may still respond")
         .containsExactly(Map.entry(OUTSIDER, "table:1"));
     addresses.onMissed(A);
     assertThat(addresses.moved(List.of(A, OUTSIDER)))

@@ -12,26 +12,26 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a member knows of the others, and they of it. */
+/** The addresses that a member and its peers have for each other. */
 class MembersTest {
   private static final MemberId SELF = MemberId.of("a");
 
   private final Members members = new Members("c", SELF, Map.of(SELF, "host-1:7400"));
 
   @Test
-  void otherAddress_beforeThereIsATable_isNone() {
+  void otherAddress_beforeThereIsATable_isEmpty() {
     assertThat(members.otherAddress()).isEmpty();
   }
 
   @Test
-  void otherAddress_asConfigured_isNone() {
+  void otherAddress_asConfigured_isEmpty() {
     members.follow(bookWith("host-1:7400"));
 
     assertThat(members.otherAddress()).isEmpty();
   }
 
   @Test
-  void otherAddress_memberHasMoved_isTheOneThatTheOthersKnow() {
+  void otherAddress_memberHasMoved_isTheAddressKnownToPeers() {
     members.follow(bookWith("host-0:7400"));
 
     assertThat(members.otherAddress()).contains("host-0:7400");

@@ -15,7 +15,7 @@ class RetriesTest {
   private final AtomicInteger runs = new AtomicInteger();
 
   @Test
-  void begin_failsOrThrows_isNotifiedOnce() {
+  void begin_failsOrThrows_isReportedOnce() {
     Error error = new InternalError("for a moment");
     List<Throwable> reported = new ArrayList<>();
 
@@ -31,7 +31,7 @@ class RetriesTest {
   }
 
   @Test
-  void after_theEventComesFirst_runsOnceAndThen() {
+  void after_eventPrecedesTheDelay_runsOnce() {
     CompletableFuture<Void> event = new CompletableFuture<>();
     new Retries(ticker, Runnable::run).after(Duration.ofSeconds(1), event, runs::incrementAndGet);
     assertThat(runs).hasValue(0);
@@ -41,7 +41,7 @@ class RetriesTest {
     assertThat(runs).hasValue(1);
   }
 
-  /** Finds no thread the first time. */
+  /** An executor that fails to create a thread on the first attempt. */
   private Retries starved() {
     AtomicInteger attempts = new AtomicInteger();
     return new Retries(
@@ -55,7 +55,7 @@ class RetriesTest {
   }
 
   @Test
-  void soon_noThreadCanBeMade_runsWhenThereIsOne() {
+  void soon_threadCreationFails_runsOnceAThreadIsAvailable() {
     starved().soon(runs::incrementAndGet);
 
     assertThat(runs).hasValue(0);
@@ -64,7 +64,7 @@ class RetriesTest {
   }
 
   @Test
-  void after_noThreadCanBeMade_runsWhenThereIsOne() {
+  void after_threadCreationFails_runsOnceAThreadIsAvailable() {
     Retries starved = starved();
     CompletableFuture<Void> event = new CompletableFuture<>();
     starved.after(Duration.ofMillis(5), event, runs::incrementAndGet);

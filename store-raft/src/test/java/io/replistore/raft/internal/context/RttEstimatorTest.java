@@ -20,14 +20,14 @@ class RttEstimatorTest {
     rtt.onResponse(from, sentAt);
   }
 
-  /** What was answered in it counts from now on. */
+  /** Ends the window, so that its samples take effect. */
   private void endWindow() {
     ticker.advance(RttEstimator.WINDOW);
     rtt.onResponse(B, ticker.nanos());
   }
 
   @Test
-  void isFar_aMemberThatIsBusyButNotAlways_isNear() {
+  void isFar_intermittentlyBusyMember_isFalse() {
     respond(B, Duration.ofMillis(20));
     respond(B, Duration.ofNanos(200_000));
     respond(B, Duration.ofMillis(20));
@@ -37,7 +37,7 @@ class RttEstimatorTest {
   }
 
   @Test
-  void isFar_oneOfThemIsElsewhere_untilItRespondsSoonerOrNotAtAll() {
+  void isFar_oneRemoteMember_isTrueUntilItRespondsFasterOrNotAtAll() {
     respond(B, Duration.ofNanos(200_000));
     respond(C, Duration.ofMillis(1));
     assertThat(rtt.isFar()).isFalse();

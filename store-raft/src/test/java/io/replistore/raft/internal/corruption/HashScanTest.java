@@ -73,7 +73,7 @@ class HashScanTest {
   }
 
   @Test
-  void dataGoesAway_hashIsWithdrawn() {
+  void dataIsRemoved_hashIsWithdrawn() {
     HashScan scan = scan(index, 4, 3);
     assertThat(scan.progress().stage()).isEqualTo(Stage.DONE);
     close();

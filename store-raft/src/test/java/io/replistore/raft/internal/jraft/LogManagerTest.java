@@ -129,7 +129,7 @@ class LogManagerTest {
 
   /** A leader reads the entry for a follower that is far behind. */
   @Test
-  void getEntry_isPartitionedMeanwhile_isNoDamage() {
+  void getEntry_truncatedConcurrently_isNotCorruption() {
     for (long index = 1; index <= 4; index++) {
       assertThat(append(index).join().isOk()).isTrue();
     }
@@ -149,7 +149,7 @@ class LogManagerTest {
 
   /** The entry already has its index, so a follower would treat it as written when it is resent. */
   @Test
-  void appendEntries_throws_takesNoMore() {
+  void appendEntries_throws_rejectsFurtherEntries() {
     Error failure = new OutOfMemoryError("on purpose");
     log.addLastLogIndexListener(
         index -> {

@@ -49,7 +49,7 @@ class LeaderLeaseTest {
     port.rounds.get(port.rounds.size() - 1).onRead(success);
   }
 
-  /** Leads, and has a lease that began now. */
+  /** Becomes leader with a lease that starts now. */
   private void leadWithALease(long term) {
     lead(term);
     CompletableFuture<Void> first = read();
@@ -58,7 +58,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void read_leaseHeld_getsAResponseWithoutARound() {
+  void read_leaseHeld_isServedWithoutARound() {
     leadWithALease(1);
 
     assertThat(read()).isCompleted();
@@ -66,7 +66,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void keepAlive_leaseHeld_getsAResponseWithoutARound() {
+  void keepAlive_leaseHeld_isServedWithoutARound() {
     Lease renewed =
         new Lease(
             new Header(MemberId.of("a"), Revision.of(1), new Term(1)), LeaseId.of(7), TIMEOUT);
@@ -96,17 +96,17 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void read_leaseOver_waitsForARound() {
+  void read_leaseExpired_waitsForARound() {
     leadWithALease(1);
     ticker.advance(LEASE.minus(MOMENT));
     assertThat(read()).isCompleted();
 
     ticker.advance(MOMENT);
-    assertThat(read()).as("a leader that is cut off does not answer").isNotDone();
+    assertThat(read()).as("a partitioned leader does not respond").isNotDone();
   }
 
   @Test
-  void lease_countsFromTheBeginOfTheRound() {
+  void lease_countsFromTheStartOfTheRound() {
     lead(1);
     CompletableFuture<Void> first = read();
     ticker.advance(LEASE.minus(MOMENT));
@@ -119,13 +119,13 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void read_halfOfTheLeaseIsOver_beginsARoundAndGetsAResponse() {
+  void read_leaseHalfExpired_startsARoundAndIsServed() {
     leadWithALease(1);
     ticker.advance(LEASE.dividedBy(2).plus(MOMENT));
 
     assertThat(read()).isCompleted();
     assertThat(read()).isCompleted();
-    assertThat(port.rounds).as("one for both").hasSize(2);
+    assertThat(port.rounds).as("one round for both").hasSize(2);
     respondLastRound(true);
 
     ticker.advance(LEASE.minus(MOMENT));
@@ -133,7 +133,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void read_roundFails_isNoLease() {
+  void read_roundFails_grantsNoLease() {
     lead(1);
     CompletableFuture<Void> first = read();
     respondLastRound(false);
@@ -143,7 +143,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void read_notAllThatIsCommittedIsApplied_waitsForARound() {
+  void read_applyLagsBehindCommit_waitsForARound() {
     leadWithALease(1);
     port.committed = 7;
     port.applied = 6;
@@ -154,9 +154,10 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void read_nodeLeadsNoMore_waitsForARound() {
+  void read_nodeHasSteppedDown_waitsForARound() {
     leadWithALease(1);
-    // The node has stepped down, and perhaps voted for another; the apply thread has yet to say so.
+    // The node has stepped down and may have voted for another; the apply thread has not reported
+    // it yet.
     port.leading = false;
 
     assertThat(read()).isNotDone();
@@ -172,7 +173,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void round_ofAnotherLeader_bringsNoLease() {
+  void round_ofAnotherLeader_grantsNoLease() {
     leadership.follow(MemberId.of("b"), 1);
     CompletableFuture<Void> first = read();
     lead(2);
@@ -183,7 +184,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void round_overALeadershipThatWasLost_bringsNoLease() {
+  void round_spansALossOfLeadership_grantsNoLease() {
     lead(1);
     LeaderLease.Renewal renewal = lease.beginRenewal();
     leadership.follow(MemberId.of("b"), 2);
@@ -194,7 +195,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void handover_givesTheLeaseUpForTheRestOfTheTerm() {
+  void transfer_releasesTheLeaseForTheRestOfTheTerm() {
     leadWithALease(4);
     lease.beginTransfer();
     assertThat(lease.covers()).isFalse();
@@ -204,7 +205,7 @@ class LeaderLeaseTest {
     CompletableFuture<Void> next = read();
     respondLastRound(true);
     assertThat(next).isCompleted();
-    assertThat(lease.covers()).as("the target may stand for election at any time").isFalse();
+    assertThat(lease.covers()).as("the target may campaign at any time").isFalse();
 
     leadership.stopLeading();
     leadWithALease(5);
@@ -212,7 +213,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void read_notWanted_neverHasALease() {
+  void read_leaseReadsDisabled_neverHasALease() {
     LeaderLease off = new LeaderLease(leadership, port, ticker, ELECTION, false);
     lead(1);
     off.renew(off.beginRenewal());

@@ -59,7 +59,7 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void query_leaderIsNotReadyYet_isRequestedAgainUntilItIs() {
+  void query_leaderIsNotReady_isRetriedUntilItIs() {
     leadership.follow(OTHER, 1);
     CompletableFuture<Outcome> future = query();
     notYet();
@@ -72,7 +72,7 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void query_leaderDoesNotKnowTheOutcome_isRequestedAgain() {
+  void query_leaderDoesNotKnowTheOutcome_isRetried() {
     leadership.follow(OTHER, 1);
     CompletableFuture<Outcome> future = query();
     calls
@@ -87,7 +87,7 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void query_becomesLeaderMeanwhile_doesItHere() {
+  void query_becomesLeaderMeanwhile_runsLocally() {
     leadership.follow(OTHER, 1);
     CompletableFuture<Outcome> future = query();
     leadership.lead(2);
@@ -98,7 +98,7 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void query_requestedLeaderIsPausedAndAnotherOneLeads_isRequestedInstead() {
+  void query_leaderIsPausedAndReplaced_isSentToTheNewLeader() {
     leadership.follow(OTHER, 1);
     CompletableFuture<Outcome> future = query();
     leadership.follow(THIRD, 2);
@@ -110,7 +110,7 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void close_requestsWaitOrCome_failWithTheCause() {
+  void close_pendingAndNewRequests_failWithTheCause() {
     StoreClosedException cause = new StoreClosedException();
     CompletableFuture<Outcome> waiting = query();
     requests.close(cause);
@@ -120,7 +120,7 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void query_requestIsWrong_failsAtOnce() {
+  void query_invalidRequest_failsImmediately() {
     leadership.follow(OTHER, 1);
     CompletableFuture<Outcome> future = query();
     calls
@@ -137,7 +137,7 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void query_nobodyRespondsInTime_reportsWhetherThereIsALeader() {
+  void query_timesOut_reportsWhetherThereIsALeader() {
     CompletableFuture<Outcome> without = query();
     ticker.advance(TIMEOUT.plus(LONG_ENOUGH));
     assertThat(without)

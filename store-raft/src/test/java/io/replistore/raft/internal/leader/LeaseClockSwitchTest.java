@@ -13,7 +13,7 @@ class LeaseClockSwitchTest {
 
   /** The clock logs any other exception with its stack trace. */
   @Test
-  void expire_anotherTermHasBegun_failsWithAnExceptionOfTheStore() {
+  void expire_anotherTermHasBegun_failsWithAStoreException() {
     fixture.leadership.lead(4);
     LeaseClockSwitch.TermProposals proposals =
         new LeaseClockSwitch.TermProposals(fixture.proposer, 3, ProposerFixture.TIMEOUT);

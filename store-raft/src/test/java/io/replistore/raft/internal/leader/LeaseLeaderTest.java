@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Renewals at a leader that has much to apply, so that no read is answered. */
+/** Lease renewals on a leader whose apply backlog blocks all reads. */
 class LeaseLeaderTest {
   private static final MemberId SELF = MemberId.of("a");
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -63,7 +63,7 @@ class LeaseLeaderTest {
   }
 
   @Test
-  void keepAlive_muchIsToBeApplied_getsAResponseWhenTheLeaderIsConfirmed() {
+  void keepAlive_applyBacklog_succeedsOnceLeadershipIsConfirmed() {
     leadership.lead(1);
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
     passTimeout();
@@ -75,7 +75,7 @@ class LeaseLeaderTest {
   }
 
   @Test
-  void keepAlive_tooManyReadsWait_isNotRejected() {
+  void keepAlive_tooManyPendingReads_isNotRejected() {
     leadership.lead(1);
     CompletableFuture<Void> unused = reads.await(TIMEOUT);
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
@@ -86,15 +86,15 @@ class LeaseLeaderTest {
   }
 
   @Test
-  void keepAlive_theGrantIsNotAppliedYet_doesNotReportThatThereIsNone() {
+  void keepAlive_grantIsNotAppliedYet_doesNotReportNotFound() {
     leadership.lead(1);
-    clock.knowsIt = false;
+    clock.hasLease = false;
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
     passTimeout();
     port.confirmations.get(0).onRead(true);
     assertThat(renewal).isNotDone();
 
-    clock.knowsIt = true;
+    clock.hasLease = true;
     passTimeout();
     passTimeout();
     List.copyOf(port.confirmations).forEach(round -> round.onRead(true));
@@ -103,7 +103,7 @@ class LeaseLeaderTest {
   }
 
   @Test
-  void keepAlive_anotherLeadsMeanwhile_getsNoResponseByTheOldClock() {
+  void keepAlive_leaderChangesMeanwhile_isNotServedByTheOldClock() {
     leadership.lead(1);
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
     passTimeout();
@@ -116,7 +116,7 @@ class LeaseLeaderTest {
   }
 
   @Test
-  void renewAll_oneLeaseWaitsForACommit_theOthersAreNotHeldUp() {
+  void renewAll_oneLeaseWaitsForACommit_doesNotBlockTheOthers() {
     leadership.lead(1);
     CompletableFuture<List<Outcome>> batch =
         leases.renewAll(List.of(EXPIRING, LEASE.id()), TIMEOUT);
@@ -132,7 +132,7 @@ class LeaseLeaderTest {
   @Test
   void renewAll_theGrantIsNotAppliedYet_isRetried() {
     leadership.lead(1);
-    clock.knowsIt = false;
+    clock.hasLease = false;
     CompletableFuture<List<Outcome>> batch = leases.renewAll(List.of(LEASE.id()), TIMEOUT);
     passTimeout();
     port.confirmations.get(0).onRead(true);
@@ -141,7 +141,7 @@ class LeaseLeaderTest {
   }
 
   @Test
-  void renewAll_anotherLeadsMeanwhile_renewsNothing() {
+  void renewAll_leaderChangesMeanwhile_renewsNothing() {
     leadership.lead(1);
     CompletableFuture<List<Outcome>> batch = leases.renewAll(List.of(LEASE.id()), TIMEOUT);
     passTimeout();
@@ -170,7 +170,7 @@ class LeaseLeaderTest {
   }
 
   private static final class Clock implements LeaseAuthority {
-    boolean knowsIt = true;
+    boolean hasLease = true;
     int renewals;
 
     @Override
@@ -179,7 +179,7 @@ class LeaseLeaderTest {
       if (id.equals(EXPIRING)) {
         return new CompletableFuture<>();
       }
-      return knowsIt
+      return hasLease
           ? CompletableFuture.completedFuture(LEASE)
           : CompletableFuture.failedFuture(new LeaseNotFoundException(id));
     }

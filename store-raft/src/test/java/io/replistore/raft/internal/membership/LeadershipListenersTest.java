@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-/** What listeners hear, when their thread gets to it at one time or another. */
+/** The notifications that listeners receive, depending on when their thread runs. */
 class LeadershipListenersTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
@@ -52,7 +52,7 @@ class LeadershipListenersTest {
   }
 
   @Test
-  void addListener_thenChanges_reportsHowThingsStandAndEachChange() {
+  void addListener_thenChanges_reportsTheCurrentStateAndEachChange() {
     leadership.follow(B, 1);
     listen(view(Runnable::run));
     leadership.follow(null, 2);
@@ -62,7 +62,7 @@ class LeadershipListenersTest {
   }
 
   @Test
-  void changesBeforeTheListenersTurn_areNotifiedOnceAndNeverBackwards() {
+  void changesBeforeTheListenerRuns_areReportedOnceAndInOrder() {
     listen(view(tasks::add));
     leadership.follow(B, 1);
     leadership.follow(null, 2);
@@ -74,7 +74,7 @@ class LeadershipListenersTest {
   }
 
   @Test
-  void manyChangesBeforeTheListenersTurn_waitInOneCall() {
+  void manyChangesBeforeTheListenerRuns_queueOneTask() {
     listen(view(tasks::add));
     for (int term = 1; term < 1_000; term++) {
       leadership.follow(B, term);
@@ -86,7 +86,7 @@ class LeadershipListenersTest {
   }
 
   @Test
-  void changeThatListenersAreNotNotified_isNoCall() {
+  void changeNotYetPublished_doesNotCallListeners() {
     leadership.follow(A, 1);
     listen(view(Runnable::run));
     leadership.lead(1);
@@ -107,7 +107,7 @@ class LeadershipListenersTest {
   }
 
   @Test
-  void addListener_afterTheThreadsAreGone_isNeverCalled() {
+  void addListener_afterExecutorShutdown_isNeverCalled() {
     listen(
         view(
             task -> {

@@ -28,14 +28,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How a leaves the cluster that b leads. */
+/** Member a leaves the cluster that b leads. */
 class MembershipViewTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
 
   private final LeaderTracker leadership = new LeaderTracker(A);
 
-  /** What b was told: whether a leaves. */
+  /** What a reported to b: whether it is leaving. */
   private final List<Boolean> settings = new ArrayList<>();
 
   private final MemberContext context =
@@ -70,7 +70,7 @@ class MembershipViewTest {
           new AutopilotView(context, null, new SettingsReporter(context, () -> true)));
   private final MembershipView membership = new MembershipView(() -> parts);
 
-  /** To b, a is a member until somebody asks to forget it. */
+  /** For b, a remains a member until a request to forget it arrives. */
   private RpcCodec.Response response(PeerCall<?, ?> kind, byte[] payload) {
     if (kind != PeerCall.ANNOUNCE) {
       if (stopsWhenItQueries) {
@@ -89,7 +89,7 @@ class MembershipViewTest {
   }
 
   @Test
-  void leave_isInterrupted_staysAndReportsThatItMayBeGone() {
+  void leave_isInterrupted_staysAndReportsThatItMayBeRemoved() {
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(() -> membership.leave(Duration.ofMinutes(1)))
@@ -100,15 +100,17 @@ class MembershipViewTest {
   }
 
   @Test
-  void leave_leaderLetsItGoAtTheLastMoment_isDone() {
+  void leave_leaderRemovesItAtTheLastMoment_succeeds() {
     membership.leave(Duration.ZERO);
 
-    assertThat(settings).as("it does not ask to come back").containsExactly(true);
+    assertThat(settings).as("it does not request readmission").containsExactly(true);
   }
 
-  /** It would otherwise ask until the timeout, and never tell the next leader what it wishes. */
+  /**
+   * Otherwise it would retry until the timeout and never report its settings to the next leader.
+   */
   @Test
-  void leave_outcomeIsUnknownAndTheStoreStops_endsAndStays() {
+  void leave_outcomeIsUnknownAndTheStoreStops_returnsAndStays() {
     stopsWhenItQueries = true;
 
     assertThatThrownBy(() -> membership.leave(Duration.ZERO))

@@ -34,7 +34,7 @@ class TransferLeadershipTest {
   private final LeaderTracker leadership = new LeaderTracker(SELF);
   private final AtomicInteger requested = new AtomicInteger();
 
-  /** The leader hands over when it is asked for the {@code successful}th time. */
+  /** The leader transfers leadership on the {@code successful}th request. */
   private ClusterView view(int successful, Duration requestTimeout) {
     Members members = new Members("test", SELF, Map.of(SELF, "127.0.0.1:1", OTHER, "127.0.0.1:2"));
     leadership.follow(OTHER, 1);
@@ -58,7 +58,7 @@ class TransferLeadershipTest {
   }
 
   @Test
-  void transferLeadership_leaderGivesUpAndLeadsOn_isRequestedAgain() {
+  void transferLeadership_leaderAbortsTheTransfer_isRetried() {
     view(3, Duration.ofMinutes(1)).transferLeadership(SELF);
 
     assertThat(leadership.view().isLeading()).isTrue();
@@ -66,7 +66,7 @@ class TransferLeadershipTest {
   }
 
   @Test
-  void transferLeadership_neverHappens_failsInTheEnd() {
+  void transferLeadership_neverHappens_eventuallyFails() {
     ClusterView view = view(Integer.MAX_VALUE, Duration.ofMillis(20));
 
     assertThatThrownBy(() -> view.transferLeadership(SELF))
@@ -76,7 +76,7 @@ class TransferLeadershipTest {
   }
 
   @Test
-  void transferLeadership_withoutALeader_reportsIt() {
+  void transferLeadership_withoutALeader_fails() {
     ClusterView view = view(Integer.MAX_VALUE, Duration.ofMillis(20));
     leadership.follow(null, 2);
 

@@ -45,7 +45,7 @@ class PeerTableTest {
   }
 
   @Test
-  void newcomers_membersAndRemovedOnes_areNone() {
+  void newcomers_excludeCurrentAndRemovedMembers() {
     announce("a", "c", "gone", "b");
 
     MemberTable removed =
@@ -54,7 +54,7 @@ class PeerTableTest {
   }
 
   @Test
-  void newcomers_forgottenMember_isOneWhenItReportsAgain() {
+  void newcomers_forgottenMember_isIncludedWhenItReportsAgain() {
     announce("gone", "b");
     MemberTable table =
         TABLE.begin(2, new MemberChange.Forget(MemberId.of("gone"))).settle(2, true);
@@ -65,7 +65,7 @@ class PeerTableTest {
   }
 
   @Test
-  void newcomers_oneThatWasAdmittedAndForgotten_isNone() {
+  void newcomers_admittedAndThenForgotten_isExcluded() {
     announce("b");
     MemberTable with =
         TABLE.begin(2, new MemberChange.AddLearner(MemberId.of("b"), "b:1")).settle(2, true);
@@ -76,7 +76,7 @@ class PeerTableTest {
   }
 
   @Test
-  void newcomers_oneThatReportsNothingMore_isForgotten() {
+  void newcomers_stopsReporting_isForgotten() {
     announce("a", "b");
     nanos = 9;
     announce("c");

@@ -11,38 +11,38 @@ class BatchLingerTest {
   private final AtomicLong nanos = new AtomicLong();
   private final BatchLinger linger = new BatchLinger(nanos::get, () -> nanos.addAndGet(10_000));
 
-  /** One more is there at each look. */
+  /** One more caller has returned at each check. */
   private void awaitReturning(int reported) {
     checks.set(0);
     linger.await(reported, checks::incrementAndGet);
   }
 
-  private void awaitNobody(int reported) {
+  private void awaitNoneReturning(int reported) {
     checks.set(0);
     linger.await(reported, () -> 0 * checks.incrementAndGet());
   }
 
   @Test
-  void await_severalWereNotified_lastsUntilAllAreBack() {
+  void await_severalWereNotified_waitsUntilAllReturn() {
     awaitReturning(3);
     assertThat(nanos).hasValue(20_000);
   }
 
   @Test
-  void await_nobodyComesBack_endsAndIsNotWorthItForALongerAndLongerTime() {
+  void await_noCallerReturns_timesOutAndBacksOff() {
     int rests = 0;
     for (int waits = 0; waits < 10; waits++) {
-      awaitNobody(2);
+      awaitNoneReturning(2);
       assertThat(checks).hasPositiveValue();
       rests = Math.min(BatchLinger.SKIPS_MAX, 2 * rests + 1);
       for (int i = 0; i < rests; i++) {
-        awaitNobody(2);
+        awaitNoneReturning(2);
         assertThat(checks).hasValue(0);
       }
     }
 
     awaitReturning(2);
     awaitReturning(2);
-    assertThat(checks).as("after some have come back").hasPositiveValue();
+    assertThat(checks).as("after some callers have returned").hasPositiveValue();
   }
 }

@@ -15,36 +15,36 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class BatcherTest {
-  private record One(int number, int length, String kind) implements Batcher.Item<One> {
+  private record Item(int number, int length, String kind) implements Batcher.Item<Item> {
     @Override
-    public boolean goesWith(One first) {
+    public boolean goesWith(Item first) {
       return kind.equals(first.kind);
     }
   }
 
-  private final List<List<Integer>> carried = new ArrayList<>();
+  private final List<List<Integer>> sent = new ArrayList<>();
   private final ArrayDeque<Runnable> onTheirWay = new ArrayDeque<>();
   private Batcher.PipelineDepth space = Batcher.PipelineDepth.ONE_BATCH;
   private long nanos;
-  private final Batcher<One> batcher =
+  private final Batcher<Item> batcher =
       new Batcher<>(
           () -> space,
           Runnable::run,
           (batch, inFlight) -> {
-            carried.add(batch.stream().map(One::number).toList());
+            sent.add(batch.stream().map(Item::number).toList());
             onTheirWay.add(inFlight::end);
           },
           () -> nanos);
 
   private void add(int number, int length, String kind) {
-    batcher.add(new One(number, length, kind));
+    batcher.add(new Item(number, length, kind));
   }
 
-  /** Adds one, so that the next one has to wait, and forgets it. */
-  private void fillTheWay() {
+  /** Adds one item so that the next has to wait, and clears the record of it. */
+  private void fillPipeline() {
     add(0, 1, "first");
-    assertThat(carried).hasSize(1);
-    carried.clear();
+    assertThat(sent).hasSize(1);
+    sent.clear();
   }
 
   private void endAll() {
@@ -54,91 +54,92 @@ class BatcherTest {
   }
 
   @Test
-  void add_enoughOnTheirWay_theNextGoTogetherInTheirOrderWhenOneIsOver() {
-    fillTheWay();
+  void add_pipelineIsFull_nextItemsAreBatchedInOrderWhenOneCompletes() {
+    fillPipeline();
     add(1, 1, "a");
     add(2, 1, "a");
     add(3, 1, "a");
-    assertThat(carried).isEmpty();
+    assertThat(sent).isEmpty();
 
     onTheirWay.remove().run();
-    assertThat(carried).containsExactly(List.of(1, 2, 3));
+    assertThat(sent).containsExactly(List.of(1, 2, 3));
     endAll();
     add(4, 1, "a");
-    assertThat(carried).containsExactly(List.of(1, 2, 3), List.of(4));
+    assertThat(sent).containsExactly(List.of(1, 2, 3), List.of(4));
   }
 
   @Test
-  void add_thereIsSpaceForSeveral_aFewDoNotWaitAndTheNextGoTogether() {
+  void add_deeperPipeline_firstItemsDoNotWaitAndTheNextAreBatched() {
     space = Batcher.PipelineDepth.SEVERAL;
     for (int i = 1; i <= space.items + 2; i++) {
       add(i, 1, "a");
     }
-    assertThat(carried).hasSize(space.items);
+    assertThat(sent).hasSize(space.items);
 
     while (onTheirWay.size() >= space.batches) {
       onTheirWay.remove().run();
     }
-    assertThat(carried).last().isEqualTo(List.of(space.items + 1, space.items + 2));
+    assertThat(sent).last().isEqualTo(List.of(space.items + 1, space.items + 2));
   }
 
   @Test
-  void end_ofABatchForCallers_takesThemAlongWithThoseWhoWait() {
-    ArrayDeque<One> comeBack = new ArrayDeque<>(List.of(new One(3, 1, "a"), new One(4, 1, "a")));
-    List<Batcher<One>> patient = new ArrayList<>();
-    List<Batcher.InFlightBatch> trips = new ArrayList<>();
-    patient.add(
+  void end_callersReturn_batchesThemWithTheWaitingItems() {
+    ArrayDeque<Item> returning =
+        new ArrayDeque<>(List.of(new Item(3, 1, "a"), new Item(4, 1, "a")));
+    List<Batcher<Item>> lingering = new ArrayList<>();
+    List<Batcher.InFlightBatch> inFlightBatches = new ArrayList<>();
+    lingering.add(
         new Batcher<>(
             () -> Batcher.PipelineDepth.ONE_BATCH,
             Runnable::run,
             (batch, inFlight) -> {
-              carried.add(batch.stream().map(One::number).toList());
-              trips.add(inFlight);
+              sent.add(batch.stream().map(Item::number).toList());
+              inFlightBatches.add(inFlight);
             },
             () -> nanos,
-            new BatchLinger(() -> 0, () -> patient.get(0).add(comeBack.remove()))));
-    patient.get(0).add(new One(1, 1, "a"));
-    patient.get(0).add(new One(2, 1, "a"));
+            new BatchLinger(() -> 0, () -> lingering.get(0).add(returning.remove()))));
+    lingering.get(0).add(new Item(1, 1, "a"));
+    lingering.get(0).add(new Item(2, 1, "a"));
 
-    trips.get(0).expect(2);
-    trips.get(0).end();
-    assertThat(carried).containsExactly(List.of(1), List.of(2, 3, 4));
+    inFlightBatches.get(0).expect(2);
+    inFlightBatches.get(0).end();
+    assertThat(sent).containsExactly(List.of(1), List.of(2, 3, 4));
   }
 
   @Test
-  void add_whatDoesNotGoTogether_isSeparate() {
-    fillTheWay();
+  void add_incompatibleItems_areSeparateBatches() {
+    fillPipeline();
     add(1, 1, "a");
     add(2, 1, "b");
     add(3, 1, "b");
     add(4, 1, "a");
     endAll();
 
-    assertThat(carried).containsExactly(List.of(1), List.of(2, 3), List.of(4));
+    assertThat(sent).containsExactly(List.of(1), List.of(2, 3), List.of(4));
   }
 
   @Test
-  void add_enoughBytesForALot_doNotWait() {
-    fillTheWay();
+  void add_enoughBytesForABatch_doesNotWait() {
+    fillPipeline();
     add(1, 1, "a");
     add(2, Batcher.BYTES_MAX, "a");
     add(3, 1, "a");
 
-    assertThat(carried).containsExactly(List.of(1), List.of(2));
+    assertThat(sent).containsExactly(List.of(1), List.of(2));
   }
 
   @Test
-  void add_enoughForALot_doNotWait() {
-    fillTheWay();
+  void add_enoughItemsForABatch_doesNotWait() {
+    fillPipeline();
     for (int i = 0; i <= Batcher.COUNT_MAX; i++) {
       add(i, 1, "a");
     }
 
-    assertThat(carried).extracting(List::size).containsExactly(Batcher.COUNT_MAX);
+    assertThat(sent).extracting(List::size).containsExactly(Batcher.COUNT_MAX);
   }
 
   @Test
-  void addTogether_goesTogetherEvenIfNothingIsOnItsWay() {
+  void addTogether_isOneBatchEvenIfNothingIsInFlight() {
     batcher.addTogether(
         () -> {
           add(1, 1, "a");
@@ -146,13 +147,13 @@ class BatcherTest {
           add(3, 1, "a");
         });
 
-    assertThat(carried).containsExactly(List.of(1, 2, 3));
+    assertThat(sent).containsExactly(List.of(1, 2, 3));
   }
 
   @Test
-  void add_theCarrierFails_itsLotIsOverAndTheOthersAreHandedOnAllTheSame() {
+  void add_senderFails_endsItsBatchAndStillSendsTheOthers() {
     List<Integer> others = new ArrayList<>();
-    Batcher<One> failing =
+    Batcher<Item> failing =
         new Batcher<>(
             () -> Batcher.PipelineDepth.ONE_BATCH,
             Runnable::run,
@@ -164,34 +165,34 @@ class BatcherTest {
             },
             () -> nanos);
 
-    assertThatThrownBy(() -> failing.add(new One(1, 1, "bad")))
+    assertThatThrownBy(() -> failing.add(new Item(1, 1, "bad")))
         .isInstanceOf(IllegalStateException.class);
-    failing.add(new One(2, 1, "good"));
+    failing.add(new Item(2, 1, "good"));
     assertThat(others).containsExactly(2);
   }
 
-  /** An error has kept somebody from telling it. */
+  /** An error prevented the completion from being reported. */
   @Test
-  void add_nobodyReportsTheEndOfABatch_theNextDoesNotWaitForEver() {
-    fillTheWay();
+  void add_batchNeverCompletes_theNextDoesNotWaitForever() {
+    fillPipeline();
     add(1, 1, "a");
     nanos = Batcher.TIMEOUT.toNanos();
     add(2, 1, "a");
-    assertThat(carried).isEmpty();
+    assertThat(sent).isEmpty();
 
     nanos++;
     add(3, 1, "a");
-    assertThat(carried).containsExactly(List.of(1, 2, 3));
+    assertThat(sent).containsExactly(List.of(1, 2, 3));
 
     onTheirWay.remove().run();
     add(4, 1, "a");
-    assertThat(carried).as("the end of the first says nothing of the second").hasSize(1);
+    assertThat(sent).as("completing the first batch does not complete the second").hasSize(1);
   }
 
   @Test
-  void add_noThreadCanBeStarted_theNextLotIsHandedOnAllTheSame() {
+  void add_threadCreationFails_stillSendsTheNextBatch() {
     List<Integer> batches = new ArrayList<>();
-    List<Batcher<One>> starved = new ArrayList<>();
+    List<Batcher<Item>> starved = new ArrayList<>();
     starved.add(
         new Batcher<>(
             () -> Batcher.PipelineDepth.ONE_BATCH,
@@ -201,21 +202,21 @@ class BatcherTest {
             (batch, inFlight) -> {
               batches.add(batch.get(0).number());
               if (batch.get(0).number() == 1) {
-                starved.get(0).add(new One(2, 1, "meanwhile"));
+                starved.get(0).add(new Item(2, 1, "meanwhile"));
               }
               inFlight.end();
             },
             () -> nanos));
 
-    assertThatCode(() -> starved.get(0).add(new One(1, 1, "a"))).doesNotThrowAnyException();
-    starved.get(0).add(new One(3, 1, "a"));
+    assertThatCode(() -> starved.get(0).add(new Item(1, 1, "a"))).doesNotThrowAnyException();
+    starved.get(0).add(new Item(3, 1, "a"));
     assertThat(batches).containsExactly(1, 2, 3);
   }
 
   @Test
-  void add_executorHasEndedAndManyWait_doNotFillTheStack() {
+  void add_executorIsShutDownAndManyWait_doesNotOverflowTheStack() {
     int[] carriedOn = {0};
-    Batcher<One> rejected =
+    Batcher<Item> rejected =
         new Batcher<>(
             () -> Batcher.PipelineDepth.ONE_BATCH,
             task -> {
@@ -230,7 +231,7 @@ class BatcherTest {
     rejected.addTogether(
         () -> {
           for (int i = 0; i < 100_000; i++) {
-            rejected.add(new One(i, 1, i % 2 == 0 ? "a" : "b"));
+            rejected.add(new Item(i, 1, i % 2 == 0 ? "a" : "b"));
           }
         });
 
@@ -238,7 +239,7 @@ class BatcherTest {
   }
 
   @Test
-  void add_manyThreads_eachIsHandedOnOnceAndInTheOrderOfItsThread() throws Exception {
+  void add_manyThreads_sendsEachItemOnceInPerThreadOrder() throws Exception {
     int threads = 4;
     int each = 50_000;
     CountDownLatch left = new CountDownLatch(threads * each);
@@ -246,12 +247,12 @@ class BatcherTest {
     List<String> disorder = new ArrayList<>();
     ExecutorService pool = Executors.newFixedThreadPool(2);
     try {
-      Batcher<One> shared =
+      Batcher<Item> shared =
           new Batcher<>(
               () -> Batcher.PipelineDepth.ONE_BATCH,
               pool,
               (batch, inFlight) -> {
-                for (One one : batch) {
+                for (Item one : batch) {
                   int thread = Integer.parseInt(one.kind());
                   if (one.number() != ++last[thread]) {
                     disorder.add(one.toString());
@@ -266,7 +267,7 @@ class BatcherTest {
         new Thread(
                 () -> {
                   for (int i = 1; i <= each; i++) {
-                    shared.add(new One(i, 1, kind));
+                    shared.add(new Item(i, 1, kind));
                   }
                 })
             .start();

@@ -22,7 +22,9 @@ class LogQueueTest {
       new LogQueue(port, MemberClock.of(new ManualTicker(), Runnable::run), Runnable::run);
   private final List<String> reported = new ArrayList<>();
 
-  /** Notes what it is told, and then has no memory if it is the {@code bad} one. */
+  /**
+   * Records each notification, then throws {@link OutOfMemoryError} if it is the {@code bad} one.
+   */
   private record Noting(String name, List<String> reported) implements LogQueue.Listener {
     private void note() {
       reported.add(name);
@@ -76,10 +78,10 @@ class LogQueueTest {
   }
 
   @Test
-  void onAppliedAtOnce_singleCommandAndNoneWaits_isNotifiedAndLeavesTheWayFree() {
+  void onAppliedInline_singleCommandAndEmptyQueue_notifiesAndFreesThePipeline() {
     add("only");
 
-    assertThat(isNotifiedAtOnce(ProposerFixture.OUTCOME)).isTrue();
+    assertThat(isNotifiedInline(ProposerFixture.OUTCOME)).isTrue();
 
     assertThat(reported).containsExactly("only");
     add("next");
@@ -87,30 +89,32 @@ class LogQueueTest {
   }
 
   @Test
-  void onAppliedAtOnce_thereIsMoreToDo_leavesItToAnotherThread() {
+  void onAppliedInline_moreWork_defersToAnotherThread() {
     add("first");
     add("second", "third");
-    assertThat(isNotifiedAtOnce(ProposerFixture.OUTCOME)).as("others wait").isFalse();
+    assertThat(isNotifiedInline(ProposerFixture.OUTCOME))
+        .as("other commands are waiting")
+        .isFalse();
     assertThat(reported).isEmpty();
 
     port.lastProposal().applied(ProposerFixture.OUTCOME);
-    assertThat(isNotifiedAtOnce(ProposerFixture.OUTCOME, ProposerFixture.OUTCOME)).isFalse();
+    assertThat(isNotifiedInline(ProposerFixture.OUTCOME, ProposerFixture.OUTCOME)).isFalse();
     assertThat(reported).containsExactly("first");
   }
 
   @Test
-  void onAppliedAtOnce_noCallerOfThisMember_leavesItToAnotherThread() {
+  void onAppliedInline_noLocalCaller_defersToAnotherThread() {
     add("forwarded");
 
-    assertThat(isNotifiedAtOnce(ProposerFixture.OUTCOME)).isFalse();
+    assertThat(isNotifiedInline(ProposerFixture.OUTCOME)).isFalse();
     assertThat(reported).isEmpty();
   }
 
-  private boolean isNotifiedAtOnce(Outcome... outcomes) {
+  private boolean isNotifiedInline(Outcome... outcomes) {
     return port.lastProposal().listener().onAppliedInline(List.of(outcomes));
   }
 
-  /** Raft tells of all entries in one loop when the leader gives up. */
+  /** jraft fails all entries in one loop when the leader steps down. */
   @Test
   void onUnknown_listenersFail_nothingIsThrown() {
     add("bad", "good");

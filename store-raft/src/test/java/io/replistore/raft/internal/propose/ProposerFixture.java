@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** A proposer whose log, calls and clock are those of the test. */
+/** A proposer with a fake log, network and clock. */
 public final class ProposerFixture {
   static final MemberId SELF = MemberId.of("a");
   static final MemberId OTHER = MemberId.of("b");
@@ -32,7 +32,7 @@ public final class ProposerFixture {
         new CompactResult(new Header(OTHER, Revision.of(revision), new Term(1))));
   }
 
-  /** How far the log was when a command was made. */
+  /** The log index at the time a command is created. */
   static final long COMMITTED = 40;
 
   final FakeContext context =
@@ -42,7 +42,7 @@ public final class ProposerFixture {
   final FakePort port = new FakePort();
   final FakeCalls calls = context.calls;
 
-  /** Has room for two commands. */
+  /** A proposer with capacity for two commands. */
   public final RaftProposer proposer = newProposer(2);
 
   RaftProposer newProposer(int pendingMax) {
@@ -54,7 +54,7 @@ public final class ProposerFixture {
         context.readYourWrites());
   }
 
-  /** Has room for many small commands, and for {@code pendingBytesMax} of large ones. */
+  /** A proposer with capacity for many small commands and {@code pendingBytesMax} of large ones. */
   RaftProposer newProposerOfBytes(long pendingBytesMax) {
     return new RaftProposer(
         context.with(config -> config),
@@ -68,7 +68,7 @@ public final class ProposerFixture {
     return proposer.propose(COMMAND, TIMEOUT);
   }
 
-  /** As many as it has room for. */
+  /** Fills the proposer to capacity. */
   void proposeTwo() {
     CompletableFuture<Outcome> unused = propose();
     CompletableFuture<Outcome> unusedToo = propose();

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Commands of a busy member, which go together. */
+/** Batching of commands on a busy member. */
 class RaftProposerBatchTest {
   private final ProposerFixture fixture = new ProposerFixture();
   private final ManualTicker ticker = fixture.ticker;
@@ -35,7 +35,7 @@ class RaftProposerBatchTest {
   private final FakePort port = fixture.port;
   private final FakeCalls calls = fixture.calls;
 
-  /** Proposes one, after which the next commands wait, and then {@code more}. */
+  /** Proposes one command, which makes the next ones wait, and then {@code more}. */
   private List<CompletableFuture<Outcome>> proposeOneAnd(int more) {
     RaftProposer busy = fixture.newProposer(100);
     assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
@@ -43,7 +43,7 @@ class RaftProposerBatchTest {
   }
 
   @Test
-  void propose_asABusyLeader_theNextAreOneEntryWhenOneIsApplied() {
+  void propose_asABusyLeader_waitingCommandsShareTheNextEntry() {
     leadership.lead(3);
     List<CompletableFuture<Outcome>> futures = proposeOneAnd(2);
     assertThat(port.proposals).hasSize(1);
@@ -58,7 +58,7 @@ class RaftProposerBatchTest {
   }
 
   @Test
-  void propose_callersComeBackWhenTheyAreNotified_allOfThemShareTheNextEntry() {
+  void propose_callersProposeAgainWhenNotified_allShareTheNextEntry() {
     leadership.lead(3);
     RaftProposer busy = fixture.newProposer(100);
     propose(busy);
@@ -70,13 +70,13 @@ class RaftProposerBatchTest {
     assertThat(CommandCodec.decodeEntry(port.lastProposal().command())).hasSize(4);
   }
 
-  /** Like a caller that has always something to do. */
+  /** A closed-loop caller. */
   private static void propose(RaftProposer busy) {
     CompletableFuture<?> unused = busy.propose(COMMAND, TIMEOUT).thenRun(() -> propose(busy));
   }
 
   @Test
-  void propose_asABusyFollower_theNextAreOneMessageAndEachHasItsResponse() {
+  void propose_asABusyFollower_waitingCommandsShareAMessageAndHaveOwnResponses() {
     leadership.follow(OTHER, 3);
     List<CompletableFuture<Outcome>> futures = proposeOneAnd(4);
     assertThat(calls.calls).hasSize(1);
@@ -96,7 +96,7 @@ class RaftProposerBatchTest {
     assertThat(futures.get(0)).isCompletedWithValue(OUTCOME);
     assertThat(Failure.of(futures.get(1))).isInstanceOf(NoSpaceException.class);
     ticker.advance(Duration.ofMillis(5));
-    // What is in doubt goes again, and alone.
+    // A command with an unknown outcome is retried alone.
     assertThat(calls.calls.stream().skip(2))
         .anySatisfy(call -> assertThat(call.payload()).isEqualTo(sent.get(2)));
     assertThat(futures.get(2)).isNotDone();
@@ -104,7 +104,7 @@ class RaftProposerBatchTest {
   }
 
   @Test
-  void propose_theFormerLeaderDoesNotRespond_nobodyWaitsForIt() {
+  void propose_formerLeaderDoesNotRespond_blocksNoCommand() {
     leadership.follow(OTHER, 3);
     RaftProposer busy = fixture.newProposer(100);
     assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
@@ -117,7 +117,7 @@ class RaftProposerBatchTest {
   }
 
   @Test
-  void propose_messageOfSeveralIsLost_eachIsInDoubt() {
+  void propose_batchMessageIsLost_eachOutcomeIsUnknown() {
     leadership.follow(OTHER, 3);
     List<CompletableFuture<Outcome>> futures = proposeOneAnd(2);
     calls.last().done(OUTCOME);

@@ -30,7 +30,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a command whose first attempt has no clear answer. */
+/** Retries of a command whose first attempt has an unknown outcome. */
 class RaftProposerRetryTest {
   private final ProposerFixture fixture = new ProposerFixture();
   private final ManualTicker ticker = fixture.ticker;
@@ -40,19 +40,19 @@ class RaftProposerRetryTest {
   private final RaftProposer proposer = fixture.proposer;
 
   @Test
-  void propose_handedToTheLogAndTimeOver_isIndeterminate() {
+  void propose_timesOutAfterTheAppend_isIndeterminate() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = fixture.propose();
     ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
 
     assertThat(Failure.of(future)).isInstanceOf(IndeterminateException.class);
-    // The outcome comes late: nobody hears of it, and nothing breaks.
+    // A late outcome is ignored.
     port.lastProposal().applied(OUTCOME);
     assertThat(proposer.pendingCount()).isZero();
   }
 
   @Test
-  void propose_leadershipLostAfterItWasInTheLog_isProposedAgainAsTheSameCommand() {
+  void propose_leadershipLostAfterTheAppend_isRetriedAsTheSameCommand() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = fixture.propose();
     port.lastProposal().listener().onUnknown("lost");
@@ -66,7 +66,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_unknownUntilTheTimeIsOver_isIndeterminate() {
+  void propose_unknownUntilTheTimeout_isIndeterminate() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls.last().response().completeExceptionally(new IOException("closed"));
@@ -81,12 +81,12 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_leaderThatWasRequestedIsSilentAndAnotherLeads_queriesThatOne() {
+  void propose_leaderIsUnresponsiveAndReplaced_isSentToTheNewLeader() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     leadership.follow(null, 3);
     ticker.advance(Duration.ofMillis(500));
-    assertThat(calls.calls).as("nobody else to ask").hasSize(1);
+    assertThat(calls.calls).as("no other leader to try").hasSize(1);
 
     leadership.follow(THIRD, 4);
     ticker.advance(Duration.ofMillis(5));
@@ -97,7 +97,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_outcomeOfAnEarlierAttemptComesFirst_isTheOutcome() {
+  void propose_earlierAttemptCompletesFirst_returnsItsOutcome() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     leadership.follow(THIRD, 4);
@@ -109,7 +109,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_earlierAttemptReportsThatItCameToNothing_waitsForTheLaterOne() {
+  void propose_earlierAttemptWasNotApplied_waitsForTheLaterOne() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     leadership.follow(THIRD, 4);
@@ -122,7 +122,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_leaderDoesNotKnow_isRequestedAgain() {
+  void propose_leaderReportsUnknown_isRetried() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls
@@ -138,7 +138,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_rejectedForTheMomentAfterAnUnknownOutcome_isNotReportedToBeNotApplied() {
+  void propose_temporarilyRejectedAfterAnUnknownOutcome_isNotReportedAsNotApplied() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls.last().response().completeExceptionally(new IOException("closed"));
@@ -151,7 +151,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_logIsBusyAfterAnUnknownOutcome_isNotReportedToBeNotApplied() {
+  void propose_logIsBusyAfterAnUnknownOutcome_isNotReportedAsNotApplied() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = fixture.propose();
     port.lastProposal().listener().onUnknown("lost");
@@ -178,7 +178,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_onlyCopyIsForgotten_isMadeAnewBehindIt() {
+  void propose_onlyCopyIsForgotten_isRetriedWithALaterIndex() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     RequestId first = CommandCodec.decode(calls.last().payload()).requestId();
@@ -206,7 +206,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_certainlyNotInTheLog_triesAgainWhereTheLeaderIs() {
+  void propose_certainlyNotInTheLog_isRetriedOnTheCurrentLeader() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = fixture.propose();
     port.lastProposal().listener().onNotProposed(null);
@@ -218,7 +218,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_memberRequestedReportsItDoesNotLead_queriesAgainAfterAWhile() {
+  void propose_targetIsNotLeader_isRetriedAfterABackoff() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls.last().response().complete(new RpcCodec.Response.NotLeader());
@@ -228,7 +228,7 @@ class RaftProposerRetryTest {
     assertThat(calls.calls).hasSize(2);
     calls.last().response().complete(new RpcCodec.Response.NotLeader());
     ticker.advance(Duration.ofMillis(5));
-    assertThat(calls.calls).as("the second pause is longer").hasSize(2);
+    assertThat(calls.calls).as("the second backoff is longer").hasSize(2);
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).hasSize(3);
 
@@ -237,7 +237,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_questionDidNotLeave_queriesAgain() {
+  void propose_requestWasNotSent_isRetried() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls
@@ -255,18 +255,18 @@ class RaftProposerRetryTest {
   @Test
   void propose_neverSentInTime_isCertainlyNotApplied() {
     leadership.follow(OTHER, 3);
-    calls.refusing.add(OTHER);
+    calls.unreachable.add(OTHER);
     CompletableFuture<Outcome> future = fixture.propose();
     ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
 
     assertThat(Failure.of(future))
         .isInstanceOf(UnavailableException.class)
         .isNotInstanceOf(NoLeaderException.class);
-    assertThat(calls.calls.size()).as("pauses grow").isBetween(5, 100);
+    assertThat(calls.calls.size()).as("the backoff grows").isBetween(5, 100);
   }
 
   @Test
-  void propose_connectionLostAfterSending_queriesAgainAfterAWhile() {
+  void propose_connectionLostAfterSending_isRetriedAfterABackoff() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls.last().response().completeExceptionally(new IOException("closed"));
@@ -280,7 +280,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_responseThatCannotBeRead_isIndeterminate() {
+  void propose_unreadableResponse_isIndeterminate() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls

@@ -51,7 +51,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_asLeader_goesToTheOwnLogWithTheTerm() {
+  void propose_asLeader_isAppendedLocallyWithTheTerm() {
     leadership.lead(7);
     CompletableFuture<Outcome> future = fixture.propose();
 
@@ -65,7 +65,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_asFollower_queriesTheLeaderWithWhatIsLeftOfTheTime() {
+  void propose_asFollower_isForwardedWithTheRemainingTimeout() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
 
@@ -78,7 +78,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_leaderIsAhead_respondsWhenTheChangeCanBeReadHere() {
+  void propose_leaderIsAhead_respondsOnceAppliedLocally() {
     leadership.follow(OTHER, 3);
     Outcome ahead = ProposerFixture.outcomeAt(FakeContext.REVISION + 1);
     CompletableFuture<Outcome> future = fixture.propose();
@@ -95,7 +95,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_cannotBeReadHereForAWhile_theNextIsSentAllTheSame() {
+  void propose_localApplyIsDelayed_stillSendsTheNext() {
     leadership.follow(OTHER, 3);
     fixture.proposeTwo();
     calls.last().done(ProposerFixture.outcomeAt(FakeContext.REVISION + 1));
@@ -106,7 +106,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_cannotBeReadHereInTime_isIndeterminate() {
+  void propose_notAppliedLocallyInTime_isIndeterminate() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     ticker.advance(Duration.ofSeconds(3));
@@ -134,7 +134,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_leaderIsStillApplying_failsWithoutSayingThatNoLeaderTookIt() {
+  void propose_leaderIsStillApplying_isIndeterminateWithoutANoLeaderCause() {
     leadership.lead(7);
     CompletableFuture<Outcome> future = fixture.propose();
     ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
@@ -155,9 +155,9 @@ class RaftProposerTest {
     assertThat(port.proposals).isEmpty();
   }
 
-  /** In the log it would stop every member, and again at each start. */
+  /** Once in the log, it would stop every member, again on each restart. */
   @Test
-  void propose_whatCannotBeReadBack_isRejectedAndInNoLog() {
+  void propose_undecodableCommand_isRejectedBeforeTheLog() {
     Command unreadable =
         new Command.BeginMemberChange(1, new MemberChange.AddLearner(OTHER, "no address"));
     leadership.lead(7);
@@ -172,7 +172,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_severalCommands_haveOriginsOfTheirOwn() {
+  void propose_severalCommands_haveDistinctRequestIds() {
     leadership.lead(3);
     fixture.proposeTwo();
     RequestId first = CommandCodec.decode(port.proposals.get(0).command()).requestId();
@@ -196,7 +196,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void proposeInTerm_tooManyPending_isProposedAllTheSame() {
+  void proposeInTerm_tooManyPending_isStillProposed() {
     leadership.lead(3);
     fixture.proposeTwo();
     int before = port.proposals.size();
@@ -208,11 +208,11 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_tooManyBytesPending_largeOnesAreRejectedUntilOneIsDone_smallOnesNever() {
+  void propose_tooManyBytesPending_rejectsOnlyLargeCommandsUntilOneCompletes() {
     leadership.lead(3);
     RaftProposer small = fixture.newProposerOfBytes(5L * ByteBudget.SMALL_BYTES);
     CompletableFuture<Outcome> larger = small.propose(put(6 * ByteBudget.SMALL_BYTES), TIMEOUT);
-    assertThat(larger).isNotDone(); // the only one always fits
+    assertThat(larger).isNotDone(); // a single command always fits
     assertThat(Failure.of(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)))
         .isInstanceOf(OverloadedException.class)
         .hasMessageContainingAll("memoryBytes", "was not applied", "reduce concurrency");
@@ -231,7 +231,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_tooManyPending_isRejectedUntilOneIsDone() {
+  void propose_tooManyPending_isRejectedUntilOneCompletes() {
     leadership.lead(3);
     fixture.proposeTwo();
     assertThat(Failure.of(fixture.propose())).isInstanceOf(OverloadedException.class);
@@ -241,28 +241,28 @@ class RaftProposerTest {
   }
 
   @Test
-  void close_failsWhatWaitsByWhatIsTrueOfIt() {
+  void close_failsEachPendingProposalAccordingToItsState() {
     CompletableFuture<Outcome> waiting = fixture.propose();
     leadership.lead(3);
-    CompletableFuture<Outcome> handedOver = fixture.propose();
+    CompletableFuture<Outcome> submitted = fixture.propose();
     port.proposals.get(0).listener().onNotProposed(null);
     proposer.close(new StoreClosedException());
 
     assertThat(Failure.of(waiting)).isInstanceOf(StoreClosedException.class);
-    assertThat(Failure.of(handedOver)).isInstanceOf(IndeterminateException.class);
+    assertThat(Failure.of(submitted)).isInstanceOf(IndeterminateException.class);
     assertThat(Failure.of(fixture.propose())).isInstanceOf(StoreClosedException.class);
     assertThat(proposer.pendingCount()).isZero();
   }
 
   @Test
-  void close_becauseOfCorruption_rejectsWhatComesWithIt() {
+  void close_becauseOfCorruption_rejectsNewProposalsWithThatCause() {
     proposer.close(new CorruptionException("broken"));
 
     assertThat(Failure.of(fixture.propose())).isInstanceOf(CorruptionException.class);
   }
 
   @Test
-  void proposeAsLeader_closed_sendsTheOtherMemberToTheNextLeader() {
+  void proposeAsLeader_closed_redirectsTheFollowerToTheNextLeader() {
     leadership.lead(1);
     proposer.close(new StoreClosedException());
 
@@ -270,14 +270,14 @@ class RaftProposerTest {
   }
 
   @Test
-  void proposeAsLeader_doesNotLead_reportsItAtOnce() {
+  void proposeAsLeader_notLeader_failsImmediately() {
     leadership.follow(OTHER, 3);
 
     assertThat(Failure.of(proposeAsLeader())).isInstanceOf(NotLeaderSignal.class);
   }
 
   @Test
-  void proposeAsLeader_losesLeadershipBeforeTheLog_reportsIt() {
+  void proposeAsLeader_losesLeadershipBeforeTheAppend_reportsIt() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = proposeAsLeader();
     port.lastProposal().listener().onNotProposed(null);
@@ -286,7 +286,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void proposeAsLeader_unknown_isLeftToTheOtherMember() {
+  void proposeAsLeader_unknown_isLeftToTheFollower() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = proposeAsLeader();
     port.lastProposal().listener().onUnknown("lost");
@@ -296,7 +296,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void proposeAsLeader_forgotten_isLeftToTheOtherMember() {
+  void proposeAsLeader_forgotten_isLeftToTheFollower() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = proposeAsLeader();
     port.lastProposal().applied(new Outcome.Forgotten(7));

@@ -41,7 +41,7 @@ class CommitAnnouncerTest {
         new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(all))));
   }
 
-  /** Lets the thread that tells callers go on. */
+  /** Runs the thread that notifies callers. */
   private void complete() {
     for (Runnable next = completer.poll(); next != null; next = completer.poll()) {
       next.run();
@@ -54,7 +54,7 @@ class CommitAnnouncerTest {
   }
 
   @Test
-  void onApplied_nothingFollows_isAnnouncedAfterAWhile() {
+  void onApplied_nothingFollows_isAnnouncedAfterADelay() {
     leadership.lead(1);
     proposeAndApply();
     assertThat(port.reported).isEmpty();
@@ -64,7 +64,7 @@ class CommitAnnouncerTest {
   }
 
   @Test
-  void onApplied_oneHasNotAcknowledged_isNotifiedAgainUntilItHas() {
+  void onApplied_followerHasNotAcknowledged_isRepeatedUntilItHas() {
     leadership.lead(1);
     port.behind.add(LEARNER);
     proposeAndApply();
@@ -78,7 +78,7 @@ class CommitAnnouncerTest {
   }
 
   @Test
-  void onApplied_oneNeverAcknowledges_isLeftToTheHeartbeats() {
+  void onApplied_followerNeverAcknowledges_isLeftToTheHeartbeats() {
     leadership.lead(1);
     port.behind.add(LEARNER);
     proposeAndApply();
@@ -103,7 +103,7 @@ class CommitAnnouncerTest {
   }
 
   @Test
-  void announceSoon_anotherEntryFollows_isLeftToThatOne() {
+  void announceSoon_anotherEntryFollows_isLeftToThatEntry() {
     leadership.lead(1);
     proposeAndApply();
     announcer.announceSoon();
@@ -114,7 +114,7 @@ class CommitAnnouncerTest {
   }
 
   @Test
-  void announceSoon_leadsNoLonger_reportsNothing() {
+  void announceSoon_noLongerLeader_sendsNothing() {
     leadership.lead(1);
     proposeAndApply();
     leadership.stopLeading();

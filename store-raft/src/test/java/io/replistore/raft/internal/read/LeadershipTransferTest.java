@@ -38,7 +38,7 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void prepare_leads_allAreReleasedFromTheirPromises() {
+  void prepare_asLeader_releasesAllVotePromises() {
     context.leadership.lead(3);
     promise(3);
 
@@ -50,7 +50,7 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void prepare_anotherOneLeadsMeanwhile_promisesToItStay() {
+  void prepare_leaderChangesMeanwhile_keepsPromisesToTheNewLeader() {
     context.leadership.lead(3);
     context.leadership.follow(B, 4);
     promise(4);

@@ -48,7 +48,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_whileARoundIsUnderWay_sharesTheNextOne() {
+  void await_roundInFlight_sharesTheNextOne() {
     leadership.lead(1);
     CompletableFuture<Void> first = barrier.await(TIMEOUT);
     CompletableFuture<Void> second = barrier.await(TIMEOUT);
@@ -67,7 +67,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_servedReadersComeBack_shareTheNextRoundWithThoseThatWait() {
+  void await_servedReadersReturn_shareTheNextRoundWithWaitingOnes() {
     leadership.lead(1);
     CompletableFuture<Void> back = barrier.await(TIMEOUT).thenCompose(x -> barrier.await(TIMEOUT));
     CompletableFuture<Void> other = barrier.await(TIMEOUT);
@@ -80,7 +80,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_withoutLeader_waitsForOneAndQueriesNobodyBefore() {
+  void await_withoutLeader_sendsNothingUntilThereIsOne() {
     CompletableFuture<Void> read = barrier.await(TIMEOUT);
     ticker.advance(Duration.ofSeconds(1));
     assertThat(port.rounds).isEmpty();
@@ -100,7 +100,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_roundFails_triesAnotherAfterAWhile() {
+  void await_roundFails_retriesAfterADelay() {
     leadership.lead(1);
     CompletableFuture<Void> read = barrier.await(TIMEOUT);
     port.rounds.get(0).onRead(false);
@@ -123,7 +123,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_followersRoundTakesLong_beginsAnotherBesideIt() {
+  void await_followersRoundIsSlow_startsAConcurrentOne() {
     leadership.follow(OTHER, 1);
     CompletableFuture<Void> read = barrier.await(TIMEOUT);
     ticker.advance(HedgedRounds.FOLLOWER_DELAY);
@@ -133,11 +133,11 @@ class RaftReadBarrierTest {
     assertThat(read).isCompleted();
     port.rounds.get(0).onRead(true);
     ticker.advance(Duration.ofSeconds(1));
-    assertThat(port.rounds).as("nobody waits any more").hasSize(2);
+    assertThat(port.rounds).as("no read is waiting").hasSize(2);
   }
 
   @Test
-  void await_roundsHang_beginsNoMoreThanAFew() {
+  void await_roundsHang_limitsConcurrentRounds() {
     leadership.lead(1);
     CompletableFuture<Void> unused = barrier.await(TIMEOUT);
     ticker.advance(Duration.ofSeconds(4));
@@ -146,7 +146,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_leaderChangesWhileRoundsHang_beginsANewOneAtOnce() {
+  void await_leaderChangesWhileRoundsHang_startsANewOneImmediately() {
     leadership.follow(OTHER, 1);
     CompletableFuture<Void> read = barrier.await(TIMEOUT);
     ticker.advance(Duration.ofSeconds(4));
@@ -157,16 +157,16 @@ class RaftReadBarrierTest {
     port.rounds.get(hanging).onRead(true);
     assertThat(read).isCompleted();
 
-    // Those that hung end at last: they must not be taken for rounds of this leader.
+    // The hung rounds finally complete: they must not count as rounds of this leader.
     port.rounds.subList(0, hanging).forEach(round -> round.onRead(false));
     CompletableFuture<Void> next = barrier.await(TIMEOUT);
     port.rounds.get(hanging + 1).onRead(true);
     assertThat(next).isCompleted();
   }
 
-  /** As when a process was paused: what it asked the last leader is answered at last. */
+  /** As after a process pause: the previous leader's response arrives late. */
   @Test
-  void await_roundOfTheLastLeaderSucceedsLate_servesNobodyWhoCameAfterItBegan() {
+  void await_roundOfThePreviousLeaderSucceedsLate_servesNoLaterRead() {
     leadership.follow(OTHER, 1);
     CompletableFuture<Void> before = barrier.await(TIMEOUT);
     RaftPort.ReadListener late = port.rounds.get(0);
@@ -178,12 +178,12 @@ class RaftReadBarrierTest {
     assertThat(after).isNotDone();
 
     late.onRead(true);
-    assertThat(after).as("an answer counts once, for its own round").isNotDone();
+    assertThat(after).as("a response counts once, for its own round").isNotDone();
   }
 
-  /** As when a request of the application has recursed too deeply, and its server goes on. */
+  /** As when an application request overflows its stack and the server keeps running. */
   @Test
-  void await_stackIsFull_laterReadsAreServedAllTheSame() {
+  void await_stackOverflows_laterReadsAreStillServed() {
     leadership.lead(1);
     List<RaftPort.ReadListener> lost = new ArrayList<>();
     boolean[] isStackFull = {false};
@@ -212,7 +212,7 @@ class RaftReadBarrierTest {
     port.rounds.get(1).onRead(true);
     assertThat(after).isCompleted();
 
-    // The quorum may have been asked nevertheless.
+    // The round may still have been sent.
     lost.get(0).onRead(true);
     lost.get(0).onRead(false);
     CompletableFuture<Void> last = unlucky.await(TIMEOUT);
@@ -220,7 +220,7 @@ class RaftReadBarrierTest {
     assertThat(last).isCompleted();
   }
 
-  /** Sets no timer while the stack is full. */
+  /** Fails to set timers while the stack is full. */
   private record FullStackTicker(Ticker real, BooleanSupplier isFull) implements Ticker {
     @Override
     public long nanos() {
@@ -237,7 +237,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_renewalOfTheLeaseHangs_beginsAnotherRoundBesideIt() {
+  void await_leaseRenewalHangs_startsAConcurrentRound() {
     leadership.lead(1);
     port.leading = true;
     RaftReadBarrier leased =
@@ -251,7 +251,7 @@ class RaftReadBarrierTest {
     port.rounds.get(0).onRead(true);
     assertThat(first).isCompleted();
     ticker.advance(Duration.ofMillis(500));
-    assertThat(leased.await(TIMEOUT)).as("by the lease, which is half over").isCompleted();
+    assertThat(leased.await(TIMEOUT)).as("served by the half-expired lease").isCompleted();
     assertThat(port.rounds).hasSize(2);
 
     ticker.advance(Duration.ofMillis(500));
@@ -262,7 +262,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void close_failsWhatWaitsAndWhatComes() {
+  void close_failsPendingAndNewReads() {
     leadership.lead(1);
     CompletableFuture<Void> read = barrier.await(TIMEOUT);
     barrier.close(new StoreClosedException());
@@ -272,7 +272,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_tooManyWait_isRejected() {
+  void await_tooManyPending_isRejected() {
     leadership.lead(1);
     for (int i = 0; i < 3; i++) {
       assertThat(barrier.await(TIMEOUT)).isNotDone();

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
-/** What a member has answered to a heartbeat is not taken for the answer of another one. */
+/** One member's heartbeat response is never mistaken for another's. */
 class HeartbeatResponsesTest {
   private static final AppendEntriesResponse REJECTION = response(false);
   private static final AppendEntriesResponse CONFIRMATION = response(true);
@@ -23,7 +23,7 @@ class HeartbeatResponsesTest {
     return AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(success).build();
   }
 
-  /** Counts answers as the Raft implementation does: puts each into a field, then reads that. */
+  /** Counts responses as jraft does: stores each in a field, then reads the field. */
   private final class Round implements InvokeCallback {
     final List<Object> counted = new CopyOnWriteArrayList<>();
     private volatile Object response;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which snapshots others may fetch, and whether they do. */
+/** Which snapshots peers may fetch, and whether a fetch is progressing. */
 class OfferedSnapshotsTest {
   private final OfferedSnapshots offers = new OfferedSnapshots();
   private final List<Long> begun = new ArrayList<>();
@@ -67,7 +67,7 @@ class OfferedSnapshotsTest {
   }
 
   @Test
-  void accepts_anotherMemberIsGoneAndOfferedOneAgainAndAgain_continues() {
+  void accepts_repeatedOffersToAnUnreachableMember_keepTheActiveFetch() {
     offer(1);
     fetch(1);
 

@@ -75,10 +75,10 @@ class PeerServiceTest {
   }
 
   private RpcCodec.Response query(PeerCall<?, ?> kind, byte[] payload) {
-    return query(question("test", "a", kind, payload));
+    return query(encodeRequest("test", "a", kind, payload));
   }
 
-  private static byte[] question(
+  private static byte[] encodeRequest(
       String cluster, String target, PeerCall<?, ?> kind, byte[] payload) {
     return RpcCodec.encode(
         new RpcCodec.Request(
@@ -101,7 +101,7 @@ class PeerServiceTest {
   }
 
   @Test
-  void handle_eachQuestion_isRequestedAndResponded() {
+  void handle_eachCall_isDispatchedAndGetsAResponse() {
     RpcCodec.Response response = query(PeerCall.PROPOSE, compact(4));
     query(PeerCall.KEEP_ALIVE, RpcCodec.encodeLease(10));
     query(PeerCall.KEEP_ALIVE_ALL, PeerCall.KEEP_ALIVE_ALL.encodeRequest(List.of(LeaseId.of(13))));
@@ -140,7 +140,7 @@ class PeerServiceTest {
   }
 
   @Test
-  void handle_respondsTooLongForOneMessage_thoseThatDoNotFitAreNotKnown() {
+  void handle_responsesExceedOneMessage_theExcessIsReportedAsUnknown() {
     Bytes half = Bytes.of(new byte[600 << 10]);
     KeyValue previous =
         new KeyValue(Bytes.utf8("k"), half, Revision.of(2), Revision.of(2), 1, LeaseId.NONE);
@@ -154,7 +154,7 @@ class PeerServiceTest {
   }
 
   @Test
-  void handle_oneOfSeveralCannotBeRead_noneIsProposed() {
+  void handle_oneOfSeveralIsUnreadable_noneIsProposed() {
     byte[] payload = RpcCodec.encodeAll(List.of(compact(1), new byte[] {1, 2, 3}));
 
     assertThat(failureOf(query(PeerCall.PROPOSE_ALL, payload)))
@@ -163,7 +163,7 @@ class PeerServiceTest {
   }
 
   @Test
-  void handle_commandWithoutOrigin_neverReachesTheLog() {
+  void handle_commandWithoutRequestId_neverReachesTheLog() {
     byte[] command = CommandCodec.encode(new Command.Compact(4));
 
     assertThat(failureOf(query(PeerCall.PROPOSE, command)))
@@ -172,7 +172,7 @@ class PeerServiceTest {
   }
 
   @Test
-  void handle_doesNotLead_reportsIt() {
+  void handle_notLeader_reportsIt() {
     result = CompletableFuture.failedFuture(new NotLeaderSignal());
 
     assertThat(query(PeerCall.KEEP_ALIVE, RpcCodec.encodeLease(1)))
@@ -180,7 +180,7 @@ class PeerServiceTest {
   }
 
   @Test
-  void handle_failsInAnUnknownWay_isIndeterminateAndReportsNothingOfTheInside() {
+  void handle_unexpectedException_isIndeterminateAndHidesInternals() {
     result = CompletableFuture.failedFuture(new IllegalStateException("secret"));
 
     assertThat(failureOf(query(PeerCall.KEEP_ALIVE, RpcCodec.encodeLease(1))))
@@ -189,29 +189,29 @@ class PeerServiceTest {
   }
 
   @Test
-  void handle_meantForSomebodyElse_isRejected() {
+  void handle_addressedToAnotherMemberOrCluster_isRejected() {
     byte[] payload = RpcCodec.encodeLease(1);
 
-    assertThat(failureOf(query(question("other", "a", PeerCall.KEEP_ALIVE, payload))))
+    assertThat(failureOf(query(encodeRequest("other", "a", PeerCall.KEEP_ALIVE, payload))))
         .isInstanceOf(UnavailableException.class);
-    assertThat(failureOf(query(question("test", "b", PeerCall.KEEP_ALIVE, payload))))
+    assertThat(failureOf(query(encodeRequest("test", "b", PeerCall.KEEP_ALIVE, payload))))
         .isInstanceOf(UnavailableException.class);
     assertThat(requested).isEmpty();
   }
 
   @Test
-  void handle_commandThatCannotBeRead_neverReachesTheLog() {
+  void handle_unreadableCommand_neverReachesTheLog() {
     assertThat(failureOf(query(PeerCall.PROPOSE, new byte[] {1, 2, 3})))
         .isInstanceOf(UnavailableException.class);
     assertThat(requested).isEmpty();
   }
 
   @Test
-  void handle_noise_isAlwaysResponded() {
+  void handle_randomBytes_alwaysResponds() {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
       byte[] bytes =
-          question(
+          encodeRequest(
               "test", "a", PeerCall.PROPOSE, CommandCodec.encode(new RandomValues(i).proposed()));
       Mutations.mutate(bytes, random);
       assertThat(query(bytes)).isNotNull();

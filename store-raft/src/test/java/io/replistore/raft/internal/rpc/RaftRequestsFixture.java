@@ -67,7 +67,7 @@ abstract class RaftRequestsFixture {
     task.run();
   }
 
-  /** Keeps what is replied. */
+  /** Records the replies. */
   static final class Replies implements Reply {
     final List<String> replies = new ArrayList<>();
     byte[] lastBody = new byte[0];
@@ -84,7 +84,9 @@ abstract class RaftRequestsFixture {
     }
   }
 
-  /** A node that answers, of three requests, one at once, one later and one with an error. */
+  /**
+   * A node that responds to one request type immediately, to one later, and to one with an error.
+   */
   class FakeNode implements RaftServerService {
     @Override
     public Message handlePreVoteRequest(RpcRequests.RequestVoteRequest request) {

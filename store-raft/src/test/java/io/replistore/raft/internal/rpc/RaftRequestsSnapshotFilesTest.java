@@ -28,7 +28,7 @@ class RaftRequestsSnapshotFilesTest extends RaftRequestsFixture {
     reader.setMetaTable(new LocalSnapshotMetaTable(new RaftOptions()));
     long id = FileService.getInstance().addReader(reader);
     try {
-      // As one of another member of the JVM.
+      // Like a snapshot of another member in this JVM.
       assertThat(handle(getFile(id, "__raft_snapshot_meta", 100)))
           .containsExactly("refused: another member listens on this address");
       offers.onOffered(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("heavy")
 class RaftRequestsTest extends RaftRequestsFixture {
   @Test
-  void handle_meantForUs_reachesTheNodeAndGetsAResponseOnce() {
+  void handle_addressedToThisMember_reachesTheNodeAndRespondsOnce() {
     requests.connect(new FakeNode());
 
     assertThat(all(PEER).stream().map(this::handle))
@@ -30,7 +30,7 @@ class RaftRequestsTest extends RaftRequestsFixture {
   }
 
   @Test
-  void handle_meantForAnotherMemberOrCluster_isRejected() {
+  void handle_addressedToAnotherMemberOrCluster_isRejected() {
     requests.connect(new FakeNode());
 
     assertThat(all(OTHER).stream().map(this::handle))
@@ -67,7 +67,7 @@ class RaftRequestsTest extends RaftRequestsFixture {
   }
 
   @Test
-  void handle_mutated_isRepliedToOnce() {
+  void handle_mutated_respondsOnce() {
     requests.connect(new FakeNode());
     Random random = new Random(1);
     List<Message> real = new ArrayList<>(all(PEER));

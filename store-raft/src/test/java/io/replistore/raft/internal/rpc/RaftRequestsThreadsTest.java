@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 /** Which thread handles a request: the network thread, or one of the executors. */
 class RaftRequestsThreadsTest extends RaftRequestsFixture {
   private Executor executorOf(PeerCall<?, ?> kind) {
-    RpcCodec.Request question =
+    RpcCodec.Request peerRequest =
         new RpcCodec.Request("c", members.self(), kind, 1, new RpcCodec.Payload(new byte[9]));
-    byte[] body = RpcCodec.encode(question);
+    byte[] body = RpcCodec.encode(peerRequest);
     Executor executor = requests.executorOf(MessageType.LEADER_CALL, body);
     byte[] withHeader = new MessageHeader(new ClusterId(1, true), false, 1, 0).before(body);
     assertThat(requests.executorOf(MessageType.CALL_WITH_HEADER, withHeader)).isSameAs(executor);
@@ -37,7 +37,7 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
   }
 
   @Test
-  void handleInline_nodeIsFree_takesWhatIsNotWrittenDownFirst() {
+  void handleInline_nodeIsFree_takesOnlyRequestsThatNeedNoDiskWrite() {
     requests.connect(new FakeNode());
     clusterId.onCommitted(7);
     assertThat(all(PEER).stream().map(this::handleInline)).containsOnly(List.of());
@@ -57,7 +57,7 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
   }
 
   @Test
-  void handleInline_questions_takesShortChangesAndRenewalsOnly() {
+  void handleInline_peerCalls_takesOnlySmallWritesAndRenewals() {
     requests.connect(new FakeNode());
     clusterId.onCommitted(7);
     assertThat(getsAResponseAtOnce(PeerCall.PROPOSE, 1)).as("a shared thread").isFalse();
@@ -70,9 +70,10 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
   }
 
   private boolean getsAResponseAtOnce(PeerCall<?, ?> kind, int payloadBytes) {
-    RpcCodec.Request question =
+    RpcCodec.Request peerRequest =
         new RpcCodec.Request("test", SELF, kind, 1, new RpcCodec.Payload(new byte[payloadBytes]));
-    byte[] body = new MessageHeader(clusterId.own(), true, 1, 0).before(RpcCodec.encode(question));
+    byte[] body =
+        new MessageHeader(clusterId.own(), true, 1, 0).before(RpcCodec.encode(peerRequest));
     Replies replies = new Replies();
     boolean isHandled = requests.handleInline(MessageType.CALL_WITH_HEADER, body, replies);
     assertThat(replies.replies).hasSize(isHandled ? 1 : 0);
@@ -80,7 +81,7 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
   }
 
   @Test
-  void handleInline_bootstrapIsNotCertain_takesNothing() {
+  void handleInline_clusterIdIsUncertain_takesNothing() {
     requests.connect(new FakeNode());
     requests.setInlineHandler(
         (term, handling) -> {

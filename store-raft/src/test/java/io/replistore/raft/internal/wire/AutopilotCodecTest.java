@@ -30,7 +30,7 @@ class AutopilotCodecTest {
           new Arrangement.Steps(4, 1, Optional.of(Duration.ofSeconds(7))));
 
   @Test
-  void decode_encoded_isTheSame() {
+  void decode_encoded_roundTrips() {
     assertThat(AutopilotCodec.decodeSettings(AutopilotCodec.encode(SETTINGS))).isEqualTo(SETTINGS);
     assertThat(AutopilotCodec.decodeIsMember(AutopilotCodec.encode(true))).isTrue();
     assertThat(AutopilotCodec.decodeArrangement(AutopilotCodec.encode(ARRANGEMENT)))
@@ -48,9 +48,9 @@ class AutopilotCodecTest {
     assertThat(AutopilotCodec.decodeArrangement(AutopilotCodec.encode(empty))).isEqualTo(empty);
   }
 
-  /** Anybody who reaches the port can send this. */
+  /** Any client that can reach the port can send this. */
   @Test
-  void decode_cutOrImpossible_isCorruption() {
+  void decode_truncatedOrInvalid_isCorruption() {
     byte[] settings = AutopilotCodec.encode(SETTINGS);
     for (int length = 0; length < settings.length; length++) {
       byte[] cut = Arrays.copyOf(settings, length);

@@ -31,9 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandCodecTest {
-  /** The bytes in the logs of all releases: a change here is a change of the format. */
+  /** The bytes in the logs of all releases: changing them changes the format. */
   @Test
-  void encode_knownCommands_givesTheBytesOfTheFormat() {
+  void encode_knownCommands_matchesTheFormatBytes() {
     assertThat(hex(new Command.Put((Op.Put) Op.put("a/b", "v1"), 5)))
         .isEqualTo("91919323612f62549222763190e046e546");
     assertThat(
@@ -67,7 +67,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void encode_origin_givesTheBytesOfTheFormat() {
+  void encode_requestId_matchesTheFormatBytes() {
     RequestId requestId = new RequestId(0xfedc_ba98_7654_3210L, 5, 1_000_000);
     byte[] bytes =
         CommandCodec.encode(new CommandCodec.Proposed(new Command.Compact(0), requestId));
@@ -77,10 +77,10 @@ class CommandCodecTest {
   }
 
   @Test
-  void encode_bootstrap_givesTheBytesOfTheFormat() {
+  void encode_bootstrap_matchesTheFormatBytes() {
     List<MemberEntry> members = List.of(new MemberEntry(MemberId.of("a"), "h:1", true));
 
-    // Older releases read the first form alone.
+    // Older releases read only the first form.
     assertThat(hex(new Command.BeginMemberChange(7, new MemberChange.Bootstrap(members))))
         .isEqualTo("9199e7" + "91" + "91016103683a3154" + "46");
     assertThat(hex(new Command.BeginMemberChange(7, new MemberChange.Bootstrap(members, 5))))
@@ -96,7 +96,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void join_severalCommands_givesTheBytesOfTheFormat() {
+  void join_severalCommands_matchesTheFormatBytes() {
     byte[] first = CommandCodec.encode(proposed(0, new RequestId(1, 2, 3)));
     byte[] second = CommandCodec.encode(proposed(4, new RequestId(5, 6, 7)));
 
@@ -111,7 +111,7 @@ class CommandCodecTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void decodeEntry_joined_isAllOfThem(long seed) {
+  void decodeEntry_joined_returnsAllCommands(long seed) {
     RandomValues values = new RandomValues(seed);
     for (int i = 0; i < 200; i++) {
       List<CommandCodec.Proposed> commands = new ArrayList<>();
@@ -127,13 +127,13 @@ class CommandCodecTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        // No origin, fewer than announced, one more, several within several.
+        // No request ID, fewer commands than declared, one more, and a nested batch.
         "919b9194e046",
         "919b9294e054e1e2e3",
         "919b9194e054e1e2e394e454e5e6e7",
         "919b919b9194e054e1e2e3",
       })
-  void decodeEntry_impossible_isRejected(String hex) {
+  void decodeEntry_invalid_isRejected(String hex) {
     assertThatThrownBy(() -> CommandCodec.decodeEntry(HexFormat.of().parseHex(hex)))
         .isInstanceOf(MalformedMessageException.class);
   }
@@ -141,7 +141,8 @@ class CommandCodecTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        // A negative sequence number, a negative index, no number, no answer whether there is one.
+        // A negative sequence number, a negative index, a missing number, and a missing presence
+        // flag.
         "9194e054e1dfe5",
         "9194e054e1e5df",
         "9194e054e1e5",
@@ -150,7 +151,7 @@ class CommandCodecTest {
         "9194e00161",
         "9194e0e1",
       })
-  void decode_impossibleOrigin_isRejected(String hex) {
+  void decode_invalidRequestId_isRejected(String hex) {
     assertThatThrownBy(() -> CommandCodec.decode(HexFormat.of().parseHex(hex)))
         .isInstanceOf(MalformedMessageException.class);
   }
@@ -177,7 +178,7 @@ class CommandCodecTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void decode_encoded_isTheSame(long seed) {
+  void decode_encoded_roundTrips(long seed) {
     RandomValues values = new RandomValues(seed);
     for (int i = 0; i < 2_000; i++) {
       CommandCodec.Proposed proposed = values.proposed();
@@ -188,7 +189,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void decode_longValue_isTheSame() {
+  void decode_longValue_roundTrips() {
     byte[] value = new byte[1_536 * 1024];
     new Random(4).nextBytes(value);
     Command command = new Command.Put((Op.Put) Op.put(Bytes.utf8("k"), Bytes.of(value), o -> o), 0);
@@ -197,7 +198,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void decode_timeoutsInOptions_areLeftOut() {
+  void decode_timeoutsInOptions_areOmitted() {
     Op.Put put = (Op.Put) Op.put("k", "v", o -> o.timeout(Duration.ofSeconds(1)));
 
     assertThat(CommandCodec.decode(CommandCodec.encode(new Command.Put(put, 0))).command())
@@ -238,7 +239,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void decode_noise_isACommandOrRejected() {
+  void decode_randomBytes_isACommandOrRejected() {
     Random random = new Random(6);
     for (int i = 0; i < 50_000; i++) {
       byte[] bytes = new byte[random.nextInt(100)];
@@ -261,7 +262,7 @@ class CommandCodecTest {
     }
   }
 
-  /** A request with a sort target that nobody knows kills etcd 3.5.30. */
+  /** A request with an unknown sort target crashes etcd 3.5.30. */
   @Test
   void decode_unknownSortTarget_isRejected() {
     Command command =
@@ -303,7 +304,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void decode_objectInPlaceOfANumber_isRejectedWithoutMakingOne() {
+  void decode_objectInPlaceOfANumber_isRejectedWithoutInstantiation() {
     // C, class name, one field "x"; o-0; 1: as Hessian writes an object.
     byte[] name = "java.util.concurrent.atomic.AtomicLong".getBytes();
     byte[] bytes = new byte[3 + name.length + 5];
@@ -319,8 +320,8 @@ class CommandCodecTest {
   }
 
   @Test
-  void decode_definitionOfAnObjectWithBillionsOfFields_takesNoMemory() {
-    // Found by mutation: Hessian read the definition to say in its message what it had met.
+  void decode_objectDefinitionWithBillionsOfFields_allocatesNoMemory() {
+    // Found by mutation: Hessian parsed the definition to build its error message.
     byte[] bytes = HexFormat.of().parseHex("919549f7cc9ae24fd210454c0000001469d711ee");
 
     assertThatThrownBy(() -> CommandCodec.decode(bytes))

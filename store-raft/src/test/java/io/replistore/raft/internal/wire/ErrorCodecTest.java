@@ -86,10 +86,10 @@ class ErrorCodecTest {
         arguments("920178", new IndeterminateException("x")));
   }
 
-  /** Members of other releases read them. */
+  /** Members of other releases read these bytes. */
   @ParameterizedTest
   @MethodSource("kinds")
-  void write_eachKind_givesTheBytesOfTheFormat(String hex, StoreException error) {
+  void write_eachKind_matchesTheFormatBytes(String hex, StoreException error) {
     HessianWriter out = new HessianWriter(16);
     ErrorCodec.write(out, error);
     byte[] written = out.toByteArray();

@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Members of different releases read these bytes: a change here is a change of the protocol. */
+/** Members of different releases read these bytes: changing them changes the protocol. */
 class HealthCodecTest {
   private static final MemberId A = MemberId.of("a");
   private static final String REPORT = "91e3e9e8e7e654e59190540178";
@@ -39,7 +39,7 @@ class HealthCodecTest {
           Optional.of("x"));
 
   @Test
-  void encode_news_givesTheBytesOfTheProtocol() {
+  void encode_news_matchesTheProtocolBytes() {
     ReportResponse response = new ReportResponse(REPORTED, true);
 
     byte[] bytes = HealthCodec.encode(response, false);
@@ -48,7 +48,7 @@ class HealthCodecTest {
   }
 
   @Test
-  void encode_health_givesTheBytesOfTheProtocol() {
+  void encode_health_matchesTheProtocolBytes() {
     MemberHealth member =
         new MemberHealth(
             new Member(A, "h:1", true),

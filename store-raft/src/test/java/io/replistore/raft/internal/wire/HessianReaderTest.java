@@ -20,9 +20,9 @@ class HessianReaderTest {
           in -> in.takeNullableBytes("x"),
           in -> in.takeCount("x"));
 
-  /** Hessian has six forms for numbers; here are those around each limit between them. */
+  /** Values around each boundary between Hessian's six number encodings. */
   @Test
-  void take_numberOfAnyForm_isWhatWasWritten() {
+  void take_numberInAnyEncoding_roundTrips() {
     for (int bits = 0; bits < Long.SIZE; bits++) {
       for (long near = -40; near <= 40; near++) {
         checkNumber((1L << bits) + near);
@@ -42,7 +42,7 @@ class HessianReaderTest {
   }
 
   @Test
-  void takeString_anyCharactersAndLength_isWhatWasWritten() {
+  void takeString_anyCharactersAndLength_roundTrips() {
     String mixed = "a\0\u007f\u0080\u07ff\u0800\uffff\ud83d\ude00\ud83d";
     for (int length : new int[] {0, 1, 31, 32, 33, 1_023, 1_024, 4_096}) {
       String text = mixed.repeat(length).substring(0, length);
@@ -66,7 +66,7 @@ class HessianReaderTest {
     }
   }
 
-  /** Every first byte, that is every type, before input that goes deep or promises much. */
+  /** Every type byte, followed by input that nests deeply or declares a large length. */
   @Test
   void take_anyTypeBeforeDeepOrLongInput_isValueOrRejected() {
     for (int first = 0; first < 256; first++) {
@@ -95,7 +95,7 @@ class HessianReaderTest {
     assertThat(Marker.Witness.EVENTS).hasValue(0);
   }
 
-  /** Anything but a value or a {@link MalformedMessageException} comes out, errors among it. */
+  /** Propagates any throwable except {@link MalformedMessageException}, including errors. */
   private static void takeAll(byte[] input, int first) {
     HessianReader in = new HessianReader(input);
     try {
@@ -103,7 +103,7 @@ class HessianReaderTest {
         READS.get((first + i) % READS.size()).accept(in);
       }
     } catch (MalformedMessageException e) {
-      // As it should be.
+      // Expected.
     }
   }
 }

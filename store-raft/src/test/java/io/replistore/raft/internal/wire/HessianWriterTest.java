@@ -7,13 +7,13 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class HessianWriterTest {
-  /** Around those at which the encoder begins another chunk, and at which memory is kept. */
+  /** Lengths around the chunk boundaries and the buffer retention limit. */
   private static final int[] LENGTHS = {
     0, 100, 16_000, 17_000, 32_768, 32_769, 32_783, 32_784, 98_319
   };
 
   @Test
-  void toByteArray_oneWriterAfterTheOther_nothingIsLeftOfTheOneBefore() {
+  void toByteArray_consecutiveWriters_leakNoEarlierBytes() {
     for (int length : LENGTHS) {
       for (int next : LENGTHS) {
         checkWrites(length, (byte) 1);
@@ -33,7 +33,7 @@ class HessianWriterTest {
   }
 
   @Test
-  void toByteArray_manySmallValues_areAllThere() {
+  void toByteArray_manySmallValues_containsAll() {
     for (int round = 0; round < 3; round++) {
       HessianWriter out = new HessianWriter(1);
       for (int i = 0; i < 10_000; i++) {
@@ -58,7 +58,7 @@ class HessianWriterTest {
   }
 
   @Test
-  void put_afterItsBytesWereTaken_isRejected() {
+  void put_afterToByteArray_isRejected() {
     HessianWriter writer = new HessianWriter(1).putInt(1);
     assertThat(writer.toByteArray()).hasSize(1);
 

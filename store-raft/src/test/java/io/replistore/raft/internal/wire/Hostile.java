@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A peer that sends objects where messages are due. It writes the protocol by hand: what it does
- * must not pass through code under test.
+ * A peer that sends serialized objects instead of messages. It writes the protocol by hand, so that
+ * it does not depend on the code under test.
  */
 public final class Hostile {
   private static final int MAGIC = 0x52504c53;
@@ -28,10 +28,10 @@ public final class Hostile {
 
   private Hostile() {}
 
-  /** What a frame claims to hold, and what it holds. */
+  /** A frame's declared type and its actual content. */
   public record Body(int type, byte[] content) {}
 
-  /** Every way to smuggle a {@link Marker} in that the wire leaves open. */
+  /** Every way in which the wire format could carry a {@link Marker}. */
   public static List<Body> bodies() {
     String marker = Marker.class.getName();
     byte[] map = hessian('M', marker, 'Z');
@@ -46,7 +46,7 @@ public final class Hostile {
     return bodies;
   }
 
-  /** Objects alone. */
+  /** Only the serialized objects. */
   static List<byte[]> objects() {
     return bodies().stream().map(Body::content).filter(content -> content.length > 0).toList();
   }
@@ -64,7 +64,7 @@ public final class Hostile {
     return out.toByteArray();
   }
 
-  /** What Java's own serialization makes of a marker. */
+  /** A marker in Java serialization. */
   private static byte[] javaObject(String className) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -83,7 +83,7 @@ public final class Hostile {
     return bytes.toByteArray();
   }
 
-  /** What a member says first. */
+  /** The handshake that a member sends first. */
   public static byte[] handshake(String cluster, String from, String to) {
     return framed(
         out -> {
@@ -144,14 +144,14 @@ public final class Hostile {
     return in.readNBytes(in.readInt());
   }
 
-  /** Answers whatever it is asked with the {@link #bodies}, one after the other. */
+  /** Responds to each request with the next of the {@link #bodies}. */
   public static final class Server implements AutoCloseable {
     private final List<Body> bodies = bodies();
     private final AtomicInteger responses = new AtomicInteger();
     private final ServerSocket listening;
     private final String name;
 
-    /** Listens, and says that it is the member of this name. */
+    /** Listens, and identifies itself as the member with this name. */
     public Server(int port, String name) throws IOException {
       this.name = name;
       listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
@@ -162,7 +162,7 @@ public final class Hostile {
       return listening.getLocalPort();
     }
 
-    /** How many questions it has answered. */
+    /** The number of requests that it has responded to. */
     public int responses() {
       return responses.get();
     }
@@ -200,7 +200,7 @@ public final class Hostile {
           socket.getOutputStream().write(frame(RESPONSE, id, body));
         }
       } catch (IOException e) {
-        // The other side has gone.
+        // The peer has disconnected.
       }
     }
   }

@@ -3,7 +3,7 @@ package io.replistore.raft.internal.wire;
 import java.io.Serializable;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A class that a hostile peer names. It tells when it is initialized or instantiated. */
+/** A class that a hostile peer names. It records its initialization and instantiation. */
 public final class Marker implements Serializable {
   private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ public final class Marker implements Serializable {
     Witness.EVENTS.incrementAndGet();
   }
 
-  /** What has been seen; reading it does not initialize {@link Marker}. */
+  /** The recorded events; reading them does not initialize {@link Marker}. */
   public static final class Witness {
     public static final AtomicInteger EVENTS = new AtomicInteger();
 

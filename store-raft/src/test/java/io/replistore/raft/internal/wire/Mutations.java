@@ -2,11 +2,11 @@ package io.replistore.raft.internal.wire;
 
 import java.util.Random;
 
-/** Damages messages. */
+/** Corrupts messages. */
 public final class Mutations {
   private Mutations() {}
 
-  /** Changes a few bytes in place: single bits, whole bytes, or a stretch copied elsewhere. */
+  /** Changes a few bytes in place: single bits, whole bytes, or a range copied elsewhere. */
   public static void mutate(byte[] bytes, Random random) {
     int count = 1 + random.nextInt(4);
     for (int i = 0; i < count; i++) {

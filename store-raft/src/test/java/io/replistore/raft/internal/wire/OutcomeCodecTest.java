@@ -32,7 +32,7 @@ class OutcomeCodecTest {
       new Header(MemberId.of("node-a"), Revision.of(300), new Term(2));
 
   @Test
-  void encode_knownOutcomes_givesTheBytesOfTheFormat() {
+  void encode_knownOutcomes_matchesTheFormatBytes() {
     KeyValue previous =
         new KeyValue(
             Bytes.utf8("k"), Bytes.utf8("v"), Revision.of(2), Revision.of(3), 2, LeaseId.NONE);
@@ -52,7 +52,7 @@ class OutcomeCodecTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void decode_encoded_isTheSame(long seed) {
+  void decode_encoded_roundTrips(long seed) {
     RandomValues values = new RandomValues(seed);
     for (int i = 0; i < 2_000; i++) {
       Outcome outcome = values.outcome();
@@ -69,7 +69,7 @@ class OutcomeCodecTest {
   }
 
   @Test
-  void decode_failureWithoutAKindOfItsOwn_keepsWhatIsTrueAfterwards() {
+  void decode_failureWithoutItsOwnKind_keepsWhetherItWasApplied() {
     assertThat(reasonAfter(new Outcome.Rejected(new CorruptionException("broken"))))
         .isInstanceOf(IndeterminateException.class);
     assertThat(reasonAfter(new Outcome.Rejected(new StorageException("full", null))))

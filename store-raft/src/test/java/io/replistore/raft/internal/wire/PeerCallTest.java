@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class PeerCallTest {
   /** Members of all releases exchange these numbers. */
   @Test
-  void numbers_areThoseOfTheReleases() {
+  void numbers_matchThoseOfAllReleases() {
     List<PeerCall<?, ?>> released =
         List.of(
             PeerCall.PROPOSE,

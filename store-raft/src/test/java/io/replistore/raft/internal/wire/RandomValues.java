@@ -297,8 +297,7 @@ public final class RandomValues {
   }
 
   /**
-   * Mostly a short one, and now and then one with a few bytes behind a whole chunk: Hessian writes
-   * those in another form.
+   * Usually short, but sometimes a full chunk plus a few bytes, which Hessian encodes differently.
    */
   private Bytes value(int lengthMax) {
     return random.nextInt(100) == 0
@@ -312,7 +311,7 @@ public final class RandomValues {
     return Bytes.of(bytes);
   }
 
-  /** Small numbers as often as large ones: their bytes differ in form. */
+  /** Small and large numbers are equally likely, because their encodings differ. */
   private long nonNegative() {
     return random.nextLong() >>> (1 + random.nextInt(62));
   }

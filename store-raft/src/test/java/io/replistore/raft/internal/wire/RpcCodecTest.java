@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RpcCodecTest {
-  private static final RpcCodec.Request QUESTION =
+  private static final RpcCodec.Request REQUEST =
       new RpcCodec.Request(
           "orders",
           MemberId.of("node-a"),
@@ -20,8 +20,8 @@ class RpcCodecTest {
           new RpcCodec.Payload(new byte[] {1, 2, 3}));
 
   @Test
-  void encode_knownMessages_givesTheBytesOfTheFormat() {
-    assertThat(HexFormat.of().formatHex(RpcCodec.encode(QUESTION)))
+  void encode_knownMessages_matchesTheFormatBytes() {
+    assertThat(HexFormat.of().formatHex(RpcCodec.encode(REQUEST)))
         .isEqualTo("91066f7264657273066e6f64652d61913c13889323010203");
     assertThat(
             HexFormat.of()
@@ -41,8 +41,8 @@ class RpcCodecTest {
   }
 
   @Test
-  void decodeRequest_encoded_isTheSame() {
-    RpcCodec.Request decoded = RpcCodec.decodeRequest(RpcCodec.encode(QUESTION));
+  void decodeRequest_encoded_roundTrips() {
+    RpcCodec.Request decoded = RpcCodec.decodeRequest(RpcCodec.encode(REQUEST));
 
     assertThat(decoded.cluster()).isEqualTo("orders");
     assertThat(decoded.target()).isEqualTo(MemberId.of("node-a"));
@@ -52,7 +52,7 @@ class RpcCodecTest {
   }
 
   @Test
-  void decodeResponse_encoded_isTheSame() {
+  void decodeResponse_encoded_roundTrips() {
     StoreException reason = new OverloadedException("pendingRequestsMax", 10);
 
     RpcCodec.Response failed =
@@ -70,12 +70,12 @@ class RpcCodecTest {
   void decode_mutated_isAMessageOrRejected() {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
-      byte[] question = RpcCodec.encode(QUESTION);
-      Mutations.mutate(question, random);
+      byte[] requestBytes = RpcCodec.encode(REQUEST);
+      Mutations.mutate(requestBytes, random);
       byte[] response =
           RpcCodec.encode(new RpcCodec.Response.Failed(new RandomValues(i).failure()));
       Mutations.mutate(response, random);
-      assertReadsOrRejects(() -> RpcCodec.decodeRequest(question), question);
+      assertReadsOrRejects(() -> RpcCodec.decodeRequest(requestBytes), requestBytes);
       assertReadsOrRejects(() -> RpcCodec.decodeResponse(response), response);
     }
   }
@@ -91,7 +91,7 @@ class RpcCodecTest {
   }
 
   @Test
-  void decodeRequest_announcesMoreBytesThanItHas_isRejectedBeforeTheyAreAllocated() {
+  void decodeRequest_lengthExceedsInput_isRejectedBeforeAllocation() {
     HessianWriter out = new HessianWriter(64);
     out.putInt(1).putString("orders").putString("a").putInt(0).putLong(1).putInt(2_000_000_000);
 

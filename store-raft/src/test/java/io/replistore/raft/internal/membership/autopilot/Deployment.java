@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instances under an orchestrator that knows only their readiness. The table of states and the
- * autopilot are the real ones; Raft is reduced to counting voters. Time passes in seconds.
+ * Instances under an orchestrator that sees only their readiness. The readiness rules and the
+ * autopilot are real; Raft is reduced to counting voters. Time advances in seconds.
  */
 final class Deployment {
   private static final Duration SECOND = Duration.ofSeconds(1);

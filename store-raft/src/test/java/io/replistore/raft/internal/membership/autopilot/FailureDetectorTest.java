@@ -20,7 +20,7 @@ class FailureDetectorTest {
   }
 
   @Test
-  void lasting_sinceTheFirstResponseOrSilence_isCounted() {
+  void lasting_countsFromTheFirstResponseOrFailure() {
     round(SECOND, A, B);
     round(SECOND, A, B);
     round(SECOND, A);
@@ -32,9 +32,9 @@ class FailureDetectorTest {
     assertThat(watch.lasting(B)).isEqualTo(SECOND);
   }
 
-  /** All processes were paused for an hour, and this one was the first to go on. */
+  /** All processes were paused for an hour, and this one resumed first. */
   @Test
-  void onRound_afterALongPause_countsForLittle() {
+  void onRound_afterALongPause_countsOnlyAFractionOfIt() {
     round(SECOND, A, B);
     round(SECOND, A);
     round(Duration.ofHours(1), A);
@@ -43,7 +43,7 @@ class FailureDetectorTest {
   }
 
   @Test
-  void begin_newLeader_knowsNothing() {
+  void begin_newLeader_hasNoHistory() {
     round(SECOND, A);
     round(SECOND, A);
     watch.begin();

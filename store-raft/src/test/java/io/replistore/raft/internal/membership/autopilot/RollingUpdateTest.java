@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Updates that stop the next instance as soon as the table of states calls a new one ready. */
+/** Rolling updates that stop the next instance as soon as the new one is ready. */
 @Tag("heavy")
 class RollingUpdateTest {
   private static final Duration START = Duration.ofSeconds(20);

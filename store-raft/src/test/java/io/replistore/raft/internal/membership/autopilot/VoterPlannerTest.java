@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The lines of the table in {@link VoterPlanner}, each with an example. */
+/** One example for each row of the table in {@link VoterPlanner}. */
 class VoterPlannerTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final Duration LONG = Duration.ofHours(1);
@@ -88,14 +88,14 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_allIsHealthy_rests() {
+  void next_allHealthy_doesNothing() {
     voters("a", "b", "c");
     learner("d");
     assertRests("no change is needed");
   }
 
   @Test
-  void next_obstacle_restsWhateverThereIsToDo() {
+  void next_obstacle_blocksAllSteps() {
     voters("a", "b", "c", "d");
     obstacle = Optional.of("held by a");
     assertRests("held by a");
@@ -107,7 +107,7 @@ class VoterPlannerTest {
     assertDemotes("n-10");
   }
 
-  /** To it nobody has answered for long, which says nothing of them. */
+  /** A new leader has no long history for any peer, which is no evidence against them. */
   @Test
   void next_tooManyVotersAndANewLeader_theLastByNameBecomesALearner() {
     for (String name : List.of("a", "b", "c", "d")) {
@@ -118,7 +118,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_tooManyVoters_oneThatIsSilentIsForgotten() {
+  void next_tooManyVoters_anUnresponsiveOneIsForgotten() {
     voters("a", "c", "d");
     voter("b", false, MINUTES);
     assertForgets("b");
@@ -126,21 +126,21 @@ class VoterPlannerTest {
 
   /** Without it, the cluster would depend on the one that may be gone. */
   @Test
-  void next_tooManyVotersAndOneHasJustFallenSilent_waits() {
+  void next_tooManyVotersAndOneJustStoppedResponding_waits() {
     voters("a", "c", "d");
     voter("b", false, SECONDS);
     assertRests("b may be down");
   }
 
   @Test
-  void next_tooManyVoters_oneThatRespondsNowAndThenLosesItsVote() {
+  void next_tooManyVoters_aFlappingOneLosesItsVote() {
     voters("b", "c", "d");
     voter("a", true, SECONDS);
     assertDemotes("a");
   }
 
   @Test
-  void next_voterSilentForAWhile_keepsItsVote() {
+  void next_voterBrieflyUnresponsive_keepsItsVote() {
     voters("a", "b");
     voter("c", false, MINUTES);
     learner("d");
@@ -163,7 +163,7 @@ class VoterPlannerTest {
 
   /** With four voters, of which one is down, a failure of d would cost the quorum. */
   @Test
-  void next_voterSilentForThePatience_isRemovedBeforeTheLearnerIsPromoted() {
+  void next_voterUnresponsiveForThePatience_isRemovedBeforeTheLearnerIsPromoted() {
     voters("a", "b");
     voter("c", false, LONG);
     learner("d");
@@ -245,7 +245,7 @@ class VoterPlannerTest {
 
   /** Otherwise there would be five voters. */
   @Test
-  void next_silentVoterHasBeenReplacedAndThereIsAnotherLearner_itGoesFirst() {
+  void next_unresponsiveVoterWasReplacedAndThereIsAnotherLearner_isRemovedFirst() {
     voters("a", "b", "d");
     voter("c", false, LONG);
     learner("e");
@@ -253,7 +253,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_voterSilentForThePatienceAndNobodyReady_keepsItsVote() {
+  void next_voterUnresponsiveForThePatienceAndNoLearnerIsReady_keepsItsVote() {
     voters("a", "b");
     voter("c", false, LONG);
     learner("d", true, SECONDS);
@@ -262,9 +262,9 @@ class VoterPlannerTest {
     assertRests("no learner is ready");
   }
 
-  /** Scenario: c is silent, d has its place, then b dies before c is removed. */
+  /** c is unresponsive, d has replaced it, and b fails before c is removed. */
   @Test
-  void next_tooFewVotersResponse_rests() {
+  void next_tooFewVotersRespond_doesNothing() {
     voters("a", "d");
     voter("b", false, SECONDS);
     voter("c", false, LONG);
@@ -272,7 +272,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_fewVotersOfALargerCluster_theirNumberIsNotThatOfTheLiving() {
+  void next_someVotersAreDown_stillCountTowardsTheTarget() {
     wanted = 5;
     voters("a", "b", "c");
     voter("d", false, LONG);
@@ -312,7 +312,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_voterLeaves_anotherGetsItsVoteFirst() {
+  void next_voterLeaves_aReplacementIsPromotedFirst() {
     voters("a", "b");
     add("c", true, true, LONG, Intent.LEAVES, Progress.CAUGHT_UP);
     learner("d", true, SECONDS);
@@ -340,7 +340,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_voterNoLongerWantsToVote_onlyIfAnotherDoes() {
+  void next_voterOptsOut_isDemotedOnlyIfThereIsAReplacement() {
     voters("a", "b");
     add("c", true, true, LONG, Intent.NEVER_VOTES, Progress.CAUGHT_UP);
     assertRests("c is configured with neverVotes");
@@ -353,9 +353,12 @@ class VoterPlannerTest {
     assertDemotes("c");
   }
 
-  /** Number 4 has replaced number 2, which is back; the deployment may soon lose its last ones. */
+  /**
+   * Ordinal 4 has replaced ordinal 2, which is back; a scale-down would remove the highest
+   * ordinals.
+   */
   @Test
-  void next_longCalmAndALowerNumberIsReady_itGetsTheVoteBack() {
+  void next_longStableAndALowerOrdinalIsReady_getsItsVoteBack() {
     voters("n-0", "n-1", "n-4");
     learner("n-2", true, LONG);
     assertPromotes("n-2");
@@ -365,7 +368,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_longCalmAndAllVotersInOneZone_oneOfAnotherZoneVotes() {
+  void next_longStableAndAllVotersInOneZone_promotesOneInAnotherZone() {
     for (String name : List.of("a", "b", "c", "d")) {
       String zone = name.equals("d") ? "west" : "east";
       members.add(
@@ -383,7 +386,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_learnerSilentForThePatience_isForgotten() {
+  void next_learnerUnresponsiveForThePatience_isForgotten() {
     voters("a", "b", "c");
     learner("d", false, MINUTES);
     assertRests("no change is needed");

@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random worlds: after any faults the cluster comes to the wished voters, and every step on the way
- * is safe. {@code -Dreplistore.seed=42} runs one, {@code -Dreplistore.full=true} a million.
+ * Random worlds: after any faults the cluster converges to the desired voters, and every step is
+ * safe. {@code -Dreplistore.seed=42} runs one world, {@code -Dreplistore.full=true} a million.
  */
 @Tag("slow")
 class VoterPlannerWorldsTest {
   private static final int WORLDS = Boolean.getBoolean("replistore.full") ? 1_000_000 : 2_000;
   private static final int ROUNDS_WITH_FAULTS = 200;
 
-  /** More than what all steps together may take. */
+  /** An upper bound for all steps together. */
   private static final int ROUNDS_MAX = 5_000;
 
   @Test
-  void next_anyWorld_comesToTheWishedVotersInSafeSteps() {
+  void next_anyWorld_convergesToTheDesiredVotersInSafeSteps() {
     long steps = seeds().parallel().map(VoterPlannerWorldsTest::run).sum();
     assertThat(steps).isPositive();
   }
@@ -112,12 +112,12 @@ class VoterPlannerWorldsTest {
     world.instances.values().forEach(one -> one.isUp = !one.isGone);
   }
 
-  /** Until nothing was done for longer than anything waits. */
+  /** Runs until no step was taken for longer than any delay. */
   private static void settle(World world) {
     long quiet = 3 * World.TIMEOUT.dividedBy(World.ROUND);
     int rested = 0;
     for (int i = 0; rested < quiet; i++) {
-      assertThat(i).as("it comes to an end: %s", world).isLessThan(ROUNDS_MAX);
+      assertThat(i).as("converges: %s", world).isLessThan(ROUNDS_MAX);
       boolean rests =
           world.round().filter(step -> step instanceof AutopilotAction.Rest).isPresent();
       rested = rests ? rested + 1 : 0;
@@ -135,7 +135,9 @@ class VoterPlannerWorldsTest {
       assertThat(zones(voters)).as("%s", world).isEqualTo(Math.min(world.wanted, zones(able)));
     } else {
       assertThat(voters).as("%s", world).hasSizeLessThanOrEqualTo(world.wanted);
-      assertThat(voters).as("all that can: %s", world).containsAll(voteable(able, voters));
+      assertThat(voters)
+          .as("all eligible instances: %s", world)
+          .containsAll(voteable(able, voters));
     }
     assertThat(world.at(Place.LEARNER)).as("%s", world).allMatch(one -> one.isUp);
   }
@@ -144,7 +146,7 @@ class VoterPlannerWorldsTest {
     return instances.stream().map(one -> one.zone).distinct().count();
   }
 
-  /** A single one more would make the number even, which helps nobody. */
+  /** One more voter would make the count even, which adds no fault tolerance. */
   private static List<Instance> voteable(List<Instance> able, List<Instance> voters) {
     List<Instance> others = able.stream().filter(one -> !voters.contains(one)).toList();
     return others.size() == 1 && voters.size() % 2 == 1 ? List.of() : others;

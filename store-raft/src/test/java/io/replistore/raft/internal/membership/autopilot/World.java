@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Instances that come, go, fail and move between two rounds of questions of a leader, without Raft.
- * Every step of the leader is checked, and then made at once.
+ * Instances that start, stop, fail and move between a leader's probe rounds, without Raft. Each
+ * step of the leader is checked and then applied immediately.
  */
 final class World {
   static final Duration ROUND = Duration.ofSeconds(30);
@@ -40,7 +40,7 @@ final class World {
     VOTER
   }
 
-  /** A process of the application. */
+  /** An application process. */
   static final class Instance {
     final MemberId id;
     final String zone;
@@ -48,7 +48,7 @@ final class World {
     Place place = Place.NONE;
     boolean isUp = true;
 
-    /** Whether it will never be up again. */
+    /** Whether it is permanently down. */
     boolean isGone;
 
     int copyLeft;
@@ -99,7 +99,7 @@ final class World {
     return voters.stream().filter(one -> one.isUp).count() > voters.size() / 2;
   }
 
-  /** One round of questions, and what the leader does then; empty if there is none. */
+  /** Runs one probe round and returns the leader's step, or empty if there is none. */
   Optional<AutopilotAction> round() {
     if (!hasQuorum()) {
       leader = Optional.empty();
@@ -173,7 +173,7 @@ final class World {
     }
   }
 
-  /** What must be true of every step, whatever has led to it. */
+  /** The invariants of every step. */
   private void check(AutopilotAction step) {
     List<Instance> before = at(Place.VOTER);
     List<Instance> after = new ArrayList<>(before);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a, which does not lead, tells b. */
+/** What the follower a reports to b. */
 class AddressUpdatesTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
@@ -45,7 +45,7 @@ class AddressUpdatesTest {
   }
 
   @Test
-  void check_memberHasMoved_reportsTheLeader() {
+  void check_memberHasMoved_notifiesTheLeader() {
     tableHasThisMemberAt("old:1");
     context.leadership.follow(B, 1);
 
@@ -55,7 +55,7 @@ class AddressUpdatesTest {
   }
 
   @Test
-  void check_leaderHasTheAddress_reportsNothing() {
+  void check_leaderHasTheAddress_sendsNothing() {
     tableHasThisMemberAt("h:1");
     context.leadership.follow(B, 1);
 
@@ -64,9 +64,9 @@ class AddressUpdatesTest {
     assertThat(reported).isEmpty();
   }
 
-  /** The others may have given up this address since the own table was written. */
+  /** Peers may have dropped this address since the local table was written. */
   @Test
-  void check_nobodyLeads_reportsAllOthers() {
+  void check_noLeader_notifiesAllPeers() {
     tableHasThisMemberAt("h:1");
 
     updates.check();

@@ -84,8 +84,8 @@ class MemberChangeDriverTest {
     return table.settle(settle.number(), settle.done());
   }
 
-  /** A cluster of the founders and a learner c. */
-  private void found() {
+  /** A cluster of the initial members and a learner c. */
+  private void bootstrap() {
     List<MemberEntry> founders =
         FOUNDERS.entrySet().stream()
             .map(e -> new MemberEntry(e.getKey(), e.getValue(), true))
@@ -123,7 +123,7 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_lastMemberIsUpgraded_raisesTheVersionForGood() {
+  void wake_lastMemberIsUpgraded_raisesTheVersionPermanently() {
     leadership.lead(1);
     MemberChangeDriver driver = driver();
     driver.wake();
@@ -139,7 +139,7 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_memberThatJoins_bootstrapsNothing() {
+  void wake_joiningMember_doesNotBootstrap() {
     leadership.lead(1);
     driver(Members.joining("c", A, "h:1", Map.of(B, "h:2"))).wake();
 
@@ -147,8 +147,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_doesNotLead_doesNothing() {
-    found();
+  void wake_notLeader_doesNothing() {
+    bootstrap();
     begin(new MemberChange.Remove(B));
     leadership.follow(B, 1);
     driver().wake();
@@ -159,7 +159,7 @@ class MemberChangeDriverTest {
 
   @Test
   void wake_addLearner_isReceivingThenSettled() {
-    found();
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver driver = driver();
     begin(new MemberChange.Remove(C));
@@ -173,7 +173,7 @@ class MemberChangeDriverTest {
 
   @Test
   void wake_promote_leavesTheLearnersThenVotes() {
-    found();
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     begin(new MemberChange.Promote(C));
@@ -183,8 +183,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_promoteThatDoesNotCatchUp_isTakenBack() {
-    found();
+  void wake_promotedMemberDoesNotCatchUp_isRolledBack() {
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     configuration.results.addAll(List.of(Result.DONE, Result.NOT_CAUGHT_UP));
@@ -195,8 +195,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_promoteLeftHalfDoneByALeader_isFinishedByTheNext() {
-    found();
+  void wake_promotionLeftIncompleteByALeader_isFinishedByTheNext() {
+    bootstrap();
     begin(new MemberChange.Promote(C));
     configuration.learners.remove(Incarnation.first(C));
     MemberChangeDriver driver = driver();
@@ -208,8 +208,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_changeOnlyNotSettled_isSettled() {
-    found();
+  void wake_changeIsDoneButNotSettled_isSettled() {
+    bootstrap();
     begin(new MemberChange.Promote(C));
     configuration.learners.remove(Incarnation.first(C));
     configuration.voters.add(Incarnation.first(C));
@@ -223,7 +223,7 @@ class MemberChangeDriverTest {
 
   @Test
   void wake_removeAnother_isSettled() {
-    found();
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     begin(new MemberChange.Remove(B));
@@ -234,8 +234,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_demote_isALearnerOnceItsVoteIsGone() {
-    found();
+  void wake_demote_becomesALearnerAfterLosingItsVote() {
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     begin(new MemberChange.Demote(B));
@@ -246,8 +246,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_forget_isGoneButMayComeBack() {
-    found();
+  void wake_forget_isRemovedButMayRejoin() {
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     begin(new MemberChange.Forget(B));
@@ -258,8 +258,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_removeItself_transfersAndGoesByItselfOnlyIfThatIsFutile() {
-    found();
+  void wake_removeSelf_transfersLeadershipAndRemovesItselfOnlyIfThatFails() {
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     begin(new MemberChange.Remove(A));
@@ -272,8 +272,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_removeItselfAndAnotherLeads_isLeftToThatOne() {
-    found();
+  void wake_removeSelfAndLeaderChanges_isLeftToTheNewLeader() {
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     begin(new MemberChange.Remove(A));
@@ -285,8 +285,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_configurationIsBusy_isTriedAgain() {
-    found();
+  void wake_configurationIsBusy_isRetried() {
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     configuration.results.addAll(List.of(Result.BUSY, Result.LOST));
@@ -299,8 +299,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void wake_stepThrows_isTriedAgain() {
-    found();
+  void wake_stepThrows_isRetried() {
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     configuration.voters.remove(Incarnation.first(B));
@@ -313,8 +313,8 @@ class MemberChangeDriverTest {
   }
 
   @Test
-  void close_nothingIsTriedAnyMore() {
-    found();
+  void close_stopsRetrying() {
+    bootstrap();
     leadership.lead(1);
     MemberChangeDriver driver = driver();
     configuration.results.add(Result.BUSY);
@@ -325,15 +325,15 @@ class MemberChangeDriverTest {
     assertThat(configuration.changes).containsExactly("-b");
   }
 
-  /** Why a round of the leader (ReadIndex) is right while the voters change. */
+  /** Why ReadIndex remains correct while the voters change. */
   @Test
   void oneVoterMoreOrLess_everyTwoQuorumsShareAMember() {
     for (int before = 1; before <= 9; before++) {
       int after = before + 1;
       int smaller = before / 2 + 1;
       int larger = after / 2 + 1;
-      // All of the smaller cluster are in the larger one: two quorums within it that share nobody
-      // would have more members together than there are.
+      // The smaller cluster is a subset of the larger one, so two disjoint quorums would need more
+      // members than exist.
       assertThat(smaller + larger).as("%d and %d", before, after).isGreaterThan(after);
     }
   }

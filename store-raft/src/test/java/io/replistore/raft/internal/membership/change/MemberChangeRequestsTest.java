@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a member that stops says to whoever waits for a change of the members; b leads. */
+/** How pending membership requests complete when a member stops; b is the leader. */
 class MemberChangeRequestsTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
@@ -43,7 +43,7 @@ class MemberChangeRequestsTest {
           () -> null);
 
   @BeforeEach
-  void found() {
+  void bootstrap() {
     List<MemberEntry> founders =
         List.of(
             new MemberEntry(A, "h:1", true),
@@ -64,7 +64,7 @@ class MemberChangeRequestsTest {
   }
 
   @Test
-  void close_wasRemovedAsRequested_isDone() {
+  void close_wasRemovedAsRequested_succeeds() {
     context.leadership.follow(B, 1);
     CompletableFuture<List<Member>> removed = remove(A);
     assertThat(removed).isNotDone();
@@ -75,7 +75,7 @@ class MemberChangeRequestsTest {
   }
 
   @Test
-  void close_anotherChangeWasRequested_mayBeDoneOrNot() {
+  void close_anotherChangeWasRequested_isIndeterminate() {
     context.leadership.follow(B, 1);
     CompletableFuture<List<Member>> removed = remove(C);
 
@@ -88,7 +88,7 @@ class MemberChangeRequestsTest {
   }
 
   @Test
-  void close_nobodyWasRequestedYet_isNotDone() {
+  void close_requestWasNotSentYet_isNotApplied() {
     CompletableFuture<List<Member>> removed = remove(C);
 
     learnThatItWasRemoved();

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a learner may be promoted: a leads alone, b learns. */
+/** When a learner may be promoted: a is the sole voter, b is a learner. */
 class MembershipLeaderTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
@@ -74,12 +74,12 @@ class MembershipLeaderTest {
 
     @Override
     public boolean restart(MemberId id) {
-      throw new AssertionError("not asked for");
+      throw new AssertionError("not requested");
     }
 
     @Override
     public boolean transfer() {
-      throw new AssertionError("not asked for");
+      throw new AssertionError("not requested");
     }
   }
 
@@ -96,7 +96,7 @@ class MembershipLeaderTest {
     context.leadership.lead(1);
   }
 
-  /** Asks for the promotion of b, which says that it has applied {@code index}. */
+  /** Requests the promotion of b, which reports that it has applied {@code index}. */
   private CompletableFuture<MemberTable> promote(long index) {
     CompletableFuture<MemberTable> promoted =
         leader.change(new Request(3, new MemberChange.Promote(B)), Duration.ofSeconds(5));
@@ -105,7 +105,7 @@ class MembershipLeaderTest {
   }
 
   private void respondAll(long index) {
-    // It is asked once for its progress, and once whether it will be there to vote.
+    // It is queried once for its progress and once for its availability as a voter.
     for (int requested = 0; requested < calls.calls.size(); requested++) {
       respond(requested, index);
     }
@@ -122,19 +122,19 @@ class MembershipLeaderTest {
   }
 
   @Test
-  void promote_hasNineTenthsOfTheLog_isBegun() {
+  void promote_has90PercentOfTheLog_starts() {
     assertThat(promote(90)).isNotDone();
     assertThat(port.proposals).hasSize(1);
   }
 
   @Test
-  void promote_hasLess_isRejected() {
+  void promote_hasLessOfTheLog_isRejected() {
     assertThat(promote(89)).isCompletedExceptionally();
     assertThat(port.proposals).isEmpty();
   }
 
   @Test
-  void promote_isBeingSentASnapshot_isRejected() {
+  void promote_isReceivingASnapshot_isRejected() {
     sendsSnapshot = true;
 
     assertThat(promote(99))
@@ -149,9 +149,9 @@ class MembershipLeaderTest {
     leader.onTable(table);
   }
 
-  /** It may have noticed only now that b was opened after it was added. */
+  /** The leader may only now have detected that b was opened after it was added. */
   @Test
-  void promote_leaderMakesAnotherChangeByItself_waitsForIt() {
+  void promote_automaticChangeIsPending_waitsForIt() {
     long own = ChangeNumbers.ofLeader();
     publish(holder.table().begin(own, new MemberChange.Renew(B, 7)));
     CompletableFuture<MemberTable> promoted = promote(90);
@@ -175,10 +175,10 @@ class MembershipLeaderTest {
         .withCauseInstanceOf(MembershipChangeInProgressException.class);
   }
 
-  /** Of the four that are left, this member and two others suffice; the last one may be slow. */
+  /** Of the four remaining voters, this member and two others suffice; the last may be slow. */
   @Test
-  void remove_majorityResponses_isBegunWithoutTheRest() {
-    found("a", "b", "c", "d", "e");
+  void remove_majorityResponds_startsWithoutTheRest() {
+    bootstrap("a", "b", "c", "d", "e");
 
     CompletableFuture<MemberTable> removed = remove("e");
 
@@ -192,7 +192,7 @@ class MembershipLeaderTest {
     assertThat(removed).isNotDone();
   }
 
-  private void found(String... voters) {
+  private void bootstrap(String... voters) {
     List<MemberEntry> founders =
         Stream.of(voters)
             .map(name -> new MemberEntry(MemberId.of(name), name + ":1", true))
@@ -205,10 +205,10 @@ class MembershipLeaderTest {
     return leader.change(new Request(4, change), Duration.ofSeconds(5));
   }
 
-  /** It answers, but nothing could be committed with it. */
+  /** It responds, but cannot contribute to a commit. */
   @Test
   void remove_majorityNeedsAVoterThatHasLostItsData_isRejected() {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     prober.known().onHeader(B, FakeHealth.header(false), Optional.empty());
 
     CompletableFuture<MemberTable> removed = remove("c");
@@ -221,7 +221,7 @@ class MembershipLeaderTest {
     assertThat(port.proposals).isEmpty();
   }
 
-  /** The leader has taken in d where b was, which votes. */
+  /** The leader has admitted d at the address of the voter b. */
   private CompletableFuture<MemberTable> admitWhereBWas() {
     List<MemberEntry> founders =
         List.of(new MemberEntry(A, "h:1", true), new MemberEntry(B, "h:2", true));
@@ -248,10 +248,10 @@ class MembershipLeaderTest {
   }
 
   @Test
-  void admit_silentVoterHadTheAddress_losesItAndKeepsItsVote() {
+  void admit_unresponsiveVoterHadTheAddress_losesItAndKeepsItsVote() {
     CompletableFuture<MemberTable> taken = admitWhereBWas();
     respondOf(B, false);
-    assertThat(port.proposals).as("nobody knows yet that it is not there").isEmpty();
+    assertThat(port.proposals).as("its absence is not detected yet").isEmpty();
     respondOf(D, true);
 
     publish(holder.table().begin(ChangeNumbers.ofLeader(), proposed()));
@@ -260,7 +260,7 @@ class MembershipLeaderTest {
   }
 
   @Test
-  void admit_voterWithTheAddressResponses_isRejected() {
+  void admit_voterWithTheAddressResponds_isRejected() {
     CompletableFuture<MemberTable> taken = admitWhereBWas();
     respondOf(B, true);
     respondOf(D, true);

@@ -66,7 +66,7 @@ class MembershipPlannerTest {
   }
 
   @Test
-  void due_healthyCluster_isNothing() {
+  void due_healthyCluster_isEmpty() {
     assertThat(due()).isEmpty();
   }
 
@@ -82,7 +82,7 @@ class MembershipPlannerTest {
   }
 
   @Test
-  void due_oldIncarnationStillResponds_isNothing() {
+  void due_oldIncarnationStillResponds_isEmpty() {
     loseDiskOfB();
     replicating = Set.of(A, B);
 

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The health of a member of which nothing is known but itself. */
+/** The health of a member that has no information about its peers. */
 public final class FakeHealth {
   private FakeHealth() {}
 

@@ -21,9 +21,9 @@ class HealthViewTest {
 
   private final FakeContext fake = new FakeContext(new Members("c", A, Map.of(A, "h:1", B, "h:2")));
 
-  /** For its report a member measures all its files. */
+  /** Building a report measures all of the member's files. */
   @Test
-  void health_otherMembers_makesTheOwnReportOnce() {
+  void health_otherMembers_buildsTheLocalReportOnce() {
     MemberContext context = fake.get();
     AtomicInteger made = new AtomicInteger();
     Prober prober =

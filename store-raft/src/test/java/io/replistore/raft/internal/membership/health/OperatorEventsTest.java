@@ -79,7 +79,7 @@ class OperatorEventsTest {
   }
 
   @Test
-  void check_newLeaderOrTerm_isOneLine() {
+  void check_newLeaderOrTerm_logsOneLine() {
     assertThat(check()).containsExactly("INFO leader elected store=s member=a leader=b term=1");
     assertThat(check()).isEmpty();
 
@@ -88,7 +88,7 @@ class OperatorEventsTest {
   }
 
   @Test
-  void check_quickChangeOfLeader_doesNotWarn() {
+  void check_fastLeaderChange_doesNotWarn() {
     check();
     leader = Optional.empty();
     assertThat(checkAfter(OperatorEvents.TIMEOUT.minus(MOMENT))).isEmpty();
@@ -99,7 +99,7 @@ class OperatorEventsTest {
   }
 
   @Test
-  void check_noQuorumForSeconds_warnsOnceNamesWhomItCannotReachAndTheEnd() {
+  void check_noQuorumForSeconds_warnsOnceWithUnreachableMembersAndLogsRecovery() {
     check();
     leader = Optional.empty();
     absence = new LeaderAbsence.NoQuorum(Set.of(OTHER), 2);
@@ -118,9 +118,9 @@ class OperatorEventsTest {
         .containsExactly("INFO quorum regained store=s member=a leader=b term=4 seconds=3605");
   }
 
-  /** Those that did not answer were started, but with empty directories. */
+  /** The unreachable members were restarted with empty directories. */
   @Test
-  void check_membersResponseWithoutData_reportsWhyThereIsNoLeader() {
+  void check_membersRespondWithoutData_reportsWhyThereIsNoLeader() {
     check();
     leader = Optional.empty();
     absence = new LeaderAbsence.NoQuorum(Set.of(OTHER), 2);
@@ -138,7 +138,7 @@ class OperatorEventsTest {
   }
 
   @Test
-  void check_leaderMissesAMember_warnsAfterSecondsAndReportsTheEnd() {
+  void check_leaderCannotReachAMember_warnsAfterSecondsAndLogsRecovery() {
     leader = Optional.of(SELF);
     check();
     conditionOfOther = Condition.UNREACHABLE;
@@ -198,7 +198,7 @@ class OperatorEventsTest {
   }
 
   @Test
-  void check_storeIsFull_warnsAndReportsTheEnd() {
+  void check_storeIsFull_warnsAndLogsRecovery() {
     check();
     isFull = true;
     assertThat(check())
@@ -213,7 +213,7 @@ class OperatorEventsTest {
   }
 
   @Test
-  void check_compactionAndSnapshots_areOneLineEach() {
+  void check_compactionAndSnapshots_logOneLineEach() {
     check();
     compactRevision = 70;
     assertThat(check()).containsExactly("INFO history compacted store=s member=a revision=70");

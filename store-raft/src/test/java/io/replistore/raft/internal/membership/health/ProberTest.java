@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whom a, which leads, can count on: b and c vote, d learns. */
+/** Which peers the leader, a, considers available: b and c are voters, d is a learner. */
 class ProberTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
@@ -31,7 +31,7 @@ class ProberTest {
   private final Prober prober = FakeHealth.prober(context.get(), () -> 7, C::equals);
 
   @BeforeEach
-  void found() {
+  void bootstrap() {
     List<MemberEntry> founders =
         List.of(
             new MemberEntry(A, "h:1", true),
@@ -58,11 +58,11 @@ class ProberTest {
 
     assertThat(prober.known().isServing(B)).isFalse();
     assertThat(prober.known().isServing(C)).isTrue();
-    assertThat(prober.known().isServing(D)).as("no quorum counts on a learner").isTrue();
+    assertThat(prober.known().isServing(D)).as("no quorum depends on a learner").isTrue();
   }
 
   @Test
-  void isServing_lastQuestionHasNoResponse_isFalse() {
+  void isServing_lastProbeFailed_isFalse() {
     assertThat(prober.known().isServing(C)).isFalse();
     respond(C);
 

@@ -321,9 +321,9 @@ class ReadinessTest {
     assertState(SERVING);
   }
 
-  /** The others bring it up to date before they know that it is another one now. */
+  /** Replication catches it up before its peers detect the new incarnation. */
   @Test
-  void state_hasLostItsData_waitsUntilItIsTakenBackAndVotes() {
+  void state_hasLostItsData_waitsUntilItIsReadmittedAndVotes() {
     members.begin(77);
     MemberTable before =
         MemberTable.EMPTY.begin(
@@ -374,7 +374,7 @@ class ReadinessTest {
   }
 
   @Test
-  void state_newLearnerWhileAutopilotIsHeld_doesNotWaitFutile() {
+  void state_newLearnerWhileAutopilotIsHeld_doesNotWait() {
     table(false, A, C, D);
     leaderCanLose(0, A);
     serve();
@@ -392,7 +392,7 @@ class ReadinessTest {
     assertThat(newcomer.state()).isEqualTo(JOINING);
   }
 
-  /** It asks by a mere address, and so knows no leader itself. */
+  /** It contacts a bare address, so it knows no leader itself. */
   @Test
   void state_leaderHasNotAdmittedIt_waits() {
     notRunning(A, C);

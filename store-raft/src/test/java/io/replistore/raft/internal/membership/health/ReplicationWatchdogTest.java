@@ -82,7 +82,7 @@ class ReplicationWatchdogTest {
     leadership.lead(1);
   }
 
-  /** The member says that it is at {@code index}, then {@code time} passes. */
+  /** The member reports {@code index}, then {@code time} passes. */
   private void report(long index, Duration time) {
     var unused = prober.poll(B, prober.timeout());
     byte[] response =
@@ -93,7 +93,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_behindAndStalls_isRestartedTwiceThenLeadershipGoes() {
+  void check_behindAndStalled_isRestartedTwiceThenLeadershipIsTransferred() {
     report(49, TIMEOUT);
     report(50, TIMEOUT);
     assertThat(acts).isEmpty();
@@ -105,9 +105,9 @@ class ReplicationWatchdogTest {
     assertThat(acts).containsExactly("restart b", "restart b", "hand over");
   }
 
-  /** Nothing is committed without it, so it is not behind with that. */
+  /** Nothing commits without it, so it does not lag the commit index. */
   @Test
-  void check_lacksWhatIsNotCommitted_isRestarted() {
+  void check_lacksUncommittedEntries_isRestarted() {
     report(100, TIMEOUT);
     missing = 101;
     report(100, TIMEOUT);
@@ -115,9 +115,9 @@ class ReplicationWatchdogTest {
     assertThat(acts).containsExactly("restart b");
   }
 
-  /** Another leader would need it as well, and perhaps nobody else could lead. */
+  /** Another leader would need it too, and perhaps no other member could be elected. */
   @Test
-  void check_lacksWhatIsNotCommittedForLong_leadershipStays() {
+  void check_lacksUncommittedEntriesForLong_keepsLeadership() {
     report(100, TIMEOUT);
     missing = 101;
     for (int i = 0; i < 5; i++) {
@@ -127,7 +127,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_hasNeverFollowedThisLeader_isRestartedAgainAndAgain() {
+  void check_hasNeverFollowedThisLeader_isRestartedRepeatedly() {
     for (int i = 0; i < 10; i++) {
       report(50, TIMEOUT);
     }
@@ -136,7 +136,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_cameBackWithoutItsData_isLeftAlone() {
+  void check_restartedWithoutItsData_isIgnored() {
     List<MemberEntry> voters =
         List.of(new MemberEntry(A, "h:1", true), new MemberEntry(B, "h:2", true));
     context.members.follow(
@@ -149,7 +149,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_movesAgain_isForgotten() {
+  void check_progressResumes_isReset() {
     report(50, TIMEOUT);
     report(50, TIMEOUT);
     report(51, TIMEOUT);
@@ -160,7 +160,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_slowButMoves_isLeftAlone() {
+  void check_slowButProgressing_isIgnored() {
     for (int i = 0; i < 20; i++) {
       committed += 1_000;
       report(50 + i, TIMEOUT);
@@ -169,7 +169,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_reachedWhatTheLeaderHadThen_isLeftAlone() {
+  void check_reachedTheLeadersEarlierIndex_isIgnored() {
     report(100, TIMEOUT);
     committed = 200;
     report(100, Duration.ofSeconds(1));
@@ -179,7 +179,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_silentMember_isNoCaseForIt() {
+  void check_unresponsiveMember_isIgnored() {
     report(50, TIMEOUT);
     var unused = prober.poll(B, prober.timeout());
     calls.last().response().completeExceptionally(new IOException("nobody there"));
@@ -190,7 +190,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_memberGetsASnapshot_mayTakeItsTime() {
+  void check_memberReceivesASnapshot_isGivenTime() {
     sendsSnapshot = true;
     report(50, TIMEOUT);
     report(50, TIMEOUT);
@@ -199,7 +199,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_diskOfTheLeaderStalls_anotherOneLeads() {
+  void check_leaderDiskStalls_transfersLeadership() {
     durable = 99;
     report(100, TIMEOUT);
     assertThat(acts).isEmpty();
@@ -208,7 +208,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_diskOfTheLeaderIsSlowButMoves_itStays() {
+  void check_leaderDiskIsSlowButProgressing_keepsLeadership() {
     for (int i = 0; i < 20; i++) {
       committed += 1_000;
       durable = 50 + i;
@@ -218,7 +218,7 @@ class ReplicationWatchdogTest {
   }
 
   @Test
-  void check_leadsNoMore_forgetsAll() {
+  void check_noLongerLeader_clearsItsState() {
     report(50, TIMEOUT);
     report(50, TIMEOUT);
     leadership.follow(B, 2);

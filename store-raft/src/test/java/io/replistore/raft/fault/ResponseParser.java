@@ -33,10 +33,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Parses the responses and signals that {@link FaultDriver} prints. */
-final class AnswerLine {
+final class ResponseParser {
   private final MemberId member;
 
-  AnswerLine(String member) {
+  ResponseParser(String member) {
     this.member = MemberId.of(member);
   }
 

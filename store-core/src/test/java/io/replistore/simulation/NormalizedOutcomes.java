@@ -15,10 +15,10 @@ import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.command.Outcome;
 
 /** Normalizes outcomes by removing what differs between members. */
-final class Answers {
+final class NormalizedOutcomes {
   private static final MemberId ANY_MEMBER = MemberId.of("any");
 
-  private Answers() {}
+  private NormalizedOutcomes() {}
 
   /** The member-independent response in {@code outcome}; null for a rejection. */
   static Result comparable(Outcome outcome) {
@@ -56,7 +56,9 @@ final class Answers {
       return new RangeResult(header, range.keyValues(), range.more(), range.count());
     } else if (result instanceof TxnResult txn) {
       return new TxnResult(
-          header, txn.succeeded(), txn.results().stream().map(Answers::comparable).toList());
+          header,
+          txn.succeeded(),
+          txn.results().stream().map(NormalizedOutcomes::comparable).toList());
     }
     throw new IllegalArgumentException("unknown result: " + result);
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Historical reads and compactions are rejected exactly when they must be: K10, K11. */
-final class RefusalCheck {
+final class RejectionCheck {
   private final History history;
   private final Neighbors neighbors;
   private final Report report;
@@ -15,7 +15,7 @@ final class RefusalCheck {
   private final List<Operation> acknowledged;
   private final long[] newestAcknowledged;
 
-  RefusalCheck(History history, Timeline timeline, Neighbors neighbors, Report report) {
+  RejectionCheck(History history, Timeline timeline, Neighbors neighbors, Report report) {
     this.neighbors = neighbors;
     this.history = history;
     this.report = report;

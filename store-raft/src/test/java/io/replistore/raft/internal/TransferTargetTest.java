@@ -20,18 +20,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("heavy")
-class HandOverTest {
+class TransferTargetTest {
   @TempDir Path root;
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void transfer_aMemberIsDown_theOtherOneLeads(int down) {
+  void transfer_oneFollowerIsDown_theOtherLeads(int down) {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String killed = cluster.others(leader).get(down);
       String next = cluster.others(leader).get(1 - down);
       JRaftNode node = cluster.member(leader).node().get();
-      // Otherwise one of them is passed over because it lacks something.
+      // Otherwise a follower is skipped because it lags.
       cluster.get(leader).kv().put("k", "v");
       await().until(() -> node.entriesMissingAt(id(killed)) + node.entriesMissingAt(id(next)) == 0);
       cluster.kill(killed);
@@ -42,9 +42,12 @@ class HandOverTest {
     }
   }
 
-  /** Neither the clock may wait for it, nor whoever has heard last that the others are ready. */
+  /**
+   * Neither the clock thread nor the thread that receives the last peer response may block on the
+   * node.
+   */
   @Test
-  void transferLeadership_nodeIsBusy_onlyAThreadForCallsWaits() {
+  void transferLeadership_nodeIsBusy_blocksOnlyACallThread() {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String next = cluster.others(leader).get(0);
@@ -64,7 +67,7 @@ class HandOverTest {
     }
   }
 
-  /** The threads that are handing over leadership. */
+  /** The threads that are transferring leadership. */
   private static Stream<String> waiting() {
     return Thread.getAllStackTraces().entrySet().stream()
         .filter(

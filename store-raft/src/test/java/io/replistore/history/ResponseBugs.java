@@ -29,10 +29,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Stores that return wrong responses or apply requests incorrectly. */
-final class AnswerBugs {
+final class ResponseBugs {
   private static final int LAG = 5;
 
-  private AnswerBugs() {}
+  private ResponseBugs() {}
 
   /** Executes a request incorrectly. */
   private interface Wrong {

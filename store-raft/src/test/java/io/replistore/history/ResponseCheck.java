@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Responses and events follow from the state at their revision: K4, K6, K10, T. */
-final class AnswerCheck implements RevisionVisitor {
+final class ResponseCheck implements RevisionVisitor {
   private final Ledger ledger;
   private final Report report;
   private final Map<Long, List<Operation>> withoutEffect = new HashMap<>();
 
-  AnswerCheck(History history, Ledger ledger, Report report) {
+  ResponseCheck(History history, Ledger ledger, Report report) {
     this.ledger = ledger;
     this.report = report;
     for (Operation operation : history.operations()) {

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The resource usage of this process; 0 if the OS does not report it. */
-public final class ProcessFigures {
+public final class ProcessResources {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final Path FILES = Path.of("/proc/self/fd");
 
-  private ProcessFigures() {}
+  private ProcessResources() {}
 
   /** The memory that is in use, native and heap. */
   public static long residentBytes() {

@@ -20,11 +20,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Mutations that corrupt responses. */
-final class AnswerMutations {
+final class ResponseMutations {
   private static final Predicate<Request.Kv> READ =
       kv -> kv.isRange() && kv.past().isEmpty() && !kv.isSerializable();
 
-  private AnswerMutations() {}
+  private ResponseMutations() {}
 
   static Stream<Mutation> all() {
     return Stream.concat(ofReads(), Stream.concat(ofChanges(), ofTxns()));
@@ -37,14 +37,14 @@ final class AnswerMutations {
         of("a read counts one too many", Check.K4, h -> wrongCount(h)),
         of("a read wrongly reports more entries", Check.K4, h -> wrongMore(h)),
         of("a read of the past is wrong", Check.K10, h -> wrongEntry(h, kv -> isPast(kv))),
-        of("a stream is wrong", Check.K10, AnswerMutations::wrongStream),
+        of("a stream is wrong", Check.K10, ResponseMutations::wrongStream),
         of("a read of what exists is called future", Check.K10, h -> rejected(h, Reason.FUTURE)),
-        of("a read of what exists is called compacted", Check.K10, AnswerMutations::notCompacted),
+        of("a read of what exists is called compacted", Check.K10, ResponseMutations::notCompacted),
         of("a serializable read is wrong", Check.K12, h -> wrongEntry(h, kv -> isLocal(kv))),
-        of("a serializable read falls behind", Check.K12, AnswerMutations::backwards),
-        of("a read is stale", Check.K3, AnswerMutations::stale)
+        of("a serializable read falls behind", Check.K12, ResponseMutations::backwards),
+        of("a read is stale", Check.K3, ResponseMutations::stale)
             .alsoNoticedBy(Check.K12, Check.O2, Check.O7),
-        of("a register is read as it was", Check.LINEARIZABLE, AnswerMutations::staleRegister)
+        of("a register is read as it was", Check.LINEARIZABLE, ResponseMutations::staleRegister)
             .alsoNoticedBy(Check.K4));
   }
 
@@ -141,7 +141,7 @@ final class AnswerMutations {
   }
 
   private static History backwards(Histories h) {
-    Operation read = h.oneOf(reads(h, AnswerMutations::isLocal, 0).limit(20));
+    Operation read = h.oneOf(reads(h, ResponseMutations::isLocal, 0).limit(20));
     return h.add(h.copy(read, h.later(), h.later() + 1));
   }
 
@@ -170,17 +170,17 @@ final class AnswerMutations {
 
   private static Stream<Mutation> ofChanges() {
     return Stream.of(
-        of("two responses claim the same revision", Check.K1, AnswerMutations::sameRevision),
-        of("a put returns a wrong previous entry", Check.K6, AnswerMutations::wrongPrevious),
-        of("a delete counts one too many", Check.K6, AnswerMutations::wrongDeleted),
-        of("what was acknowledged is lost", Check.K7, AnswerMutations::lost),
-        of("a rejected write was applied", Check.K8, AnswerMutations::rejectedButDone),
-        of("what is known to be applied is lost", Check.K9, AnswerMutations::appliedButLost),
-        of("a compaction is repeated", Check.K11, AnswerMutations::compactedAgain),
+        of("two responses claim the same revision", Check.K1, ResponseMutations::sameRevision),
+        of("a put returns a wrong previous entry", Check.K6, ResponseMutations::wrongPrevious),
+        of("a delete counts one too many", Check.K6, ResponseMutations::wrongDeleted),
+        of("what was acknowledged is lost", Check.K7, ResponseMutations::lost),
+        of("a rejected write was applied", Check.K8, ResponseMutations::rejectedButDone),
+        of("what is known to be applied is lost", Check.K9, ResponseMutations::appliedButLost),
+        of("a compaction is repeated", Check.K11, ResponseMutations::compactedAgain),
         of(
             "a compaction is rejected as a future revision",
             Check.K11,
-            AnswerMutations::compactionOfFuture));
+            ResponseMutations::compactionOfFuture));
   }
 
   private static Stream<Operation> puts(Histories h) {
@@ -250,7 +250,7 @@ final class AnswerMutations {
 
   private static Stream<Mutation> ofTxns() {
     return Stream.of(
-        of("a transaction reports the other branch", Check.T1, AnswerMutations::otherBranch),
+        of("a transaction reports the other branch", Check.T1, ResponseMutations::otherBranch),
         of(
             "a read in a transaction is wrong",
             Check.T3,

@@ -23,10 +23,10 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** Converts API responses to the transcript format, omitting default values. */
-final class AnswerWriter {
+final class ResponseWriter {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  private AnswerWriter() {}
+  private ResponseWriter() {}
 
   /** A response that contains only the revision. */
   static ObjectNode plain(Result result) {

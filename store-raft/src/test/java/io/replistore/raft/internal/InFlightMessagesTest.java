@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the leader sends ahead waits in its heap, for each of the others. */
-class MessagesOnTheirWayTest {
+/** The leader keeps in-flight messages to each follower on its heap. */
+class InFlightMessagesTest {
   @TempDir Path root;
 
   @Test
-  void add_furtherMember_allShareTheSameMemory() {
+  void add_anotherMember_allShareOneMemoryBudget() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       NodeImpl node = (NodeImpl) cluster.member("a").node().get().node();
       int alone = node.getRaftOptions().getMaxReplicatorInflightMsgs();

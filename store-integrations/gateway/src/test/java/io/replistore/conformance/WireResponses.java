@@ -17,10 +17,10 @@ import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import java.util.List;
 
 /** Messages in the format of a transcript, which omits default values. */
-final class WireAnswers {
+final class WireResponses {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  private WireAnswers() {}
+  private WireResponses() {}
 
   static ObjectNode plain(ResponseHeader header) {
     return NODES.objectNode().put("rev", header.getRevision());
@@ -107,7 +107,7 @@ final class WireAnswers {
   }
 
   private static JsonNode bytes(ByteString bytes) {
-    return AnswerWriter.bytes(Bytes.of(bytes.toByteArray()));
+    return ResponseWriter.bytes(Bytes.of(bytes.toByteArray()));
   }
 
   private static void putIfNotZero(ObjectNode node, String field, long value) {

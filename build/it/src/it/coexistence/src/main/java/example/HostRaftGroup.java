@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The host's own Raft group: stock jraft over gRPC, under continuous writes. */
-final class Theirs implements AutoCloseable {
+final class HostRaftGroup implements AutoCloseable {
   private static final int LONG_MILLIS = 30_000;
 
   private final List<RaftGroupService> services = new ArrayList<>();
@@ -32,7 +32,7 @@ final class Theirs implements AutoCloseable {
   private final long electionsBefore;
 
   /** Starts a group, which may have the same name as our cluster. */
-  Theirs(Path root, String group) throws Exception {
+  HostRaftGroup(Path root, String group) throws Exception {
     List<Integer> ports = Members.freePorts(3);
     Configuration peers = new Configuration();
     ports.forEach(port -> peers.addPeer(new PeerId("127.0.0.1", port)));

@@ -11,13 +11,13 @@ import java.util.TreeSet;
  * Compares a store's response with the recorded one. Both are first normalized to remove etcd's
  * quirks; the rest must be equal.
  */
-final class AnswerComparison {
+final class ResponseComparison {
   /** Marks a sort without an order: etcd applies the limit before it sorts. */
   static final String LIMIT_BEFORE_SORT = "3.15";
 
   private final boolean limitBeforeSort;
 
-  private AnswerComparison(boolean limitBeforeSort) {
+  private ResponseComparison(boolean limitBeforeSort) {
     this.limitBeforeSort = limitBeforeSort;
   }
 
@@ -25,7 +25,7 @@ final class AnswerComparison {
   static Optional<String> difference(Step step, ObjectNode response) {
     ObjectNode expected = step.result().deepCopy();
     ObjectNode actual = response.deepCopy();
-    AnswerComparison comparison = new AnswerComparison(step.hangsOn(LIMIT_BEFORE_SORT));
+    ResponseComparison comparison = new ResponseComparison(step.hangsOn(LIMIT_BEFORE_SORT));
     if (step.type().equals("range")) {
       comparison.normalizeRange(step.op(), expected, actual);
     } else if (step.type().equals("txn")) {
