@@ -15,9 +15,9 @@ class ClusterLogTest {
   void log_startFailoverAndShutdown_hasOneLinePerEvent() throws IOException {
     List<String> lines;
     do {
-      lines = logOfOneLife();
+      lines = runClusterAndReadLog();
     } while (lines.stream()
-        .anyMatch(line -> line.contains("quorum regained"))); // on a busy machine
+        .anyMatch(line -> line.contains("quorum regained"))); // a busy machine may lose quorum
 
     String bootstrap =
         "WARN io.replistore.raft.internal.BootstrapAssembly - bootstrapping a new, EMPTY";
@@ -35,7 +35,7 @@ class ClusterLogTest {
     assertThat(lines).filteredOn(line -> line.contains("store closed")).hasSize(3);
   }
 
-  private static List<String> logOfOneLife() throws IOException {
+  private static List<String> runClusterAndReadLog() throws IOException {
     // Ignore the JVM's own warnings.
     Process process =
         new ProcessBuilder(ClusterLife.command())

@@ -71,14 +71,14 @@ class ExitTest {
     open(directory, CLOSED, TcpCluster.freePorts(1).get(0)).close();
 
     for (String database : List.of("log", "state")) {
-      assertThat(periodsOfStatistics(directory.resolve(CLOSED).resolve(database)))
+      assertThat(statisticsPeriods(directory.resolve(CLOSED).resolve(database)))
           .as(database)
           .containsOnly("stats_dump_period_sec=0", "stats_persist_period_sec=0");
     }
   }
 
   /** The options as persisted by RocksDB. */
-  private static List<String> periodsOfStatistics(Path database) throws IOException {
+  private static List<String> statisticsPeriods(Path database) throws IOException {
     List<String> periods = new ArrayList<>();
     try (Stream<Path> files = Files.walk(database)) {
       for (Path file : files.filter(each -> each.toString().contains("OPTIONS-")).toList()) {

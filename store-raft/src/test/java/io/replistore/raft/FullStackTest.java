@@ -16,12 +16,12 @@ class FullStackTest {
    * Runs {@code request} at each stack depth, deepest first, until it fits. Returns whether it ever
    * did.
    */
-  private static boolean isMade(Runnable request, int depth) {
+  private static boolean fitsOnStack(Runnable request, int depth) {
     if (depth == Integer.MAX_VALUE) {
       return false;
     }
     try {
-      if (isMade(request, depth + 1)) {
+      if (fitsOnStack(request, depth + 1)) {
         return true;
       }
     } catch (StackOverflowError e) {
@@ -38,7 +38,7 @@ class FullStackTest {
   private static void assertServes(Runnable request, ReplicatedStore store) {
     // A class whose initialization overflows the stack cannot be used again.
     request.run();
-    assertThat(OwnThread.call(() -> isMade(request, 0)).join()).isTrue();
+    assertThat(OwnThread.call(() -> fitsOnStack(request, 0)).join()).isTrue();
 
     store.kv().put("k", "v");
     assertThat(store.kv().get("k").utf8()).isEqualTo("v");

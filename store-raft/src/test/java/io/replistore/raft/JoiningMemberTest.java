@@ -28,7 +28,7 @@ class JoiningMemberTest {
       for (int i = 0; i < 3 * SNAPSHOT_ENTRIES; i++) {
         leader.kv().put("k", "" + i);
       }
-      cluster.awaitLogsCut();
+      cluster.awaitLogsTruncated();
       String address = "127.0.0.1:" + TcpCluster.freePorts(1).get(0);
       RaftStoreConfig.Builder config =
           cluster

@@ -155,14 +155,14 @@ class MembershipUnderFaultsTest {
                                   .changeAddress(id(member), "moved-" + member + ":1");
                               return "done";
                             } catch (MembershipChangeInProgressException e) {
-                              return "refused";
+                              return "rejected";
                             }
                           }))
               .toList();
       assertThat(both)
           .extracting(f -> f.orTimeout(60, TimeUnit.SECONDS).join())
           .contains("done")
-          .isSubsetOf("done", "refused");
+          .isSubsetOf("done", "rejected");
     }
   }
 

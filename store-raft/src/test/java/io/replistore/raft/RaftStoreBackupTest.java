@@ -136,7 +136,7 @@ class RaftStoreBackupTest {
 
       cluster.network().isolate(behind);
       long known = behind.store().metrics().log().lastIndex();
-      while (lastCut(leader) <= known) {
+      while (lastTruncatedIndex(leader) <= known) {
         leader.kv().put("k", "later");
       }
       cluster.network().heal();
@@ -151,7 +151,7 @@ class RaftStoreBackupTest {
   }
 
   /** The index of the last entry that was truncated from the log. */
-  private static long lastCut(ReplicatedStore store) {
+  private static long lastTruncatedIndex(ReplicatedStore store) {
     StoreMetrics.Log log = store.metrics().log();
     return log.lastIndex() - log.entries();
   }

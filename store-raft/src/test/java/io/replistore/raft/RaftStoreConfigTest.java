@@ -204,7 +204,7 @@ class RaftStoreConfigTest {
 
   /** Peers would connect to themselves. */
   @Test
-  void build_unroutableAdvertisedAddress_isRejectedWithTheRemedy() {
+  void build_unreachableAdvertisedAddress_isRejectedWithTheRemedy() {
     for (String host : List.of("0.0.0.0", "0", "[::]", "[0:0::0]", "[::ffff:0.0.0.0]")) {
       String address = host + ":7400";
       UnaryOperator<RaftStoreConfig.Builder> open =

@@ -58,7 +58,7 @@ class RaftStoreFaultTest {
   private final AtomicBoolean over = new AtomicBoolean();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final Set<String> rejected = ConcurrentHashMap.newKeySet();
-  private final Queue<Throwable> surprises = new ConcurrentLinkedQueue<>();
+  private final Queue<Throwable> unexpectedErrors = new ConcurrentLinkedQueue<>();
 
   @Test
   void leadersFailUnderLoad_acknowledgedWritesStayAndNoneIsAppliedTwice() throws Exception {
@@ -70,7 +70,7 @@ class RaftStoreFaultTest {
         int writer = i;
         clients.add(new Thread(() -> write(cluster, writer)));
       }
-      clients.add(new Thread(() -> readWhatWasAcknowledged(cluster)));
+      clients.add(new Thread(() -> readAcknowledgedWrites(cluster)));
       clients.forEach(Thread::start);
 
       for (int i = 0; i < ROUNDS; i++) {
@@ -87,7 +87,7 @@ class RaftStoreFaultTest {
         client.join();
       }
 
-      assertThat(surprises).isEmpty();
+      assertThat(unexpectedErrors).isEmpty();
       cluster.awaitConverged();
       for (TestMember member : cluster.members()) {
         List<KeyValue> all = member.store().kv().range(KeyRange.prefix("w")).keyValues();
@@ -99,7 +99,7 @@ class RaftStoreFaultTest {
   }
 
   private void awaitAcknowledged(int count) {
-    await().until(() -> acknowledged.size() >= count || !surprises.isEmpty());
+    await().until(() -> acknowledged.size() >= count || !unexpectedErrors.isEmpty());
   }
 
   private void write(TestCluster cluster, int writer) {
@@ -117,13 +117,13 @@ class RaftStoreFaultTest {
       } catch (IndeterminateException e) {
         // Indeterminate: the write may or may not be applied.
       } catch (RuntimeException | Error e) {
-        surprises.add(e);
+        unexpectedErrors.add(e);
       }
     }
   }
 
   /** A read on any member must see every write acknowledged before it began. */
-  private void readWhatWasAcknowledged(TestCluster cluster) {
+  private void readAcknowledgedWrites(TestCluster cluster) {
     for (int i = 0; !over.get(); i++) {
       TestMember member = cluster.members().get(i % 3);
       Set<String> missing = new HashSet<>(acknowledged);
@@ -132,16 +132,16 @@ class RaftStoreFaultTest {
             .map(KeyValue::keyUtf8)
             .forEach(missing::remove);
         if (!missing.isEmpty()) {
-          surprises.add(new AssertionError("not seen: " + missing));
+          unexpectedErrors.add(new AssertionError("not seen: " + missing));
         }
       } catch (MemberStateException e) {
         Thread.onSpinWait(); // The member is down.
       } catch (StoreException e) {
         if (!(e instanceof UnavailableException || e instanceof StoreClosedException)) {
-          surprises.add(e);
+          unexpectedErrors.add(e);
         }
       } catch (RuntimeException | Error e) {
-        surprises.add(e);
+        unexpectedErrors.add(e);
       }
     }
   }

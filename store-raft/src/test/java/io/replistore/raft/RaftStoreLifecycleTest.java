@@ -35,7 +35,7 @@ class RaftStoreLifecycleTest {
    * JVM-wide daemon threads of jraft: bounded pools and one timer. Their number does not grow with
    * the number of stores.
    */
-  private static final String OF_THE_JVM =
+  private static final String SHARED_THREADS =
       "(JRaft-Group-Default-Executor|JRaft-Internal-Closure-Executor|Append-Entries-Thread-Send"
           + "|read-index.timeout.scanner|replistore-raft-closure|replistore-raft-shared"
           + "|process reaper|Common-Cleaner"
@@ -67,7 +67,7 @@ class RaftStoreLifecycleTest {
     Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> !before.contains(thread) && thread.isAlive())
         .filter(thread -> !thread.getName().startsWith("awaitility"))
-        .filter(thread -> !thread.isDaemon() || !thread.getName().matches(OF_THE_JVM))
+        .filter(thread -> !thread.isDaemon() || !thread.getName().matches(SHARED_THREADS))
         .forEach(thread -> names.add(thread.getName()));
     return names;
   }

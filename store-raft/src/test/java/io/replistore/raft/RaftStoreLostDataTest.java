@@ -55,7 +55,7 @@ class RaftStoreLostDataTest {
   }
 
   @BeforeEach
-  void putBack() throws IOException {
+  void restoreFiles() throws IOException {
     TestFiles.deleteAll(root.resolve("live"));
     TestFiles.copyAll(root.resolve("newest"), root.resolve("live"));
   }

@@ -47,7 +47,7 @@ class RaftStoreMetricsTest {
       }
 
       await().until(() -> lags(cluster).getOrDefault(MemberId.of(late), 0L) >= ENTRIES);
-      cluster.awaitLogsCut();
+      cluster.awaitLogsTruncated();
       assertThat(cluster.any().metrics().snapshots().made()).isPositive();
       // Two of three members are up, so both have all acknowledged writes.
       await().until(() -> lags(cluster).containsValue(0L));

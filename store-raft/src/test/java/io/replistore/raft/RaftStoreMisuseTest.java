@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("heavy")
 class RaftStoreMisuseTest {
   /** The minimum duration of a close that waits for itself. */
-  private static final Duration WAIT_FOR_ITSELF = Duration.ofSeconds(5);
+  private static final Duration SELF_WAIT = Duration.ofSeconds(5);
 
   @TempDir Path root;
 
@@ -143,7 +143,7 @@ class RaftStoreMisuseTest {
         });
   }
 
-  /** Closes {@code store} and returns the duration. */
+  /** Closes {@code store} and completes {@code closed} with the duration. */
   private static void close(ReplicatedStore store, CompletableFuture<Duration> closed) {
     long begin = System.nanoTime();
     store.close();
@@ -153,7 +153,7 @@ class RaftStoreMisuseTest {
   /** One fast close suffices: on a busy machine any single attempt may be slow. */
   private static void assertDoesNotWaitForItself(
       BiConsumer<ReplicatedStore, CompletableFuture<Duration>> begin) {
-    await().until(() -> closingTime(begin).compareTo(WAIT_FOR_ITSELF) < 0);
+    await().until(() -> closingTime(begin).compareTo(SELF_WAIT) < 0);
   }
 
   private static Duration closingTime(

@@ -62,10 +62,10 @@ class RaftStoreReadsTest {
       cluster.leader();
       AtomicInteger written = new AtomicInteger();
       AtomicBoolean over = new AtomicBoolean();
-      Queue<Throwable> surprises = new ConcurrentLinkedQueue<>();
+      Queue<Throwable> unexpectedErrors = new ConcurrentLinkedQueue<>();
       List<Thread> readers = new ArrayList<>();
       for (ReplicatedStore store : cluster.all()) {
-        readers.add(new Thread(() -> readWhile(over, store, written, surprises)));
+        readers.add(new Thread(() -> readWhile(over, store, written, unexpectedErrors)));
       }
       readers.forEach(Thread::start);
 
@@ -80,7 +80,7 @@ class RaftStoreReadsTest {
         reader.join();
       }
 
-      assertThat(surprises).isEmpty();
+      assertThat(unexpectedErrors).isEmpty();
     }
   }
 
@@ -100,14 +100,14 @@ class RaftStoreReadsTest {
       AtomicBoolean over,
       ReplicatedStore store,
       AtomicInteger written,
-      Queue<Throwable> surprises) {
+      Queue<Throwable> unexpectedErrors) {
     try {
       while (!over.get()) {
         int before = written.get();
         assertThat(Integer.parseInt(store.kv().get("k").utf8())).isGreaterThanOrEqualTo(before);
       }
     } catch (RuntimeException | Error e) {
-      surprises.add(e);
+      unexpectedErrors.add(e);
     }
   }
 

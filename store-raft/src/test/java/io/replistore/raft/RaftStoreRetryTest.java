@@ -34,7 +34,7 @@ class RaftStoreRetryTest {
   private static final int PAUSES = 3;
   private static final String SHARED = "shared";
 
-  private final Queue<Throwable> surprises = new ConcurrentLinkedQueue<>();
+  private final Queue<Throwable> unexpectedErrors = new ConcurrentLinkedQueue<>();
   private final AtomicInteger responses = new AtomicInteger();
   private final AtomicInteger sharedIncrements = new AtomicInteger();
   private final AtomicInteger keys = new AtomicInteger();
@@ -60,7 +60,7 @@ class RaftStoreRetryTest {
           responses.incrementAndGet();
         }
       } catch (RuntimeException | Error e) {
-        surprises.add(e);
+        unexpectedErrors.add(e);
       }
     }
 
@@ -147,7 +147,7 @@ class RaftStoreRetryTest {
       throws InterruptedException {
     end(clients);
 
-    assertThat(surprises).isEmpty();
+    assertThat(unexpectedErrors).isEmpty();
     cluster.awaitConverged();
     for (TestMember member : cluster.members()) {
       ReplicatedStore store = member.store();
@@ -192,6 +192,6 @@ class RaftStoreRetryTest {
     int before = responses.get();
     await()
         .pollInterval(Duration.ofMillis(5))
-        .until(() -> responses.get() >= before + 300 || !surprises.isEmpty());
+        .until(() -> responses.get() >= before + 300 || !unexpectedErrors.isEmpty());
   }
 }

@@ -24,19 +24,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RaftStoreSnapshotCrashTest {
   private static final int SNAPSHOT_ENTRIES = 40;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final List<String> OF_ANOTHER = List.of("VERIFY", "RESTORE", "RESTORED");
+  private static final List<String> LOADING_STEPS = List.of("VERIFY", "RESTORE", "RESTORED");
 
   @TempDir Path root;
 
   static Stream<String> savingSteps() {
     return Boolean.getBoolean("replistore.full")
-        ? DyingMember.steps().stream().filter(step -> !OF_ANOTHER.contains(step))
+        ? DyingMember.steps().stream().filter(step -> !LOADING_STEPS.contains(step))
         : Stream.of("LISTED");
   }
 
   static Stream<String> loadingSteps() {
     return Boolean.getBoolean("replistore.full")
-        ? Stream.concat(Stream.of(DyingProcess.TRANSFER), OF_ANOTHER.stream())
+        ? Stream.concat(Stream.of(DyingProcess.TRANSFER), LOADING_STEPS.stream())
         : Stream.of("RESTORED");
   }
 
@@ -48,7 +48,7 @@ class RaftStoreSnapshotCrashTest {
     } finally {
       process.destroyForcibly().waitFor();
     }
-    assertThat(DyingProcess.output(notes)).contains(DyingMember.LAST_WORDS + step);
+    assertThat(DyingProcess.output(notes)).contains(DyingMember.HALT_MESSAGE + step);
   }
 
   @ParameterizedTest
@@ -85,7 +85,7 @@ class RaftStoreSnapshotCrashTest {
       cluster.start("a");
       cluster.start("b");
       write(cluster.any(), 3 * SNAPSHOT_ENTRIES);
-      cluster.awaitLogsCut();
+      cluster.awaitLogsTruncated();
 
       runUntilItDies(cluster.config("c").build(), step);
       write(cluster.any(), SNAPSHOT_ENTRIES);

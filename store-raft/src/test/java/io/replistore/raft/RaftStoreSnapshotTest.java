@@ -81,7 +81,7 @@ class RaftStoreSnapshotTest {
       assertThat(cluster.all())
           .extracting(store -> store.maintenance().hash(revision).hash())
           .containsOnly(first.maintenance().hash(revision).hash());
-      assertDiskIsGivenBack(cluster);
+      assertDiskSpaceIsReclaimed(cluster);
     }
   }
 
@@ -101,7 +101,7 @@ class RaftStoreSnapshotTest {
   }
 
   /** One snapshot, plus the log since the previous one. */
-  private static void assertDiskIsGivenBack(TcpCluster cluster) {
+  private static void assertDiskSpaceIsReclaimed(TcpCluster cluster) {
     for (String member : cluster.names()) {
       await().untilAsserted(() -> assertThat(snapshotsOf(cluster, member)).hasSize(1));
       StoreMetrics metrics = cluster.get(member).metrics();
@@ -151,7 +151,7 @@ class RaftStoreSnapshotTest {
       await().until(() -> cluster.all().stream().allMatch(store -> made(store) == 1));
       // The second snapshot truncates the log up to the first.
       writeSmall(cluster.any(), SNAPSHOT_ENTRIES);
-      cluster.awaitLogsCut();
+      cluster.awaitLogsTruncated();
 
       long begin = System.nanoTime();
       ReplicatedStore late = cluster.start("c");
@@ -186,7 +186,7 @@ class RaftStoreSnapshotTest {
       for (int i = 0; i < 2 * SNAPSHOT_ENTRIES; i++) {
         store.kv().put("k", Integer.toString(i));
       }
-      cluster.awaitLogsCut();
+      cluster.awaitLogsTruncated();
       cluster.stop("a");
       // Now the snapshot is needed.
       TestFiles.deleteAll(cluster.directory("a").resolve("state"));

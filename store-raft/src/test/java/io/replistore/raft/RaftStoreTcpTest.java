@@ -151,7 +151,7 @@ class RaftStoreTcpTest {
         // Sequentially, because concurrent writes share an entry.
         cluster.any().kv().put(key(i), key(i), o -> o.lease(lease.id()));
       }
-      cluster.awaitLogsCut();
+      cluster.awaitLogsTruncated();
 
       ReplicatedStore back = cluster.start(late);
       List<String> seen = new CopyOnWriteArrayList<>();

@@ -28,7 +28,7 @@ class RaftStoreThreadsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** Daemon threads shared by all stores in the JVM: bounded pools and one timer. */
-  private static final String OF_THE_JVM =
+  private static final String SHARED_THREADS =
       "(Append-Entries-Thread-Send|read-index.timeout.scanner|replistore-raft-closure"
           + "|replistore-raft-shared).*";
 
@@ -36,7 +36,7 @@ class RaftStoreThreadsTest {
   private static final String FOREIGN_THREADS =
       "(process reaper|Common-Cleaner|ForkJoinPool|Attach Listener|awaitility).*";
 
-  private static final Pattern OF_A_MEMBER = Pattern.compile("replistore-[abc]-(.+?)(-\\d+)?");
+  private static final Pattern MEMBER_THREAD = Pattern.compile("replistore-[abc]-(.+?)(-\\d+)?");
 
   @TempDir Path root;
 
@@ -55,7 +55,7 @@ class RaftStoreThreadsTest {
           .filteredOn(thread -> !before.contains(thread))
           .filteredOn(thread -> !thread.getName().matches(FOREIGN_THREADS))
           .filteredOn(thread -> !isEnding(thread))
-          .allMatch(thread -> thread.isDaemon() && thread.getName().matches(OF_THE_JVM));
+          .allMatch(thread -> thread.isDaemon() && thread.getName().matches(SHARED_THREADS));
       // The state and log databases each hold at least a lock file.
       assertThat(ProcessResources.openFilesBelow(root)).isEmpty();
       if (i == ROUNDS / 4) {
@@ -81,7 +81,7 @@ class RaftStoreThreadsTest {
       }
       Set<String> names =
           threads().stream()
-              .map(thread -> OF_A_MEMBER.matcher(thread.getName()))
+              .map(thread -> MEMBER_THREAD.matcher(thread.getName()))
               .filter(Matcher::matches)
               .map(name -> name.group(1))
               .collect(Collectors.toSet());

@@ -167,7 +167,7 @@ class RecipesUnderFaultsTest {
             }));
   }
 
-  /** The number of permits that {@code session} does not hold. */
+  /** The number of queue positions held by sessions other than {@code session}. */
   private static long waiting(ReplicatedStore store, Session session) {
     return store.kv().range(KeyRange.prefix("/coordination/")).keyValues().stream()
         .filter(key -> !key.lease().isNone() && !key.lease().equals(session.lease()))

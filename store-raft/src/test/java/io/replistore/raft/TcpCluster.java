@@ -152,7 +152,7 @@ final class TcpCluster implements AutoCloseable {
    * Waits until each open member has truncated its log, so that a member started later needs a
    * snapshot.
    */
-  void awaitLogsCut() {
+  void awaitLogsTruncated() {
     await()
         .pollInterval(Duration.ofMillis(5))
         .until(
@@ -160,11 +160,11 @@ final class TcpCluster implements AutoCloseable {
               // A snapshot that started late already covers the writes meant to trigger the next
               // one.
               any().kv().put("more", "v");
-              return all().stream().map(s -> s.metrics().log()).allMatch(TcpCluster::isCut);
+              return all().stream().map(s -> s.metrics().log()).allMatch(TcpCluster::isTruncated);
             });
   }
 
-  private static boolean isCut(StoreMetrics.Log log) {
+  private static boolean isTruncated(StoreMetrics.Log log) {
     return log.entries() < log.lastIndex();
   }
 

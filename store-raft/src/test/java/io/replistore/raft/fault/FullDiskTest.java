@@ -121,7 +121,7 @@ class FullDiskTest {
     }
   }
 
-  /** The hashes of all members, after another write on each. */
+  /** The failures of all members, after another write on each. */
   private List<StoreException> failures(TestCluster cluster) {
     cluster.members().forEach(member -> write(member.store()));
     return cluster.members().stream()

@@ -10,7 +10,7 @@ import java.util.List;
 /** Opens a member whose process halts at a given snapshot step. */
 public final class DyingMember {
   /** Printed before the process halts. */
-  public static final String LAST_WORDS = "dies at ";
+  public static final String HALT_MESSAGE = "dies at ";
 
   private DyingMember() {}
 
@@ -29,7 +29,7 @@ public final class DyingMember {
 
   /** Halts the process without running shutdown hooks. */
   public static void die(String step) {
-    System.out.println(LAST_WORDS + step);
+    System.out.println(HALT_MESSAGE + step);
     System.out.flush();
     Runtime.getRuntime().halt(9);
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FullApplyQueueTest {
   private static final int TASKS_MAX = new RaftOptions().getDisruptorBufferSize();
 
-  /** More tasks than a member generates by itself. */
+  /** Larger than any entry that a member writes by itself. */
   private static final String VALUE = "v".repeat(64 << 10);
 
   @TempDir Path directory;

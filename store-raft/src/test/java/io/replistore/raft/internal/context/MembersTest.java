@@ -25,19 +25,19 @@ class MembersTest {
 
   @Test
   void otherAddress_asConfigured_isEmpty() {
-    members.follow(bookWith("host-1:7400"));
+    members.follow(tableWith("host-1:7400"));
 
     assertThat(members.otherAddress()).isEmpty();
   }
 
   @Test
   void otherAddress_memberHasMoved_isTheAddressKnownToPeers() {
-    members.follow(bookWith("host-0:7400"));
+    members.follow(tableWith("host-0:7400"));
 
     assertThat(members.otherAddress()).contains("host-0:7400");
   }
 
-  private static MemberTableHolder bookWith(String address) {
+  private static MemberTableHolder tableWith(String address) {
     MemberEntry entry = new MemberEntry(SELF, address, true);
     return new MemberTableHolder(
         new MemberTable(List.of(entry), Set.of(), Optional.empty(), List.of()));

@@ -55,7 +55,7 @@ class MembershipViewTest {
   /** Set when the store of a has stopped. */
   private StoreException rejection;
 
-  private boolean stopsWhenItQueries;
+  private boolean stopsOnRequest;
   private final MemberChangeRequests requests =
       new MemberChangeRequests(context, null, () -> rejection);
 
@@ -73,7 +73,7 @@ class MembershipViewTest {
   /** For b, a remains a member until a request to forget it arrives. */
   private RpcCodec.Response response(PeerCall<?, ?> kind, byte[] payload) {
     if (kind != PeerCall.ANNOUNCE) {
-      if (stopsWhenItQueries) {
+      if (stopsOnRequest) {
         rejection = new StoreClosedException();
         requests.close(rejection);
       }
@@ -111,7 +111,7 @@ class MembershipViewTest {
    */
   @Test
   void leave_outcomeIsUnknownAndTheStoreStops_returnsAndStays() {
-    stopsWhenItQueries = true;
+    stopsOnRequest = true;
 
     assertThatThrownBy(() -> membership.leave(Duration.ZERO))
         .isInstanceOf(IndeterminateException.class);

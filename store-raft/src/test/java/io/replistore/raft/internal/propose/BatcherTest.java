@@ -15,29 +15,29 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class BatcherTest {
-  private record Item(int number, int length, String kind) implements Batcher.Item<Item> {
+  private record TestItem(int number, int length, String kind) implements Batcher.Item<TestItem> {
     @Override
-    public boolean goesWith(Item first) {
+    public boolean goesWith(TestItem first) {
       return kind.equals(first.kind);
     }
   }
 
   private final List<List<Integer>> sent = new ArrayList<>();
-  private final ArrayDeque<Runnable> onTheirWay = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> pendingBatches = new ArrayDeque<>();
   private Batcher.PipelineDepth space = Batcher.PipelineDepth.ONE_BATCH;
   private long nanos;
-  private final Batcher<Item> batcher =
+  private final Batcher<TestItem> batcher =
       new Batcher<>(
           () -> space,
           Runnable::run,
           (batch, inFlight) -> {
-            sent.add(batch.stream().map(Item::number).toList());
-            onTheirWay.add(inFlight::end);
+            sent.add(batch.stream().map(TestItem::number).toList());
+            pendingBatches.add(inFlight::end);
           },
           () -> nanos);
 
   private void add(int number, int length, String kind) {
-    batcher.add(new Item(number, length, kind));
+    batcher.add(new TestItem(number, length, kind));
   }
 
   /** Adds one item so that the next has to wait, and clears the record of it. */
@@ -48,8 +48,8 @@ class BatcherTest {
   }
 
   private void endAll() {
-    while (!onTheirWay.isEmpty()) {
-      onTheirWay.remove().run();
+    while (!pendingBatches.isEmpty()) {
+      pendingBatches.remove().run();
     }
   }
 
@@ -61,7 +61,7 @@ class BatcherTest {
     add(3, 1, "a");
     assertThat(sent).isEmpty();
 
-    onTheirWay.remove().run();
+    pendingBatches.remove().run();
     assertThat(sent).containsExactly(List.of(1, 2, 3));
     endAll();
     add(4, 1, "a");
@@ -76,30 +76,30 @@ class BatcherTest {
     }
     assertThat(sent).hasSize(space.items);
 
-    while (onTheirWay.size() >= space.batches) {
-      onTheirWay.remove().run();
+    while (pendingBatches.size() >= space.batches) {
+      pendingBatches.remove().run();
     }
     assertThat(sent).last().isEqualTo(List.of(space.items + 1, space.items + 2));
   }
 
   @Test
   void end_callersReturn_batchesThemWithTheWaitingItems() {
-    ArrayDeque<Item> returning =
-        new ArrayDeque<>(List.of(new Item(3, 1, "a"), new Item(4, 1, "a")));
-    List<Batcher<Item>> lingering = new ArrayList<>();
+    ArrayDeque<TestItem> returning =
+        new ArrayDeque<>(List.of(new TestItem(3, 1, "a"), new TestItem(4, 1, "a")));
+    List<Batcher<TestItem>> lingering = new ArrayList<>();
     List<Batcher.InFlightBatch> inFlightBatches = new ArrayList<>();
     lingering.add(
         new Batcher<>(
             () -> Batcher.PipelineDepth.ONE_BATCH,
             Runnable::run,
             (batch, inFlight) -> {
-              sent.add(batch.stream().map(Item::number).toList());
+              sent.add(batch.stream().map(TestItem::number).toList());
               inFlightBatches.add(inFlight);
             },
             () -> nanos,
             new BatchLinger(() -> 0, () -> lingering.get(0).add(returning.remove()))));
-    lingering.get(0).add(new Item(1, 1, "a"));
-    lingering.get(0).add(new Item(2, 1, "a"));
+    lingering.get(0).add(new TestItem(1, 1, "a"));
+    lingering.get(0).add(new TestItem(2, 1, "a"));
 
     inFlightBatches.get(0).expect(2);
     inFlightBatches.get(0).end();
@@ -153,7 +153,7 @@ class BatcherTest {
   @Test
   void add_senderFails_endsItsBatchAndStillSendsTheOthers() {
     List<Integer> others = new ArrayList<>();
-    Batcher<Item> failing =
+    Batcher<TestItem> failing =
         new Batcher<>(
             () -> Batcher.PipelineDepth.ONE_BATCH,
             Runnable::run,
@@ -165,9 +165,9 @@ class BatcherTest {
             },
             () -> nanos);
 
-    assertThatThrownBy(() -> failing.add(new Item(1, 1, "bad")))
+    assertThatThrownBy(() -> failing.add(new TestItem(1, 1, "bad")))
         .isInstanceOf(IllegalStateException.class);
-    failing.add(new Item(2, 1, "good"));
+    failing.add(new TestItem(2, 1, "good"));
     assertThat(others).containsExactly(2);
   }
 
@@ -184,7 +184,7 @@ class BatcherTest {
     add(3, 1, "a");
     assertThat(sent).containsExactly(List.of(1, 2, 3));
 
-    onTheirWay.remove().run();
+    pendingBatches.remove().run();
     add(4, 1, "a");
     assertThat(sent).as("completing the first batch does not complete the second").hasSize(1);
   }
@@ -192,7 +192,7 @@ class BatcherTest {
   @Test
   void add_threadCreationFails_stillSendsTheNextBatch() {
     List<Integer> batches = new ArrayList<>();
-    List<Batcher<Item>> starved = new ArrayList<>();
+    List<Batcher<TestItem>> starved = new ArrayList<>();
     starved.add(
         new Batcher<>(
             () -> Batcher.PipelineDepth.ONE_BATCH,
@@ -202,21 +202,21 @@ class BatcherTest {
             (batch, inFlight) -> {
               batches.add(batch.get(0).number());
               if (batch.get(0).number() == 1) {
-                starved.get(0).add(new Item(2, 1, "meanwhile"));
+                starved.get(0).add(new TestItem(2, 1, "meanwhile"));
               }
               inFlight.end();
             },
             () -> nanos));
 
-    assertThatCode(() -> starved.get(0).add(new Item(1, 1, "a"))).doesNotThrowAnyException();
-    starved.get(0).add(new Item(3, 1, "a"));
+    assertThatCode(() -> starved.get(0).add(new TestItem(1, 1, "a"))).doesNotThrowAnyException();
+    starved.get(0).add(new TestItem(3, 1, "a"));
     assertThat(batches).containsExactly(1, 2, 3);
   }
 
   @Test
   void add_executorIsShutDownAndManyWait_doesNotOverflowTheStack() {
     int[] carriedOn = {0};
-    Batcher<Item> rejected =
+    Batcher<TestItem> rejected =
         new Batcher<>(
             () -> Batcher.PipelineDepth.ONE_BATCH,
             task -> {
@@ -231,7 +231,7 @@ class BatcherTest {
     rejected.addTogether(
         () -> {
           for (int i = 0; i < 100_000; i++) {
-            rejected.add(new Item(i, 1, i % 2 == 0 ? "a" : "b"));
+            rejected.add(new TestItem(i, 1, i % 2 == 0 ? "a" : "b"));
           }
         });
 
@@ -247,12 +247,12 @@ class BatcherTest {
     List<String> disorder = new ArrayList<>();
     ExecutorService pool = Executors.newFixedThreadPool(2);
     try {
-      Batcher<Item> shared =
+      Batcher<TestItem> shared =
           new Batcher<>(
               () -> Batcher.PipelineDepth.ONE_BATCH,
               pool,
               (batch, inFlight) -> {
-                for (Item one : batch) {
+                for (TestItem one : batch) {
                   int thread = Integer.parseInt(one.kind());
                   if (one.number() != ++last[thread]) {
                     disorder.add(one.toString());
@@ -267,7 +267,7 @@ class BatcherTest {
         new Thread(
                 () -> {
                   for (int i = 1; i <= each; i++) {
-                    shared.add(new Item(i, 1, kind));
+                    shared.add(new TestItem(i, 1, kind));
                   }
                 })
             .start();

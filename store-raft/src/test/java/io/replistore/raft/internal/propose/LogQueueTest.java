@@ -25,8 +25,9 @@ class LogQueueTest {
   /**
    * Records each notification, then throws {@link OutOfMemoryError} if it is the {@code bad} one.
    */
-  private record Noting(String name, List<String> reported) implements LogQueue.Listener {
-    private void note() {
+  private record RecordingListener(String name, List<String> reported)
+      implements LogQueue.Listener {
+    private void recordCall() {
       reported.add(name);
       if (name.equals("bad")) {
         throw new OutOfMemoryError("of the test");
@@ -40,17 +41,17 @@ class LogQueueTest {
 
     @Override
     public void onApplied(Outcome outcome) {
-      note();
+      recordCall();
     }
 
     @Override
     public void onNotProposed(@Nullable StoreException failure) {
-      note();
+      recordCall();
     }
 
     @Override
     public void onUnknown(String reason) {
-      note();
+      recordCall();
     }
   }
 
@@ -58,7 +59,7 @@ class LogQueueTest {
     log.addTogether(
         () -> {
           for (String name : names) {
-            log.add(COMMAND, 1, new Noting(name, reported));
+            log.add(COMMAND, 1, new RecordingListener(name, reported));
           }
         });
   }

@@ -42,7 +42,7 @@ class PeerServiceTest {
   private final List<String> requested = new ArrayList<>();
   private CompletableFuture<Outcome> result = CompletableFuture.completedFuture(OUTCOME);
   private BiFunction<Command, Duration, CompletableFuture<Outcome>> propose =
-      (command, timeout) -> note("propose " + command + " " + timeout);
+      (command, timeout) -> recordCall("propose " + command + " " + timeout);
   private final Members members = new Members("test", SELF, Map.of(SELF, "127.0.0.1:7400"));
   private final ForwardedWrites writes =
       new ForwardedWrites(
@@ -56,16 +56,16 @@ class PeerServiceTest {
           List.of(
               new Route<>(PeerCall.PROPOSE, writes::propose),
               new Route<>(PeerCall.PROPOSE_ALL, writes::proposeAll),
-              new Route<>(PeerCall.KEEP_ALIVE, (id, from) -> note("keepAlive " + id)),
+              new Route<>(PeerCall.KEEP_ALIVE, (id, from) -> recordCall("keepAlive " + id)),
               new Route<>(
                   PeerCall.KEEP_ALIVE_ALL,
-                  (ids, from) -> note("keepAliveAll " + ids).thenApply(List::of)),
-              new Route<>(PeerCall.TIME_TO_LIVE, (id, from) -> note("timeToLive " + id)),
+                  (ids, from) -> recordCall("keepAliveAll " + ids).thenApply(List::of)),
+              new Route<>(PeerCall.TIME_TO_LIVE, (id, from) -> recordCall("timeToLive " + id)),
               new Route<>(
-                  PeerCall.TRANSFER_LEADERSHIP, (target, from) -> note("transfer " + target)),
-              new Route<>(PeerCall.RELEASE, (term, from) -> note("release " + term))));
+                  PeerCall.TRANSFER_LEADERSHIP, (target, from) -> recordCall("transfer " + target)),
+              new Route<>(PeerCall.RELEASE, (term, from) -> recordCall("release " + term))));
 
-  private CompletableFuture<Outcome> note(String what) {
+  private CompletableFuture<Outcome> recordCall(String what) {
     requested.add(what);
     return result;
   }
@@ -127,7 +127,7 @@ class PeerServiceTest {
         (command, timeout) ->
             command.equals(new Command.Compact(2))
                 ? CompletableFuture.failedFuture(new OverloadedException("x", 1))
-                : note("propose " + command);
+                : recordCall("propose " + command);
     List<RpcCodec.Response> responses = queryAll(compact(1), compact(2), compact(3));
 
     assertThat(requested)

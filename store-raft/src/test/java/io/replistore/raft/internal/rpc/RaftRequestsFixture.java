@@ -75,12 +75,12 @@ abstract class RaftRequestsFixture {
     @Override
     public void respond(int type, byte[] body) {
       lastBody = body;
-      replies.add("answer " + type);
+      replies.add("response " + type);
     }
 
     @Override
     public void reject(String reason) {
-      replies.add("refused: " + reason);
+      replies.add("rejected: " + reason);
     }
   }
 

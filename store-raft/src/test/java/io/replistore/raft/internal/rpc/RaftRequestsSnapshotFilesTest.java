@@ -30,14 +30,14 @@ class RaftRequestsSnapshotFilesTest extends RaftRequestsFixture {
     try {
       // Like a snapshot of another member in this JVM.
       assertThat(handle(getFile(id, "__raft_snapshot_meta", 100)))
-          .containsExactly("refused: another member listens on this address");
+          .containsExactly("rejected: another member listens on this address");
       offers.onOffered(
           snapshot(PEER).toBuilder().setUri("remote://127.0.0.1:7400/" + id).build(), () -> {});
       for (String name :
           List.of("../secret", directory.resolve("secret").toString(), "unlisted", "", "\0", ".")) {
-        assertThat(handle(getFile(id, name, 100))).as(name).containsExactly("answer 0");
+        assertThat(handle(getFile(id, name, 100))).as(name).containsExactly("response 0");
       }
-      assertThat(handle(getFile(id, "__raft_snapshot_meta", 100))).containsExactly("answer 6");
+      assertThat(handle(getFile(id, "__raft_snapshot_meta", 100))).containsExactly("response 6");
     } finally {
       FileService.getInstance().removeReader(id);
     }
@@ -53,7 +53,7 @@ class RaftRequestsSnapshotFilesTest extends RaftRequestsFixture {
 
     Replies replies = new Replies();
     requests.handle(6, getFile(id, "file", 100).toByteArray(), replies);
-    assertThat(replies.replies).containsExactly("answer 0");
+    assertThat(replies.replies).containsExactly("response 0");
     assertThat(RpcRequests.ErrorResponse.parseFrom(replies.lastBody).getErrorCode())
         .isEqualTo(RaftError.ECANCELED.getNumber());
   }

@@ -21,11 +21,11 @@ class RaftRequestsTest extends RaftRequestsFixture {
 
     assertThat(all(PEER).stream().map(this::handle))
         .containsExactly(
-            List.of("answer 1"),
-            List.of("answer 2"),
-            List.of("answer 0"),
-            List.of("answer 4"),
-            List.of("answer 0"));
+            List.of("response 1"),
+            List.of("response 2"),
+            List.of("response 0"),
+            List.of("response 4"),
+            List.of("response 0"));
     assertThat(handled).isEqualTo(all(PEER));
   }
 
@@ -34,27 +34,27 @@ class RaftRequestsTest extends RaftRequestsFixture {
     requests.connect(new FakeNode());
 
     assertThat(all(OTHER).stream().map(this::handle))
-        .containsOnly(List.of("refused: another member listens on this address"));
+        .containsOnly(List.of("rejected: another member listens on this address"));
     assertThat(handle(vote("other", PEER)))
-        .containsExactly("refused: another member listens on this address");
+        .containsExactly("rejected: another member listens on this address");
     assertThat(handled).isEmpty();
   }
 
   @Test
   void handle_noNodeOrNoSuchType_isRejected() {
     assertThat(handle(vote("test", PEER)))
-        .containsExactly("refused: the member is starting or closing");
+        .containsExactly("rejected: the member is starting or closing");
     requests.connect(new FakeNode());
-    assertThat(handle(99, new byte[0])).containsExactly("refused: unknown type 99");
-    assertThat(handle(0, new byte[0])).containsExactly("refused: unknown type 0");
+    assertThat(handle(99, new byte[0])).containsExactly("rejected: unknown type 99");
+    assertThat(handle(0, new byte[0])).containsExactly("rejected: unknown type 0");
     assertThat(handle(1, "nonsense".getBytes(UTF_8)))
-        .containsExactly("refused: cannot decode the request");
+        .containsExactly("rejected: cannot decode the request");
   }
 
   @Test
   void handle_memberClosesMeanwhile_isRejected() {
     requests.connect(new ClosingNode());
-    assertThat(handle(append(PEER))).containsExactly("refused: the member is closing");
+    assertThat(handle(append(PEER))).containsExactly("rejected: the member is closing");
 
     clusterId.onCommitted(7);
     requests.setInlineHandler(
@@ -63,7 +63,7 @@ class RaftRequestsTest extends RaftRequestsFixture {
           return true;
         });
     requests.connect(new ClosingNode());
-    assertThat(handleInline(append(PEER))).containsExactly("refused: the member is closing");
+    assertThat(handleInline(append(PEER))).containsExactly("rejected: the member is closing");
   }
 
   @Test

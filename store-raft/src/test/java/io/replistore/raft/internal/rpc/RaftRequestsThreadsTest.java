@@ -52,7 +52,8 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
           return true;
         });
     assertThat(all(PEER).stream().map(this::handleInline))
-        .containsExactly(List.of(), List.of("answer 2"), List.of(), List.of(), List.of("answer 0"));
+        .containsExactly(
+            List.of(), List.of("response 2"), List.of(), List.of(), List.of("response 0"));
     assertThat(handleInline(append(PEER).toBuilder().setTerm(term + 1).build())).isEmpty();
   }
 
@@ -60,16 +61,16 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
   void handleInline_peerCalls_takesOnlySmallWritesAndRenewals() {
     requests.connect(new FakeNode());
     clusterId.onCommitted(7);
-    assertThat(getsAResponseAtOnce(PeerCall.PROPOSE, 1)).as("a shared thread").isFalse();
+    assertThat(isHandledInline(PeerCall.PROPOSE, 1)).as("a shared thread").isFalse();
 
     requests.setInlineHandler((term, handling) -> false);
 
-    assertThat(PeerCall.all().stream().filter(kind -> getsAResponseAtOnce(kind, 1)))
+    assertThat(PeerCall.all().stream().filter(kind -> isHandledInline(kind, 1)))
         .containsExactlyInAnyOrder(PeerCall.PROPOSE, PeerCall.PROPOSE_ALL, PeerCall.KEEP_ALIVE);
-    assertThat(getsAResponseAtOnce(PeerCall.PROPOSE, InlineAppend.BYTES_MAX)).isFalse();
+    assertThat(isHandledInline(PeerCall.PROPOSE, InlineAppend.BYTES_MAX)).isFalse();
   }
 
-  private boolean getsAResponseAtOnce(PeerCall<?, ?> kind, int payloadBytes) {
+  private boolean isHandledInline(PeerCall<?, ?> kind, int payloadBytes) {
     RpcCodec.Request peerRequest =
         new RpcCodec.Request("test", SELF, kind, 1, new RpcCodec.Payload(new byte[payloadBytes]));
     byte[] body =

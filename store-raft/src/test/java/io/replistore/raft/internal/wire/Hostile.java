@@ -182,7 +182,7 @@ public final class Hostile {
       try {
         while (true) {
           Socket socket = listening.accept();
-          start("hostile-answer", () -> respondAll(socket));
+          start("hostile-response", () -> respondAll(socket));
         }
       } catch (IOException e) {
         // Closed.

@@ -63,7 +63,7 @@ class VoterPlannerTest {
             wanted, TIMEOUT, learnersMax, obstacle, sinceVotersChanged, members, newcomers));
   }
 
-  private void assertRests(String because) {
+  private void assertNoStep(String because) {
     assertThat(next()).isInstanceOf(AutopilotAction.Rest.class);
     assertThat(next().reason()).contains(because);
   }
@@ -91,14 +91,14 @@ class VoterPlannerTest {
   void next_allHealthy_doesNothing() {
     voters("a", "b", "c");
     learner("d");
-    assertRests("no change is needed");
+    assertNoStep("no change is needed");
   }
 
   @Test
   void next_obstacle_blocksAllSteps() {
     voters("a", "b", "c", "d");
     obstacle = Optional.of("held by a");
-    assertRests("held by a");
+    assertNoStep("held by a");
   }
 
   @Test
@@ -129,7 +129,7 @@ class VoterPlannerTest {
   void next_tooManyVotersAndOneJustStoppedResponding_waits() {
     voters("a", "c", "d");
     voter("b", false, SECONDS);
-    assertRests("b may be down");
+    assertNoStep("b may be down");
   }
 
   @Test
@@ -144,7 +144,7 @@ class VoterPlannerTest {
     voters("a", "b");
     voter("c", false, MINUTES);
     learner("d");
-    assertRests("no change is needed");
+    assertNoStep("no change is needed");
   }
 
   @Test
@@ -190,7 +190,7 @@ class VoterPlannerTest {
     voter("c", false, MINUTES);
     learner("d");
     learner("e");
-    assertRests("the quorum must not grow");
+    assertNoStep("the quorum must not grow");
   }
 
   private void inZone(String name, String zone, boolean votes) {
@@ -240,7 +240,7 @@ class VoterPlannerTest {
     voters("n-0", "n-3");
     closing("n-4", false);
     learner("n-1");
-    assertRests("no change is needed");
+    assertNoStep("no change is needed");
   }
 
   /** Otherwise there would be five voters. */
@@ -259,7 +259,7 @@ class VoterPlannerTest {
     learner("d", true, SECONDS);
     add("e", false, true, LONG, Intent.NEVER_VOTES, Progress.CAUGHT_UP);
     add("f", false, true, LONG, Intent.MAY_VOTE, Progress.BEHIND);
-    assertRests("no learner is ready");
+    assertNoStep("no learner is ready");
   }
 
   /** c is unresponsive, d has replaced it, and b fails before c is removed. */
@@ -268,7 +268,7 @@ class VoterPlannerTest {
     voters("a", "d");
     voter("b", false, SECONDS);
     voter("c", false, LONG);
-    assertRests("only 2 of 4 voters are reachable");
+    assertNoStep("only 2 of 4 voters are reachable");
   }
 
   @Test
@@ -277,7 +277,7 @@ class VoterPlannerTest {
     voters("a", "b", "c");
     voter("d", false, LONG);
     voter("e", false, LONG);
-    assertRests("no learner is ready");
+    assertNoStep("no learner is ready");
 
     wanted = 3;
     assertForgets("d");
@@ -287,7 +287,7 @@ class VoterPlannerTest {
   void next_oneVoter_waitsForTwoMore() {
     voters("a");
     learner("b");
-    assertRests("learners needed: 2, ready: 1");
+    assertNoStep("learners needed: 2, ready: 1");
 
     learner("c");
     assertPromotes("b");
@@ -308,7 +308,7 @@ class VoterPlannerTest {
     learner("d");
     learner("e");
     sinceVotersChanged = SECONDS;
-    assertRests("just changed");
+    assertNoStep("just changed");
   }
 
   @Test
@@ -316,7 +316,7 @@ class VoterPlannerTest {
     voters("a", "b");
     add("c", true, true, LONG, Intent.LEAVES, Progress.CAUGHT_UP);
     learner("d", true, SECONDS);
-    assertRests("c is leaving");
+    assertNoStep("c is leaving");
 
     learner("e");
     assertPromotes("e");
@@ -336,14 +336,14 @@ class VoterPlannerTest {
   @Test
   void next_onlyVoterLeaves_stays() {
     add("a", true, true, LONG, Intent.LEAVES, Progress.CAUGHT_UP);
-    assertRests("without a");
+    assertNoStep("without a");
   }
 
   @Test
   void next_voterOptsOut_isDemotedOnlyIfThereIsAReplacement() {
     voters("a", "b");
     add("c", true, true, LONG, Intent.NEVER_VOTES, Progress.CAUGHT_UP);
-    assertRests("c is configured with neverVotes");
+    assertNoStep("c is configured with neverVotes");
 
     learner("d");
     assertPromotes("d");
@@ -364,7 +364,7 @@ class VoterPlannerTest {
     assertPromotes("n-2");
 
     sinceVotersChanged = MINUTES;
-    assertRests("no change is needed");
+    assertNoStep("no change is needed");
   }
 
   @Test
@@ -389,7 +389,7 @@ class VoterPlannerTest {
   void next_learnerUnresponsiveForThePatience_isForgotten() {
     voters("a", "b", "c");
     learner("d", false, MINUTES);
-    assertRests("no change is needed");
+    assertNoStep("no change is needed");
 
     learner("e", false, LONG);
     assertForgets("e");
@@ -403,7 +403,7 @@ class VoterPlannerTest {
     assertThat(next()).isEqualTo(new AutopilotAction.Admit(id("e"), "e:1", "it wants to join"));
 
     learnersMax = 1;
-    assertRests("no slot for e");
+    assertNoStep("no slot for e");
 
     members.remove(3);
     learner("d", false, MINUTES);
@@ -415,6 +415,6 @@ class VoterPlannerTest {
     voters("a", "b", "c");
     add("d", false, true, MINUTES, Intent.MAY_VOTE, Progress.COPYING);
     newcomers.add(new Newcomer(id("e"), "e:1"));
-    assertRests("e waits until d has finished its initial sync");
+    assertNoStep("e waits until d has finished its initial sync");
   }
 }

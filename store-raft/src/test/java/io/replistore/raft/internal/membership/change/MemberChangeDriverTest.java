@@ -42,7 +42,7 @@ class MemberChangeDriverTest {
   private final MemberTableHolder holder = new MemberTableHolder(MemberTable.EMPTY);
   private ClusterVersion commonVersion = ClusterVersion.V0_2;
   private int transfers;
-  private boolean lacksMemory;
+  private boolean isOutOfMemory;
 
   private MemberChangeDriver driver(Members members) {
     members.follow(holder);
@@ -63,8 +63,8 @@ class MemberChangeDriverTest {
   }
 
   private CompletableFuture<Outcome> commit(MemberChangeDriver.TermBound bound) {
-    if (lacksMemory) {
-      lacksMemory = false;
+    if (isOutOfMemory) {
+      isOutOfMemory = false;
       throw new OutOfMemoryError("for a moment");
     }
     if (bound.term() != leadership.view().term()) {
@@ -304,7 +304,7 @@ class MemberChangeDriverTest {
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     configuration.voters.remove(Incarnation.first(B));
-    lacksMemory = true;
+    isOutOfMemory = true;
     begin(new MemberChange.Remove(B));
     assertThat(holder.table().pending()).isPresent();
 

@@ -58,7 +58,7 @@ class MemberChangeRequestsTest {
     return requests.request(new MemberChange.Remove(id), deadline);
   }
 
-  private void learnThatItWasRemoved() {
+  private void applyOwnRemoval() {
     members.onRemoved();
     requests.close(new MemberRemovedException(A));
   }
@@ -69,7 +69,7 @@ class MemberChangeRequestsTest {
     CompletableFuture<List<Member>> removed = remove(A);
     assertThat(removed).isNotDone();
 
-    learnThatItWasRemoved();
+    applyOwnRemoval();
 
     assertThat(removed.join()).extracting(Member::id).containsExactly(B, C);
   }
@@ -79,7 +79,7 @@ class MemberChangeRequestsTest {
     context.leadership.follow(B, 1);
     CompletableFuture<List<Member>> removed = remove(C);
 
-    learnThatItWasRemoved();
+    applyOwnRemoval();
 
     assertThat(removed)
         .failsWithin(Duration.ZERO)
@@ -91,7 +91,7 @@ class MemberChangeRequestsTest {
   void close_requestWasNotSentYet_isNotApplied() {
     CompletableFuture<List<Member>> removed = remove(C);
 
-    learnThatItWasRemoved();
+    applyOwnRemoval();
 
     assertThat(removed)
         .failsWithin(Duration.ZERO)

@@ -222,14 +222,14 @@ class MembershipLeaderTest {
   }
 
   /** The leader has admitted d at the address of the voter b. */
-  private CompletableFuture<MemberTable> admitWhereBWas() {
+  private CompletableFuture<MemberTable> admitAtAddressOfB() {
     List<MemberEntry> founders =
         List.of(new MemberEntry(A, "h:1", true), new MemberEntry(B, "h:2", true));
     publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders, 5)));
     return leader.admit(D_AT_B);
   }
 
-  private void respondOf(MemberId requested, boolean isThere) {
+  private void respondAs(MemberId requested, boolean isThere) {
     for (FakeCalls.Call call : List.copyOf(calls.calls)) {
       if (call.target().equals(requested) && isThere) {
         respond(calls.calls.indexOf(call), COMMITTED);
@@ -249,10 +249,10 @@ class MembershipLeaderTest {
 
   @Test
   void admit_unresponsiveVoterHadTheAddress_losesItAndKeepsItsVote() {
-    CompletableFuture<MemberTable> taken = admitWhereBWas();
-    respondOf(B, false);
+    CompletableFuture<MemberTable> taken = admitAtAddressOfB();
+    respondAs(B, false);
     assertThat(port.proposals).as("its absence is not detected yet").isEmpty();
-    respondOf(D, true);
+    respondAs(D, true);
 
     publish(holder.table().begin(ChangeNumbers.ofLeader(), proposed()));
     assertThat(holder.table().get(B)).contains(new MemberEntry(B, "b.invalid.:1", true));
@@ -261,9 +261,9 @@ class MembershipLeaderTest {
 
   @Test
   void admit_voterWithTheAddressResponds_isRejected() {
-    CompletableFuture<MemberTable> taken = admitWhereBWas();
-    respondOf(B, true);
-    respondOf(D, true);
+    CompletableFuture<MemberTable> taken = admitAtAddressOfB();
+    respondAs(B, true);
+    respondAs(D, true);
 
     assertThat(taken)
         .failsWithin(Duration.ZERO)
@@ -274,9 +274,9 @@ class MembershipLeaderTest {
 
   @Test
   void admit_newcomerDoesNotRespond_isRejected() {
-    CompletableFuture<MemberTable> taken = admitWhereBWas();
-    respondOf(B, false);
-    respondOf(D, false);
+    CompletableFuture<MemberTable> taken = admitAtAddressOfB();
+    respondAs(B, false);
+    respondAs(D, false);
 
     assertThat(taken).isCompletedExceptionally();
     assertThat(port.proposals).isEmpty();

@@ -38,7 +38,7 @@ class ReplicationWatchdogTest {
   private final LeaderTracker leadership = context.leadership;
   private final ManualTicker ticker = context.ticker;
   private final FakeCalls calls = context.calls;
-  private final List<String> acts = new ArrayList<>();
+  private final List<String> actions = new ArrayList<>();
   private long committed = 100;
   private long durable = Long.MAX_VALUE;
   private long missing;
@@ -66,13 +66,13 @@ class ReplicationWatchdogTest {
 
     @Override
     public boolean restart(MemberId id) {
-      acts.add("restart " + id);
+      actions.add("restart " + id);
       return true;
     }
 
     @Override
     public boolean transfer() {
-      acts.add("hand over");
+      actions.add("hand over");
       return true;
     }
   }
@@ -96,13 +96,13 @@ class ReplicationWatchdogTest {
   void check_behindAndStalled_isRestartedTwiceThenLeadershipIsTransferred() {
     report(49, TIMEOUT);
     report(50, TIMEOUT);
-    assertThat(acts).isEmpty();
+    assertThat(actions).isEmpty();
     report(50, TIMEOUT);
-    assertThat(acts).containsExactly("restart b");
+    assertThat(actions).containsExactly("restart b");
     assertThat(watchdog.isStalled(B)).isTrue();
     report(50, TIMEOUT);
     report(50, TIMEOUT);
-    assertThat(acts).containsExactly("restart b", "restart b", "hand over");
+    assertThat(actions).containsExactly("restart b", "restart b", "hand over");
   }
 
   /** Nothing commits without it, so it does not lag the commit index. */
@@ -112,7 +112,7 @@ class ReplicationWatchdogTest {
     missing = 101;
     report(100, TIMEOUT);
     report(100, TIMEOUT);
-    assertThat(acts).containsExactly("restart b");
+    assertThat(actions).containsExactly("restart b");
   }
 
   /** Another leader would need it too, and perhaps no other member could be elected. */
@@ -123,7 +123,7 @@ class ReplicationWatchdogTest {
     for (int i = 0; i < 5; i++) {
       report(100, TIMEOUT);
     }
-    assertThat(acts).hasSize(4).containsOnly("restart b");
+    assertThat(actions).hasSize(4).containsOnly("restart b");
   }
 
   @Test
@@ -131,7 +131,7 @@ class ReplicationWatchdogTest {
     for (int i = 0; i < 10; i++) {
       report(50, TIMEOUT);
     }
-    assertThat(acts).hasSize(9).containsOnly("restart b");
+    assertThat(actions).hasSize(9).containsOnly("restart b");
     assertThat(watchdog.isStalled(B)).isTrue();
   }
 
@@ -145,7 +145,7 @@ class ReplicationWatchdogTest {
     for (int i = 0; i < 5; i++) {
       report(0, TIMEOUT);
     }
-    assertThat(acts).isEmpty();
+    assertThat(actions).isEmpty();
   }
 
   @Test
@@ -156,7 +156,7 @@ class ReplicationWatchdogTest {
     assertThat(watchdog.isStalled(B)).isFalse();
     report(52, TIMEOUT);
     report(53, TIMEOUT);
-    assertThat(acts).containsExactly("restart b");
+    assertThat(actions).containsExactly("restart b");
   }
 
   @Test
@@ -165,7 +165,7 @@ class ReplicationWatchdogTest {
       committed += 1_000;
       report(50 + i, TIMEOUT);
     }
-    assertThat(acts).isEmpty();
+    assertThat(actions).isEmpty();
   }
 
   @Test
@@ -175,18 +175,18 @@ class ReplicationWatchdogTest {
     report(100, Duration.ofSeconds(1));
     report(200, TIMEOUT);
     report(200, TIMEOUT);
-    assertThat(acts).isEmpty();
+    assertThat(actions).isEmpty();
   }
 
   @Test
   void check_unresponsiveMember_isIgnored() {
     report(50, TIMEOUT);
     var unused = prober.poll(B, prober.timeout());
-    calls.last().response().completeExceptionally(new IOException("nobody there"));
+    calls.last().response().completeExceptionally(new IOException("unreachable"));
     watchdog.check();
     ticker.advance(TIMEOUT.multipliedBy(3));
     watchdog.check();
-    assertThat(acts).isEmpty();
+    assertThat(actions).isEmpty();
   }
 
   @Test
@@ -195,16 +195,16 @@ class ReplicationWatchdogTest {
     report(50, TIMEOUT);
     report(50, TIMEOUT);
     report(50, TIMEOUT);
-    assertThat(acts).isEmpty();
+    assertThat(actions).isEmpty();
   }
 
   @Test
   void check_leaderDiskStalls_transfersLeadership() {
     durable = 99;
     report(100, TIMEOUT);
-    assertThat(acts).isEmpty();
+    assertThat(actions).isEmpty();
     report(100, TIMEOUT);
-    assertThat(acts).containsExactly("hand over");
+    assertThat(actions).containsExactly("hand over");
   }
 
   @Test
@@ -214,7 +214,7 @@ class ReplicationWatchdogTest {
       durable = 50 + i;
       report(committed, TIMEOUT);
     }
-    assertThat(acts).isEmpty();
+    assertThat(actions).isEmpty();
   }
 
   @Test
@@ -224,6 +224,6 @@ class ReplicationWatchdogTest {
     leadership.follow(B, 2);
     watchdog.check();
     assertThat(watchdog.isStalled(B)).isFalse();
-    assertThat(acts).hasSize(1);
+    assertThat(actions).hasSize(1);
   }
 }
