@@ -250,7 +250,10 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     } catch (StoreException e) {
       cause.addSuppressed(e);
     }
-    state.fail(cause);
+    // Halting the node makes it report an error too, which is no damage.
+    if (state.serving().failure() == null) {
+      state.fail(cause);
+    }
   }
 
   @Override
