@@ -57,19 +57,17 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
   }
 
   /**
-   * Returns the renewed lease once this member has reached the response's revision. If that takes
-   * longer than {@code timeout}, the response carries this member's current revision instead,
-   * because the caller must learn in time that its lease is still alive.
+   * Returns the renewed lease once this member has reached the response's revision, but after
+   * {@code timeout} at the latest, because the caller must learn in time that its lease is still
+   * alive. The result carries this member's revision: a leader renews even while its apply lags.
    */
   public CompletableFuture<Lease> renewal(CompletableFuture<Lease> renewed, Duration timeout) {
     return renewed.thenCompose(
-        lease ->
-            gate.await(needed(lease), timeout)
-                .handle((done, late) -> late == null ? lease : atLocalRevision(lease)));
+        lease -> gate.await(needed(lease), timeout).handle((done, late) -> atLocalRevision(lease)));
   }
 
   private Lease atLocalRevision(Lease lease) {
-    long here = Math.min(revision(lease), gate.current());
+    long here = gate.current();
     Header reported = lease.header();
     return new Lease(
         new Header(reported.member(), Revision.of(here), reported.term()), lease.id(), lease.ttl());

@@ -14,6 +14,8 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
+import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
@@ -51,6 +53,19 @@ class ReadYourWritesTest {
     state.machine().apply(List.of(new LogEntry(1, 1, new Command.Put(PUT, 0), true)));
 
     assertThat(held).isCompletedWithValue(putAt(2));
+  }
+
+  @Test
+  void renewal_leaderHasAppliedLess_doesNotGoBack() {
+    state.machine().apply(List.of(new LogEntry(1, 1, new Command.Put(PUT, 0), true)));
+    Lease renewed =
+        new Lease(
+            new Header(MemberId.of("leader"), Revision.of(1), new Term(1)), LeaseId.of(7), TIMEOUT);
+
+    Lease returned =
+        readYourWrites.renewal(CompletableFuture.completedFuture(renewed), TIMEOUT).join();
+
+    assertThat(returned.revision()).isEqualTo(Revision.of(2));
   }
 
   @Test
