@@ -1,8 +1,6 @@
 package io.replistore.raft.internal.wire;
 
 import io.replistore.api.cluster.MemberId;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,11 +86,11 @@ public final class CheckCodec {
       writeRound(out.putInt(ROUND), round);
     } else if (message instanceof Result result) {
       writeRound(out.putInt(RESULT), result.round());
-      writeIds(out, result.voters());
+      out.putAll(result.voters(), out::putId);
       out.putInt(result.hashes().size());
-      result.hashes().forEach((id, hash) -> out.putString(id.name()).putLong(hash));
+      result.hashes().forEach((id, hash) -> out.putId(id).putLong(hash));
       if (format != LEGACY) {
-        writeIds(out, result.witnesses());
+        out.putAll(result.witnesses(), out::putId);
       }
     } else {
       out.putInt(DUE);
@@ -109,7 +107,10 @@ public final class CheckCodec {
           case ROUND -> readRound(in);
           case RESULT ->
               new Result(
-                  readRound(in), readIds(in), readHashes(in), isLegacy ? Set.of() : readIds(in));
+                  readRound(in),
+                  in.takeIds(),
+                  in.takeMap("hashes", in::takeId, () -> in.takeLong("hash")),
+                  isLegacy ? Set.of() : in.takeIds());
           default -> throw HessianReader.malformed("check message");
         };
     in.expectEnd("check message");
@@ -151,7 +152,7 @@ public final class CheckCodec {
   private static void writeRound(HessianWriter out, Round round) {
     out.putLong(round.id()).putLong(round.index());
     out.putLong(round.revision()).putLong(round.compactRevision());
-    writeIds(out, round.suspects());
+    out.putAll(round.suspects(), out::putId);
   }
 
   private static Round readRound(HessianReader in) {
@@ -160,23 +161,6 @@ public final class CheckCodec {
         in.takeLong("index"),
         in.takeRevision().value(),
         in.takeLong("compact revision"),
-        readIds(in));
-  }
-
-  private static void writeIds(HessianWriter out, Set<MemberId> ids) {
-    out.putInt(ids.size());
-    ids.forEach(id -> out.putString(id.name()));
-  }
-
-  private static Set<MemberId> readIds(HessianReader in) {
-    return new HashSet<>(in.takeList("members", () -> MemberChangeCodec.readId(in)));
-  }
-
-  private static Map<MemberId, Long> readHashes(HessianReader in) {
-    Map<MemberId, Long> hashes = new HashMap<>();
-    for (int left = in.takeCount("hashes"); left > 0; left--) {
-      hashes.put(MemberChangeCodec.readId(in), in.takeLong("hash"));
-    }
-    return hashes;
+        in.takeIds());
   }
 }

@@ -111,11 +111,11 @@ public final class CommandCodec {
     } else if (command instanceof Command.LeaseRevoke revoke) {
       OpCodec.writeRange(out.putInt(LEASE_REVOKE).putLong(revoke.id().value()), revoke.within());
     } else if (command instanceof Command.LeaseExpire expire) {
-      out.putInt(LEASE_EXPIRE).putInt(expire.leases().size());
-      expire.leases().forEach(lease -> writeGranted(out, lease));
+      out.putInt(LEASE_EXPIRE).putAll(expire.leases(), lease -> writeGranted(out, lease));
     } else if (command instanceof Command.LeaseCheckpoint checkpoint) {
-      out.putInt(LEASE_CHECKPOINT).putInt(checkpoint.entries().size());
-      checkpoint.entries().forEach(e -> writeGranted(out, e.lease()).putLong(e.remainingMillis()));
+      out.putInt(LEASE_CHECKPOINT);
+      out.putAll(
+          checkpoint.entries(), e -> writeGranted(out, e.lease()).putLong(e.remainingMillis()));
     } else {
       writeMemberChange(out, command);
     }
@@ -160,7 +160,6 @@ public final class CommandCodec {
             case V0_4 -> BOOTSTRAP_FORMAT_4;
           };
       out.putInt(kind).putLong(begin.number());
-
       MemberChangeCodec.write(out, begin.change());
     } else if (command instanceof Command.SettleMemberChange settle) {
       out.putInt(SETTLE_MEMBER_CHANGE).putLong(settle.number()).putBoolean(settle.done());
@@ -178,17 +177,10 @@ public final class CommandCodec {
     }
   }
 
-  /**
-   * Reads a command.
-   *
-   * @throws MalformedMessageException if the bytes are malformed
-   */
+  /** Reads a command. */
   public static Proposed decode(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("command format", FORMAT);
-    Proposed proposed = read(in, in.takeInt("command kind"));
-    in.expectEnd("command");
-    return proposed;
+    return HessianReader.decode(
+        bytes, "command", FORMAT, in -> read(in, in.takeInt("command kind")));
   }
 
   /**
@@ -233,43 +225,43 @@ public final class CommandCodec {
 
   private static RequestId readRequestId(HessianReader in) {
     return new RequestId(
-        in.takeLong("session"), notNegative(in, "sequence"), notNegative(in, "index before"));
+        in.takeLong("session"), in.takeNonNegative("sequence"), in.takeNonNegative("index before"));
   }
 
   private static Command readBody(HessianReader in, int kind) {
     return switch (kind) {
-      case PUT -> new Command.Put(OpCodec.readPut(in), notNegative(in, "quota"));
+      case PUT -> new Command.Put(OpCodec.readPut(in), in.takeNonNegative("quota"));
       case DELETE ->
           new Command.Delete(OpCodec.readDelete(in), positive(in, "response size limit"));
       case TXN ->
           new Command.Txn(
-              OpCodec.readTxn(in), positive(in, "response size limit"), notNegative(in, "quota"));
-      case COMPACT -> new Command.Compact(notNegative(in, "compact revision"));
+              OpCodec.readTxn(in),
+              positive(in, "response size limit"),
+              in.takeNonNegative("quota"));
+      case COMPACT -> new Command.Compact(in.takeNonNegative("compact revision"));
       case LEASE_GRANT ->
           new Command.LeaseGrant(
-              readLease(in), positive(in, "lease TTL"), notNegative(in, "quota"));
+              readLease(in), positive(in, "lease TTL"), in.takeNonNegative("quota"));
       case LEASE_REVOKE -> new Command.LeaseRevoke(readLease(in), OpCodec.readRange(in));
-      case LEASE_EXPIRE -> new Command.LeaseExpire(readLeases(in));
+      case LEASE_EXPIRE -> new Command.LeaseExpire(in.takeList("leases", () -> readGranted(in)));
       case LEASE_CHECKPOINT -> new Command.LeaseCheckpoint(readRemaining(in));
       case BEGIN_MEMBER_CHANGE ->
           new Command.BeginMemberChange(in.takeLong("number"), MemberChangeCodec.read(in));
       case SETTLE_MEMBER_CHANGE ->
           new Command.SettleMemberChange(in.takeLong("number"), in.takeBoolean("done"));
-      case BOOTSTRAP_FORMAT_3 ->
-          new Command.BeginMemberChange(
-              in.takeLong("number"), readBootstrap(in, ClusterVersion.V0_3));
-      case BOOTSTRAP_FORMAT_4 ->
-          new Command.BeginMemberChange(
-              in.takeLong("number"), readBootstrap(in, ClusterVersion.V0_4));
+      case BOOTSTRAP_FORMAT_3 -> readBootstrap(in, ClusterVersion.V0_3);
+      case BOOTSTRAP_FORMAT_4 -> readBootstrap(in, ClusterVersion.V0_4);
       case CONDITIONAL -> readConditional(in);
       default -> throw HessianReader.malformed("command kind");
     };
   }
 
-  private static MemberChange readBootstrap(HessianReader in, ClusterVersion version) {
+  private static Command readBootstrap(HessianReader in, ClusterVersion version) {
+    long number = in.takeLong("number");
     if (MemberChangeCodec.read(in) instanceof MemberChange.Bootstrap found
         && found.clusterId() != 0) {
-      return new MemberChange.Bootstrap(found.members(), found.clusterId(), version);
+      return new Command.BeginMemberChange(
+          number, new MemberChange.Bootstrap(found.members(), found.clusterId(), version));
     }
     throw HessianReader.malformed("bootstrap");
   }
@@ -288,17 +280,13 @@ public final class CommandCodec {
   }
 
   private static GrantedLease readGranted(HessianReader in) {
-    return new GrantedLease(readLease(in), notNegative(in, "index of a grant"));
-  }
-
-  private static List<GrantedLease> readLeases(HessianReader in) {
-    return in.takeList("leases", () -> readGranted(in));
+    return new GrantedLease(readLease(in), in.takeNonNegative("index of a grant"));
   }
 
   private static List<Command.Remaining> readRemaining(HessianReader in) {
     return in.takeList(
         "checkpoints",
-        () -> new Command.Remaining(readGranted(in), notNegative(in, "remaining time")));
+        () -> new Command.Remaining(readGranted(in), in.takeNonNegative("remaining time")));
   }
 
   private static LeaseId readLease(HessianReader in) {
@@ -309,16 +297,8 @@ public final class CommandCodec {
     return id;
   }
 
-  private static long notNegative(HessianReader in, String what) {
-    long value = in.takeLong(what);
-    if (value < 0) {
-      throw HessianReader.malformed(what);
-    }
-    return value;
-  }
-
   private static long positive(HessianReader in, String what) {
-    long value = notNegative(in, what);
+    long value = in.takeNonNegative(what);
     if (value == 0) {
       throw HessianReader.malformed(what);
     }

@@ -15,12 +15,12 @@ final class EnumCode<E extends Enum<E>> {
     this.constants = List.copyOf(inFormatOrder);
   }
 
-  void write(HessianWriter out, E constant) {
+  HessianWriter write(HessianWriter out, E constant) {
     int code = constants.indexOf(constant);
     if (code < 0) {
       throw new AssertionError(constant);
     }
-    out.putInt(code);
+    return out.putInt(code);
   }
 
   E read(HessianReader in) {

@@ -1,8 +1,5 @@
 package io.replistore.raft.internal.wire;
 
-import static io.replistore.raft.internal.wire.MemberChangeCodec.readId;
-
-import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
@@ -36,10 +33,8 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -124,10 +119,7 @@ final class ErrorCodec {
           new Kind<>(
               13,
               InvalidDurationException.class,
-              (out, e) -> {
-                out.putString(e.name()).putDuration(e.actual());
-                out.putDuration(e.maximum());
-              },
+              (out, e) -> out.putString(e.name()).putDuration(e.actual()).putDuration(e.maximum()),
               in ->
                   new InvalidDurationException(
                       in.takeString("name"), in.takeDuration(), in.takeDuration())),
@@ -169,15 +161,8 @@ final class ErrorCodec {
           new Kind<>(
               40,
               MemberExistsException.class,
-              (out, e) -> {
-                Member member = e.existing();
-                out.putString(member.id().name());
-                out.putString(member.address()).putBoolean(member.voter());
-              },
-              in ->
-                  new MemberExistsException(
-                      new Member(
-                          readId(in), in.takeString("address"), in.takeBoolean("voter flag")))),
+              (out, e) -> out.putMember(e.existing()),
+              in -> new MemberExistsException(in.takeMember())),
           ofMember(
               41, MemberNotFoundException.class, e -> e.member(), MemberNotFoundException::new),
           ofMember(42, MemberRemovedException.class, e -> e.member(), MemberRemovedException::new),
@@ -186,21 +171,18 @@ final class ErrorCodec {
           new Kind<>(
               45,
               LearnerNotReadyException.class,
-              (out, e) ->
-                  out.putString(e.member().name())
-                      .putLong(e.matchedIndex())
-                      .putLong(e.leaderIndex()),
+              (out, e) -> out.putId(e.member()).putLong(e.matchedIndex()).putLong(e.leaderIndex()),
               in ->
                   new LearnerNotReadyException(
-                      readId(in), in.takeLong("matched index"), in.takeLong("leader index"))),
+                      in.takeId(), in.takeLong("matched index"), in.takeLong("leader index"))),
           new Kind<>(
               46,
               QuorumAtRiskException.class,
-              (out, e) -> {
-                writeIds(out.putInt(e.quorum()), e.answering());
-                writeIds(out, e.silent());
-              },
-              in -> new QuorumAtRiskException(in.takeInt("quorum"), readIds(in), readIds(in))),
+              (out, e) ->
+                  out.putInt(e.quorum())
+                      .putAll(new TreeSet<>(e.answering()), out::putId)
+                      .putAll(new TreeSet<>(e.silent()), out::putId),
+              in -> new QuorumAtRiskException(in.takeInt("quorum"), in.takeIds(), in.takeIds())),
           ofMember(
               47,
               MembershipChangeInProgressException.class,
@@ -218,10 +200,7 @@ final class ErrorCodec {
   private static <E extends StoreException> Kind<E> ofMember(
       int number, Class<E> type, Function<E, MemberId> member, Function<MemberId, E> create) {
     return new Kind<>(
-        number,
-        type,
-        (out, e) -> out.putString(member.apply(e).name()),
-        in -> create.apply(readId(in)));
+        number, type, (out, e) -> out.putId(member.apply(e)), in -> create.apply(in.takeId()));
   }
 
   static void write(HessianWriter out, StoreException error) {
@@ -264,14 +243,5 @@ final class ErrorCodec {
   private static String text(StoreException error) {
     String message = String.valueOf(error.getMessage());
     return message.substring(0, Math.min(message.length(), TEXT_CHARS_MAX));
-  }
-
-  private static void writeIds(HessianWriter out, Set<MemberId> ids) {
-    out.putInt(ids.size());
-    new TreeSet<>(ids).forEach(id -> out.putString(id.name()));
-  }
-
-  private static Set<MemberId> readIds(HessianReader in) {
-    return new HashSet<>(in.takeList("members", () -> readId(in)));
   }
 }

@@ -4,14 +4,12 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.LeaderAbsence;
-import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
 import io.replistore.core.health.MemberState;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -87,20 +85,18 @@ public final class HealthCodec {
   /** Encodes a leader's health report, which therefore has no reason for a missing leader. */
   public static byte[] encode(ClusterHealth health, boolean isExtended) {
     HessianWriter out = new HessianWriter(512).putInt(isExtended ? EXTENDED : FORMAT);
-    out.putString(health.reportedBy().name()).putLong(health.term().value());
+    out.putId(health.reportedBy()).putLong(health.term().value());
     writeOptional(out, health.leader().map(MemberId::name));
-    out.putInt(health.members().size());
-    health.members().forEach(member -> writeMember(out, member, isExtended));
+    out.putAll(health.members(), member -> writeMember(out, member, isExtended));
     return out.toByteArray();
   }
 
   public static ClusterHealth decodeHealth(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     boolean isExtended = readFormat(in, "health format");
-    MemberId reportedBy = MemberChangeCodec.readId(in);
+    MemberId reportedBy = in.takeId();
     Term term = new Term(in.takeLong("term"));
-    Optional<MemberId> leader =
-        in.takeBoolean("leader") ? Optional.of(MemberChangeCodec.readId(in)) : Optional.empty();
+    Optional<MemberId> leader = in.takeOptional("leader", in::takeId);
     Optional<LeaderAbsence> absence =
         leader.isPresent() ? Optional.empty() : Optional.of(new LeaderAbsence.Electing());
     List<MemberHealth> members = in.takeList("members", () -> readMember(in, isExtended));
@@ -109,28 +105,21 @@ public final class HealthCodec {
   }
 
   private static void writeMember(HessianWriter out, MemberHealth health, boolean isExtended) {
-    Member member = health.member();
-    out.putString(member.id().name()).putString(member.address()).putBoolean(member.voter());
-    CONDITION.write(out, health.condition());
-    out.putLong(health.lag()).putBoolean(health.lastContact().isPresent());
-    health.lastContact().ifPresent(since -> out.putDuration(since));
+    out.putMember(health.member());
+    CONDITION.write(out, health.condition()).putLong(health.lag());
+    out.putOptional(health.lastContact(), out::putDuration);
     writeOptional(out, health.lastError());
-    out.putBoolean(health.report().isPresent());
-    health.report().ifPresent(report -> writeReport(out, report, isExtended));
+    out.putOptional(health.report(), report -> writeReport(out, report, isExtended));
   }
 
   private static MemberHealth readMember(HessianReader in, boolean isExtended) {
     return new MemberHealth(
-        new Member(MemberChangeCodec.readId(in), in.takeString("address"), in.takeBoolean("voter")),
+        in.takeMember(),
         CONDITION.read(in),
         in.takeLong("lag"),
-        readContact(in),
-        readOptional(in),
-        in.takeBoolean("report") ? Optional.of(readReport(in, isExtended)) : Optional.empty());
-  }
-
-  private static Optional<Duration> readContact(HessianReader in) {
-    return in.takeBoolean("contact") ? Optional.of(in.takeDuration()) : Optional.empty();
+        in.takeOptional("contact", in::takeDuration),
+        in.takeOptional("text", () -> in.takeString("text")),
+        in.takeOptional("report", () -> readReport(in, isExtended)));
   }
 
   private static void writeReport(HessianWriter out, MemberReport report, boolean isExtended) {
@@ -155,7 +144,7 @@ public final class HealthCodec {
             ? OptionalLong.of(in.takeLong("storage bytes"))
             : OptionalLong.empty(),
         readAlarms(in, isExtended),
-        readOptional(in));
+        in.takeOptional("text", () -> in.takeString("text")));
   }
 
   private static void writeAlarms(HessianWriter out, Set<Alarm> alarms, boolean isExtended) {
@@ -187,12 +176,7 @@ public final class HealthCodec {
   }
 
   private static void writeOptional(HessianWriter out, Optional<String> text) {
-    out.putBoolean(text.isPresent());
-    text.ifPresent(
-        value -> out.putString(value.substring(0, Math.min(value.length(), TEXT_CHARS_MAX))));
-  }
-
-  private static Optional<String> readOptional(HessianReader in) {
-    return in.takeBoolean("text") ? Optional.of(in.takeString("text")) : Optional.empty();
+    out.putOptional(
+        text, value -> out.putString(value.substring(0, Math.min(value.length(), TEXT_CHARS_MAX))));
   }
 }

@@ -3,9 +3,18 @@ package io.replistore.raft.internal.wire;
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.UnsafeBytes;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +41,18 @@ public final class HessianReader {
   HessianReader(byte[] input, int start) {
     this.input = input;
     this.at = start;
+  }
+
+  /** Reads a whole message: its format, which must be {@code version}, and then {@code body}. */
+  static <T> T decode(byte[] bytes, String what, int version, Function<HessianReader, T> body) {
+    HessianReader in = new HessianReader(bytes);
+    int found = in.takeInt(what);
+    if (found != version) {
+      requireVersion(what + " format", found, version);
+    }
+    T message = body.apply(in);
+    in.expectEnd(what);
+    return message;
   }
 
   /** Numbers have variable length; the first byte determines the form. */
@@ -119,11 +140,35 @@ public final class HessianReader {
   }
 
   Revision takeRevision() {
-    long value = takeLong("revision");
-    if (value < 0) {
-      throw malformed("revision");
+    return Revision.of(takeNonNegative("revision"));
+  }
+
+  MemberId takeId() {
+    try {
+      return MemberId.of(takeString("member"));
+    } catch (StoreException e) {
+      throw malformed("member", e);
     }
-    return Revision.of(value);
+  }
+
+  Set<MemberId> takeIds() {
+    return new HashSet<>(takeList("members", this::takeId));
+  }
+
+  Member takeMember() {
+    return new Member(takeId(), takeString("address"), takeBoolean("voter flag"));
+  }
+
+  long takeNonNegative(String what) {
+    long value = takeLong(what);
+    if (value < 0) {
+      throw malformed(what);
+    }
+    return value;
+  }
+
+  <T> Optional<T> takeOptional(String what, Supplier<T> value) {
+    return takeBoolean(what) ? Optional.of(value.get()) : Optional.empty();
   }
 
   /** Bytes are written in chunks, of which the last has a type of its own. */
@@ -186,9 +231,13 @@ public final class HessianReader {
     return elements;
   }
 
-  /** Reads the leading format version. */
-  void expectVersion(String what, int version) {
-    requireVersion(what, takeInt(what), version);
+  /** Reads a count, then that many keys with their values. */
+  <K, V> Map<K, V> takeMap(String what, Supplier<K> key, Supplier<V> value) {
+    Map<K, V> entries = new HashMap<>();
+    for (int left = takeCount(what); left > 0; left--) {
+      entries.put(key.get(), value.get());
+    }
+    return entries;
   }
 
   /** Throws unless {@code found} is {@code version}. */

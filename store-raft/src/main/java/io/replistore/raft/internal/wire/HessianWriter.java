@@ -2,12 +2,17 @@ package io.replistore.raft.internal.wire;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.UnsafeBytes;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.shaded.caucho.hessian.io.Hessian2Output;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +102,28 @@ final class HessianWriter {
   HessianWriter putNullableBytes(@Nullable Bytes value) {
     putBoolean(value != null);
     return value == null ? this : putBytes(value);
+  }
+
+  HessianWriter putId(MemberId id) {
+    return putString(id.name());
+  }
+
+  HessianWriter putMember(Member member) {
+    return putId(member.id()).putString(member.address()).putBoolean(member.voter());
+  }
+
+  /** Writes the count, then calls {@code put} for each element. */
+  <T> HessianWriter putAll(Collection<T> elements, Consumer<T> put) {
+    putInt(elements.size());
+    elements.forEach(put);
+    return this;
+  }
+
+  /** Writes whether there is a value, then calls {@code put} for it. */
+  <T> HessianWriter putOptional(Optional<T> value, Consumer<T> put) {
+    putBoolean(value.isPresent());
+    value.ifPresent(put);
+    return this;
   }
 
   byte[] toByteArray() {

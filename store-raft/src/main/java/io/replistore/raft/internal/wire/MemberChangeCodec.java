@@ -1,7 +1,6 @@
 package io.replistore.raft.internal.wire;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.StoreException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
@@ -33,12 +32,7 @@ public final class MemberChangeCodec {
 
   private MemberChangeCodec() {}
 
-  /**
-   * A membership change request.
-   *
-   * @param number a random number that identifies the request across retries
-   * @param change what to change
-   */
+  /** A change request, whose random {@code number} identifies it across retries. */
   public record Request(long number, MemberChange change) {}
 
   public static byte[] encode(Request request) {
@@ -48,10 +42,9 @@ public final class MemberChangeCodec {
   }
 
   public static Request decode(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("change format", FORMAT);
-    Request request = new Request(in.takeLong("number"), read(in));
-    in.expectEnd("change");
+    Request request =
+        HessianReader.decode(
+            bytes, "change", FORMAT, in -> new Request(in.takeLong("number"), read(in)));
     if (request.change() instanceof MemberChange.Bootstrap
         || request.change() instanceof MemberChange.Relocate
         || request.change() instanceof MemberChange.Renew) {
@@ -71,14 +64,14 @@ public final class MemberChangeCodec {
       }
       out.putInt(found.members().size());
       for (MemberEntry member : found.members()) {
-        out.putString(member.id().name()).putString(member.address());
+        out.putId(member.id()).putString(member.address());
         out.putBoolean(member.voter());
       }
       return;
     }
     if (change instanceof MemberChange.Relocate relocate) {
       out.putInt(RELOCATE).putInt(relocate.addresses().size());
-      relocate.addresses().forEach((id, address) -> out.putString(id.name()).putString(address));
+      relocate.addresses().forEach((id, address) -> out.putId(id).putString(address));
       return;
     }
     String name = change.member().name();
@@ -111,17 +104,17 @@ public final class MemberChangeCodec {
     return switch (in.takeInt("member change")) {
       case BOOTSTRAP -> readBootstrap(in, 0);
       case BOOTSTRAP_WITH_ID -> readBootstrap(in, readClusterId(in));
-      case ADD_LEARNER -> new MemberChange.AddLearner(readId(in), readAddress(in));
+      case ADD_LEARNER -> new MemberChange.AddLearner(in.takeId(), readAddress(in));
       case ADD_INCARNATION ->
-          new MemberChange.AddLearner(readId(in), readAddress(in), readIncarnation(in));
-      case RENEW -> new MemberChange.Renew(readId(in), readIncarnation(in));
-      case PROMOTE -> new MemberChange.Promote(readId(in));
-      case REMOVE -> new MemberChange.Remove(readId(in));
-      case MOVE -> new MemberChange.Move(readId(in), readAddress(in));
+          new MemberChange.AddLearner(in.takeId(), readAddress(in), readIncarnation(in));
+      case RENEW -> new MemberChange.Renew(in.takeId(), readIncarnation(in));
+      case PROMOTE -> new MemberChange.Promote(in.takeId());
+      case REMOVE -> new MemberChange.Remove(in.takeId());
+      case MOVE -> new MemberChange.Move(in.takeId(), readAddress(in));
       case RELOCATE -> readRelocate(in);
-      case DEMOTE -> new MemberChange.Demote(readId(in));
-      case FORGET -> new MemberChange.Forget(readId(in));
-      case HOLD -> new MemberChange.Hold(readId(in), in.takeBoolean("held"));
+      case DEMOTE -> new MemberChange.Demote(in.takeId());
+      case FORGET -> new MemberChange.Forget(in.takeId());
+      case HOLD -> new MemberChange.Hold(in.takeId(), in.takeBoolean("held"));
       default -> throw HessianReader.malformed("member change");
     };
   }
@@ -146,7 +139,7 @@ public final class MemberChangeCodec {
     List<MemberEntry> members =
         in.takeList(
             "members",
-            () -> new MemberEntry(readId(in), readAddress(in), in.takeBoolean("voter flag")));
+            () -> new MemberEntry(in.takeId(), readAddress(in), in.takeBoolean("voter flag")));
     if (members.isEmpty()) {
       throw HessianReader.malformed("members");
     }
@@ -154,23 +147,12 @@ public final class MemberChangeCodec {
   }
 
   private static MemberChange.Relocate readRelocate(HessianReader in) {
-    int count = in.takeCount("members");
-    SortedMap<MemberId, String> addresses = new TreeMap<>();
-    for (int i = 0; i < count; i++) {
-      addresses.put(readId(in), readAddress(in));
-    }
+    SortedMap<MemberId, String> addresses =
+        new TreeMap<>(in.takeMap("members", in::takeId, () -> readAddress(in)));
     if (addresses.isEmpty()) {
       throw HessianReader.malformed("members");
     }
     return new MemberChange.Relocate(addresses);
-  }
-
-  static MemberId readId(HessianReader in) {
-    try {
-      return MemberId.of(in.takeString("member"));
-    } catch (StoreException e) {
-      throw HessianReader.malformed("member", e);
-    }
   }
 
   /** Reads and checks an address, because an invalid one would stay in the replicated table. */

@@ -6,7 +6,6 @@ import java.time.Duration;
 /**
  * The cluster settings that an instance reports to the leader, as a member or in order to join.
  *
- * @param member its name
  * @param address its configured address
  * @param zone its zone; empty if not set
  * @param voters the configured number of voters; 0 if not set

@@ -130,10 +130,9 @@ final class OpCodec {
     if (depth > DEPTH_MAX) {
       throw new LimitExceededException("transaction depth", depth, DEPTH_MAX);
     }
-    out.putInt(request.compares().size());
-    request.compares().forEach(compare -> writeCompare(out, compare));
-    writeOps(out, request.success(), depth);
-    writeOps(out, request.failure(), depth);
+    out.putAll(request.compares(), compare -> writeCompare(out, compare));
+    out.putAll(request.success(), op -> writeOp(out, op, depth));
+    out.putAll(request.failure(), op -> writeOp(out, op, depth));
   }
 
   private static TxnRequest readTxn(HessianReader in, int depth) {
@@ -142,13 +141,6 @@ final class OpCodec {
     }
     List<Compare> compares = in.takeList("compares", () -> readCompare(in));
     return new TxnRequest(compares, readOps(in, depth), readOps(in, depth));
-  }
-
-  private static void writeOps(HessianWriter out, List<Op> ops, int depth) {
-    out.putInt(ops.size());
-    for (Op op : ops) {
-      writeOp(out, op, depth);
-    }
   }
 
   private static List<Op> readOps(HessianReader in, int depth) {
@@ -210,12 +202,9 @@ final class OpCodec {
   }
 
   static void writeCondition(HessianWriter out, WriteCondition condition) {
-    out.putInt(condition.compares().size());
-    condition.compares().forEach(compare -> writeCompare(out, compare));
-    out.putInt(condition.leases().size());
-    condition.leases().forEach(lease -> out.putLong(lease.value()));
-    out.putInt(condition.excluded().size());
-    condition.excluded().forEach(range -> writeRange(out, range));
+    out.putAll(condition.compares(), compare -> writeCompare(out, compare));
+    out.putAll(condition.leases(), lease -> out.putLong(lease.value()));
+    out.putAll(condition.excluded(), range -> writeRange(out, range));
   }
 
   static WriteCondition readCondition(HessianReader in) {

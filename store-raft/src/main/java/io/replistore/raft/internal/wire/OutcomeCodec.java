@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.wire;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.Header;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Result;
@@ -20,7 +19,7 @@ import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.command.Outcome;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** Encodes the outcome of a command, which the leader sends to the member that has forwarded it. */
 public final class OutcomeCodec {
@@ -58,48 +57,41 @@ public final class OutcomeCodec {
     return out.toByteArray();
   }
 
-  /**
-   * Reads an outcome.
-   *
-   * @throws MalformedMessageException if the bytes are malformed
-   */
+  /** Reads an outcome. */
   public static Outcome decode(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("outcome format", FORMAT);
+    return HessianReader.decode(bytes, "outcome", FORMAT, OutcomeCodec::read);
+  }
+
+  private static Outcome read(HessianReader in) {
     int kind = in.takeInt("outcome");
-    Outcome outcome;
     try {
-      outcome =
-          switch (kind) {
-            case REJECTED -> new Outcome.Rejected(ErrorCodec.read(in));
-            case RESPONSE_LOST -> new Outcome.ResponseLost(readHeader(in));
-            case FORGOTTEN -> new Outcome.Forgotten(readCount(in));
-            default -> new Outcome.Done(readResult(in, kind, 1));
-          };
+      return switch (kind) {
+        case REJECTED -> new Outcome.Rejected(ErrorCodec.read(in));
+        case RESPONSE_LOST -> new Outcome.ResponseLost(readHeader(in));
+        case FORGOTTEN -> new Outcome.Forgotten(in.takeNonNegative("count"));
+        default -> new Outcome.Done(readResult(in, kind, 1));
+      };
     } catch (StoreException | IllegalArgumentException | ArithmeticException e) {
       // A decoded value is not valid for its type.
       throw HessianReader.malformed("outcome", e);
     }
-    in.expectEnd("outcome");
-    return outcome;
   }
 
   private static void writeResult(HessianWriter out, Result result, int depth) {
     if (result instanceof PutResult put) {
       writeHeader(out.putInt(PUT), put.header());
-      writeNullable(out, put.previous());
+      out.putOptional(Optional.ofNullable(put.previous()), entry -> write(out, entry));
     } else if (result instanceof DeleteResult delete) {
       writeHeader(out.putInt(DELETE), delete.header());
       out.putLong(delete.deleted());
-      writeAll(out, delete.previous());
+      out.putAll(delete.previous(), entry -> write(out, entry));
     } else if (result instanceof RangeResult range) {
       writeHeader(out.putInt(RANGE), range.header());
-      writeAll(out, range.keyValues());
+      out.putAll(range.keyValues(), entry -> write(out, entry));
       out.putBoolean(range.more()).putLong(range.count());
     } else if (result instanceof TxnResult txn) {
       writeHeader(out.putInt(TXN), txn.header());
-      out.putBoolean(txn.succeeded()).putInt(txn.results().size());
-      txn.results().forEach(r -> writeResult(out, r, depth + 1));
+      out.putBoolean(txn.succeeded()).putAll(txn.results(), r -> writeResult(out, r, depth + 1));
     } else if (result instanceof CompactResult compact) {
       writeHeader(out.putInt(COMPACT), compact.header());
     } else if (result instanceof Outcome.Acknowledged acknowledged) {
@@ -122,8 +114,7 @@ public final class OutcomeCodec {
       out.putLong(status.id().value());
       out.putDuration(status.granted());
       out.putDuration(status.remaining());
-      out.putInt(status.keys().size());
-      status.keys().forEach(out::putBytes);
+      out.putAll(status.keys(), out::putBytes);
     } else {
       throw new AssertionError(result);
     }
@@ -132,16 +123,21 @@ public final class OutcomeCodec {
   private static Result readResult(HessianReader in, int kind, int depth) {
     Header header = readHeader(in);
     return switch (kind) {
-      case PUT -> new PutResult(header, readNullable(in));
-      case DELETE -> new DeleteResult(header, readCount(in), readAll(in));
-      case RANGE -> new RangeResult(header, readAll(in), in.takeBoolean("more"), readCount(in));
+      case PUT -> new PutResult(header, in.takeBoolean("previous") ? readOne(in) : null);
+      case DELETE -> new DeleteResult(header, in.takeNonNegative("count"), readAll(in));
+      case RANGE ->
+          new RangeResult(header, readAll(in), in.takeBoolean("more"), in.takeNonNegative("count"));
       case TXN -> new TxnResult(header, in.takeBoolean("succeeded"), readResults(in, depth));
       case COMPACT -> new CompactResult(header);
       case LEASE -> new Lease(header, readLease(in), in.takeDuration());
       case LEASE_REVOKED -> new LeaseRevoked(header, readLease(in));
       case LEASE_STATUS ->
           new LeaseStatus(
-              header, readLease(in), in.takeDuration(), in.takeDuration(), readKeys(in));
+              header,
+              readLease(in),
+              in.takeDuration(),
+              in.takeDuration(),
+              in.takeList("keys", () -> in.takeBytes("key")));
       case ACKNOWLEDGED -> new Outcome.Acknowledged(header);
       default -> throw HessianReader.malformed("outcome");
     };
@@ -163,29 +159,13 @@ public final class OutcomeCodec {
   }
 
   private static void writeHeader(HessianWriter out, Header header) {
-    out.putString(header.member().name());
+    out.putId(header.member());
     out.putLong(header.revision().value()).putLong(header.term().value());
   }
 
   private static Header readHeader(HessianReader in) {
     return new Header(
         MemberId.of(in.takeString("member")), in.takeRevision(), new Term(in.takeLong("term")));
-  }
-
-  private static void writeNullable(HessianWriter out, @Nullable KeyValue entry) {
-    out.putBoolean(entry != null);
-    if (entry != null) {
-      write(out, entry);
-    }
-  }
-
-  private static @Nullable KeyValue readNullable(HessianReader in) {
-    return in.takeBoolean("previous") ? readOne(in) : null;
-  }
-
-  private static void writeAll(HessianWriter out, List<KeyValue> entries) {
-    out.putInt(entries.size());
-    entries.forEach(entry -> write(out, entry));
   }
 
   private static List<KeyValue> readAll(HessianReader in) {
@@ -204,23 +184,11 @@ public final class OutcomeCodec {
         in.takeBytes("value"),
         in.takeRevision(),
         in.takeRevision(),
-        readCount(in),
+        in.takeNonNegative("count"),
         LeaseId.of(in.takeLong("lease")));
-  }
-
-  private static List<Bytes> readKeys(HessianReader in) {
-    return in.takeList("keys", () -> in.takeBytes("key"));
   }
 
   private static LeaseId readLease(HessianReader in) {
     return LeaseId.of(in.takeLong("lease"));
-  }
-
-  private static long readCount(HessianReader in) {
-    long count = in.takeLong("count");
-    if (count < 0) {
-      throw HessianReader.malformed("count");
-    }
-    return count;
   }
 }

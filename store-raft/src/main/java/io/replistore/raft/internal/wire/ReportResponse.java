@@ -17,13 +17,4 @@ public record ReportResponse(
     MemberReport report,
     boolean isRequesterRemoved,
     boolean isRequesterReplaced,
-    Optional<MemberState> state) {
-  public ReportResponse(MemberReport report, boolean isRequesterRemoved) {
-    this(report, isRequesterRemoved, false, Optional.empty());
-  }
-
-  /** This response with the responder's state. */
-  public ReportResponse with(MemberState own) {
-    return new ReportResponse(report, isRequesterRemoved, isRequesterReplaced, Optional.of(own));
-  }
-}
+    Optional<MemberState> state) {}

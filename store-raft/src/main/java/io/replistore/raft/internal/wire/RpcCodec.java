@@ -1,10 +1,11 @@
 package io.replistore.raft.internal.wire;
 
+import static io.replistore.raft.internal.wire.HessianReader.decode;
+
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,30 +23,13 @@ public final class RpcCodec {
 
   private RpcCodec() {}
 
-  /**
-   * A request.
-   *
-   * @param cluster the target cluster
-   * @param target the target member
-   * @param call the request type
-   * @param timeoutMillis how long the sender waits
-   * @param payload the arguments
-   */
+  /** A request with the arguments in {@code payload}. The sender waits {@code timeoutMillis}. */
   public record Request(
       String cluster, MemberId target, PeerCall<?, ?> call, long timeoutMillis, Payload payload) {}
 
   /** Bytes, compared by identity. */
-  public static final class Payload {
-    private final byte[] bytes;
-
-    public Payload(byte[] bytes) {
-      this.bytes = bytes;
-    }
-
-    public byte[] bytes() {
-      return bytes;
-    }
-  }
+  @SuppressWarnings("ArrayRecordComponent")
+  public record Payload(byte[] bytes) {}
 
   public sealed interface Response {
     /** The request succeeded, with the result in {@code payload}. */
@@ -74,7 +58,7 @@ public final class RpcCodec {
 
   public static byte[] encode(Request request) {
     HessianWriter out = new HessianWriter(64 + request.payload().bytes().length);
-    out.putInt(FORMAT).putString(request.cluster()).putString(request.target().name());
+    out.putInt(FORMAT).putString(request.cluster()).putId(request.target());
     out.putInt(request.call().number());
     out.putLong(request.timeoutMillis()).putBytes(request.payload().bytes());
     return out.toByteArray();
@@ -93,7 +77,7 @@ public final class RpcCodec {
   private static Optional<PeerCall<?, ?>> callOf(byte[] message, int start) {
     try {
       HessianReader in = new HessianReader(message, start);
-      in.expectVersion("request format", FORMAT);
+      HessianReader.requireVersion("request format", in.takeInt("request format"), FORMAT);
       String unusedCluster = in.takeString("cluster");
       String unusedTarget = in.takeString("target");
       return Optional.of(PeerCall.of(in.takeInt("call"), false));
@@ -102,26 +86,18 @@ public final class RpcCodec {
     }
   }
 
-  /**
-   * Decodes a request.
-   *
-   * @throws MalformedMessageException if the bytes are malformed
-   */
   public static Request decodeRequest(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("request format", FORMAT);
+    return decode(bytes, "request", FORMAT, RpcCodec::readRequest);
+  }
+
+  private static Request readRequest(HessianReader in) {
     String cluster = in.takeString("cluster");
-    String target = in.takeString("target");
+    MemberId target = in.takeId();
     int number = in.takeInt("call");
     long timeoutMillis = in.takeLong("timeout");
     byte[] payload = in.takeArray("payload");
-    in.expectEnd("request");
     PeerCall<?, ?> call = PeerCall.of(number, payload.length > 0);
-    try {
-      return new Request(cluster, MemberId.of(target), call, timeoutMillis, new Payload(payload));
-    } catch (StoreException e) {
-      throw HessianReader.malformed("target", e);
-    }
+    return new Request(cluster, target, call, timeoutMillis, new Payload(payload));
   }
 
   public static byte[] encode(Response response) {
@@ -139,23 +115,17 @@ public final class RpcCodec {
     return out.toByteArray();
   }
 
-  /**
-   * Decodes a response.
-   *
-   * @throws MalformedMessageException if the bytes are malformed
-   */
   public static Response decodeResponse(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("response format", FORMAT);
-    Response response =
-        switch (in.takeInt("response")) {
-          case RESPONSE -> new Response.Done(new Payload(in.takeArray("payload")));
-          case NOT_LEADER -> new Response.NotLeader();
-          case FAILED -> new Response.Failed(ErrorCodec.readChecked(in));
-          default -> throw HessianReader.malformed("response");
-        };
-    in.expectEnd("response");
-    return response;
+    return decode(bytes, "response", FORMAT, RpcCodec::readResponse);
+  }
+
+  private static Response readResponse(HessianReader in) {
+    return switch (in.takeInt("response")) {
+      case RESPONSE -> new Response.Done(new Payload(in.takeArray("payload")));
+      case NOT_LEADER -> new Response.NotLeader();
+      case FAILED -> new Response.Failed(ErrorCodec.readChecked(in));
+      default -> throw HessianReader.malformed("response");
+    };
   }
 
   /** Encodes a batch of commands or responses. */
@@ -164,29 +134,17 @@ public final class RpcCodec {
     for (byte[] one : all) {
       length += one.length + 8;
     }
-    HessianWriter out = new HessianWriter(length).putInt(FORMAT).putInt(all.size());
-    all.forEach(out::putBytes);
-    return out.toByteArray();
+    HessianWriter out = new HessianWriter(length).putInt(FORMAT);
+    return out.putAll(all, out::putBytes).toByteArray();
   }
 
-  /**
-   * Decodes a batch of commands or responses.
-   *
-   * @throws MalformedMessageException if the bytes are malformed
-   */
+  /** Decodes a batch of commands or responses. */
   public static List<byte[]> decodeAll(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("batch format", FORMAT);
-    List<byte[]> all = in.takeList("several", () -> in.takeArray("batch element"));
-    in.expectEnd("several");
-    return all;
+    return decode(
+        bytes, "batch", FORMAT, in -> in.takeList("batch", () -> in.takeArray("element")));
   }
 
-  /**
-   * Decodes the responses to {@code count} commands.
-   *
-   * @throws MalformedMessageException if the bytes are malformed or the count differs
-   */
+  /** Decodes the responses to {@code count} commands; any other number is malformed. */
   public static List<Response> decodeResponses(byte[] bytes, int count) {
     List<byte[]> all = decodeAll(bytes);
     if (all.size() != count) {
@@ -201,20 +159,12 @@ public final class RpcCodec {
     return out.toByteArray();
   }
 
-  /**
-   * Reads attributes.
-   *
-   * @throws MalformedMessageException if the bytes are malformed
-   */
   public static Map<String, String> decodeAttributes(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("format of attributes", FORMAT);
-    Map<String, String> attributes = new HashMap<>();
-    for (int left = in.takeCount("attributes"); left > 0; left--) {
-      attributes.put(in.takeString("name"), in.takeString("value"));
-    }
-    in.expectEnd("attributes");
-    return attributes;
+    return decode(
+        bytes,
+        "attributes",
+        FORMAT,
+        in -> in.takeMap("attributes", () -> in.takeString("name"), () -> in.takeString("value")));
   }
 
   static byte[] encodeAges(byte[] ages) {
@@ -230,11 +180,7 @@ public final class RpcCodec {
   }
 
   public static long decodeLease(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("lease format", FORMAT);
-    long id = in.takeLong("lease");
-    in.expectEnd("lease");
-    return id;
+    return decode(bytes, "lease", FORMAT, in -> in.takeLong("lease"));
   }
 
   public static byte[] encodeTerm(long term) {
@@ -242,48 +188,23 @@ public final class RpcCodec {
   }
 
   public static long decodeTerm(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("term format", FORMAT);
-    long term = in.takeLong("term");
-    in.expectEnd("term");
-    return term;
+    return decode(bytes, "term", FORMAT, in -> in.takeLong("term"));
   }
 
   public static byte[] encodeMember(MemberId member) {
-    return new HessianWriter(64).putInt(FORMAT).putString(member.name()).toByteArray();
+    return new HessianWriter(64).putInt(FORMAT).putId(member).toByteArray();
   }
 
   public static MemberId decodeMember(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("member format", FORMAT);
-    String name = in.takeString("member");
-    in.expectEnd("member");
-    try {
-      return MemberId.of(name);
-    } catch (StoreException e) {
-      throw HessianReader.malformed("member", e);
-    }
+    return decode(bytes, "member", FORMAT, HessianReader::takeId);
   }
 
   public static byte[] encodeAddress(MemberId member, String address) {
-    return new HessianWriter(128)
-        .putInt(FORMAT)
-        .putString(member.name())
-        .putString(address)
-        .toByteArray();
+    return new HessianWriter(128).putInt(FORMAT).putId(member).putString(address).toByteArray();
   }
 
-  /**
-   * Decodes a member and its address.
-   *
-   * @throws MalformedMessageException if the bytes are malformed
-   */
   public static Map.Entry<MemberId, String> decodeAddress(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    in.expectVersion("format of an address", FORMAT);
-    Map.Entry<MemberId, String> read =
-        Map.entry(MemberChangeCodec.readId(in), MemberChangeCodec.readAddress(in));
-    in.expectEnd("address");
-    return read;
+    return decode(
+        bytes, "address", FORMAT, in -> Map.entry(in.takeId(), MemberChangeCodec.readAddress(in)));
   }
 }

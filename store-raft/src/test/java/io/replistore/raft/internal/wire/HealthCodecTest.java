@@ -40,7 +40,7 @@ class HealthCodecTest {
 
   @Test
   void encode_news_matchesTheProtocolBytes() {
-    ReportResponse response = new ReportResponse(REPORTED, true);
+    ReportResponse response = new ReportResponse(REPORTED, true, false, Optional.empty());
 
     byte[] bytes = HealthCodec.encode(response, false);
     assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("91" + REPORT + "54");

@@ -113,7 +113,9 @@ class MembershipLeaderTest {
 
   private void respond(int requested, long index) {
     byte[] response =
-        HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
+        HealthCodec.encode(
+            new ReportResponse(FakeHealth.report(index, index), false, false, Optional.empty()),
+            true);
     calls
         .calls
         .get(requested)

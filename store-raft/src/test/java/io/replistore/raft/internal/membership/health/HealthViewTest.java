@@ -12,6 +12,7 @@ import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,9 @@ class HealthViewTest {
             () -> 7,
             id -> true);
     HealthView view = FakeHealth.view(context, prober);
-    byte[] response = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 5), false), true);
+    byte[] response =
+        HealthCodec.encode(
+            new ReportResponse(FakeHealth.report(7, 5), false, false, Optional.empty()), true);
     assertThat(prober.poll(B, prober.timeout())).isNotDone();
     fake.calls
         .last()

@@ -15,6 +15,7 @@ import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,9 @@ class ProberTest {
 
   private void respond(MemberId id) {
     assertThat(prober.poll(id, prober.timeout())).isNotDone();
-    byte[] response = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 7), false), true);
+    byte[] response =
+        HealthCodec.encode(
+            new ReportResponse(FakeHealth.report(7, 7), false, false, Optional.empty()), true);
     context
         .calls
         .last()

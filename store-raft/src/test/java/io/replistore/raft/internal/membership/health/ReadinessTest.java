@@ -55,7 +55,9 @@ class ReadinessTest {
   private Readiness readiness = new Readiness(context.with(o -> o.voters(3)), prober, own);
 
   private void responds(MemberId id, Role role, long committed) {
-    responds(id, new ReportResponse(FakeHealth.report(role, committed, 0), false));
+    responds(
+        id,
+        new ReportResponse(FakeHealth.report(role, committed, 0), false, false, Optional.empty()));
   }
 
   private void responds(MemberId id, ReportResponse response) {
@@ -192,7 +194,10 @@ class ReadinessTest {
   @Test
   void state_leaderReportsAStall_isStalledToo() {
     serve();
-    responds(A, new ReportResponse(FakeHealth.report(Role.LEADER, 10, 0), false).with(STALLED));
+    responds(
+        A,
+        new ReportResponse(
+            FakeHealth.report(Role.LEADER, 10, 0), false, false, Optional.of(STALLED)));
     assertState(STALLED);
   }
 

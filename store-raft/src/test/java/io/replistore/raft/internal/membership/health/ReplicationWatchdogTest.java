@@ -86,7 +86,9 @@ class ReplicationWatchdogTest {
   private void report(long index, Duration time) {
     var unused = prober.poll(B, prober.timeout());
     byte[] response =
-        HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
+        HealthCodec.encode(
+            new ReportResponse(FakeHealth.report(index, index), false, false, Optional.empty()),
+            true);
     calls.last().response().complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
     watchdog.check();
     ticker.advance(time);
