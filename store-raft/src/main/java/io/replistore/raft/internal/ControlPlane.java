@@ -103,7 +103,7 @@ final class ControlPlane implements ControlLoop.Round {
         new MemberChangeDriver(
             context,
             new JRaftConfiguration(node, context.ticker(), this::proposeNoOp),
-            bound -> proposer.proposeInTerm(bound.command(), bound.term(), bound.timeout()),
+            proposer::proposeInTerm,
             replication::transfer,
             table ->
                 peers.allAcceptClusterId(table)

@@ -13,21 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Observes a member whenever its state may have changed, and feeds its {@link OperatorEvents}. */
-final class MemberObserver {
+record MemberObserver(
+    MemberContext context, LocalState state, HealthView health, SnapshotCounts snapshots) {
   private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
-
-  private final MemberContext context;
-  private final LocalState state;
-  private final HealthView health;
-  private final SnapshotCounts snapshots;
-
-  MemberObserver(
-      MemberContext context, LocalState state, HealthView health, SnapshotCounts snapshots) {
-    this.context = context;
-    this.state = state;
-    this.health = health;
-    this.snapshots = snapshots;
-  }
 
   /**
    * Starts logging this member's state changes.
@@ -41,9 +29,7 @@ final class MemberObserver {
     OperatorEvents lines =
         new OperatorEvents(log, members.cluster(), members.self(), context.ticker(), check());
     StateNotifier<OperatorEvents.Observation> notifier =
-        new StateNotifier<>(
-            new StateNotifier.Source<>(executor, this::check, (reported, now) -> false, isOver),
-            lines::check);
+        new StateNotifier<>(executor, this::check, (reported, now) -> false, isOver, lines::check);
     health.addListener(notifier::signal);
     return notifier::close;
   }

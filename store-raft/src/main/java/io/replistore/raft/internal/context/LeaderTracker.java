@@ -2,6 +2,7 @@ package io.replistore.raft.internal.context;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,11 @@ public final class LeaderTracker {
   /** The exception for callers that need a leader while there is none. */
   public NoLeaderException noLeader() {
     return reasonOfAbsence().map(NoLeaderException::new).orElseGet(NoLeaderException::new);
+  }
+
+  /** {@link #noLeader} while no leader is known, which explains more than {@code failure}. */
+  public StoreException noLeaderOr(StoreException failure) {
+    return view.leader() == null ? noLeader() : failure;
   }
 
   public View view() {

@@ -8,14 +8,12 @@ import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.Retries;
 import io.replistore.raft.internal.wire.CheckCodec;
-import io.replistore.raft.internal.wire.CheckCodec.Message;
 import io.replistore.raft.internal.wire.CheckCodec.Result;
 import io.replistore.raft.internal.wire.CheckCodec.Round;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -39,27 +37,14 @@ final class CheckCoordinator {
   private final MemberContext context;
   private final Members members;
   private final Ticker ticker;
-  private final Local local;
+  private final CorruptionCheck local;
 
   // All guarded by this.
   private @Nullable CompletableFuture<Void> requested;
   private boolean isRunning;
   private long notBeforeNanos;
 
-  /** What the leader needs from its member. */
-  interface Local {
-    /** Sends {@code message} to a member, which may be this one. Does not throw. */
-    CompletableFuture<byte[]> send(MemberId target, Message message);
-
-    StoreMeta meta();
-
-    boolean isDisputed();
-
-    /** A recent round whose result this member has not received. */
-    Optional<Round> unfinished();
-  }
-
-  CheckCoordinator(MemberContext context, Local local) {
+  CheckCoordinator(MemberContext context, CorruptionCheck local) {
     this.context = context;
     this.members = context.members();
     this.ticker = context.ticker();

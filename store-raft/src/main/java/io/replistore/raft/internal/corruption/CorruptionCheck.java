@@ -81,7 +81,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.ticker = context.ticker();
     this.state = state;
     this.interval = context.config().corruptionCheckInterval();
-    this.leader = new CheckCoordinator(context, new Local());
+    this.leader = new CheckCoordinator(context, this);
     this.unverified = new UnverifiedAlarm(log, ticker, members.cluster(), members.self(), interval);
     this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
   }
@@ -332,7 +332,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
         .collect(Collectors.joining(", "));
   }
 
-  private CompletableFuture<byte[]> send(MemberId target, Message message) {
+  CompletableFuture<byte[]> send(MemberId target, Message message) {
     try {
       if (target.equals(members.self())) {
         return CompletableFuture.completedFuture(handle(message));
@@ -371,30 +371,15 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
   }
 
-  private final class Local implements CheckCoordinator.Local {
-    @Override
-    public CompletableFuture<byte[]> send(MemberId target, Message message) {
-      return CorruptionCheck.this.send(target, message);
-    }
+  StoreMeta meta() {
+    return state.store().meta();
+  }
 
-    @Override
-    public StoreMeta meta() {
-      return state.store().meta();
-    }
-
-    @Override
-    public boolean isDisputed() {
-      return standing.isDisputed();
-    }
-
-    @Override
-    public Optional<Round> unfinished() {
-      synchronized (CorruptionCheck.this) {
-        return Optional.ofNullable(scan)
-            .filter(last -> ticker.nanos() - polledNanos < RETRY_DELAY.toNanos())
-            .filter(last -> last.progress().stage() != Stage.UNABLE)
-            .map(HashScan::round);
-      }
-    }
+  /** A recent round whose result this member has not received. */
+  synchronized Optional<Round> unfinished() {
+    return Optional.ofNullable(scan)
+        .filter(last -> ticker.nanos() - polledNanos < RETRY_DELAY.toNanos())
+        .filter(last -> last.progress().stage() != Stage.UNABLE)
+        .map(HashScan::round);
   }
 }

@@ -25,32 +25,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The application's interface to the autopilot. Calls block. */
-public final class AutopilotView {
+public record AutopilotView(
+    MemberContext context, MembershipController leader, SettingsReporter reporter) {
   private static final Logger log = LoggerFactory.getLogger(AutopilotView.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
   /** How long closing waits for a vote handover; well within a pod's default grace period. */
   private static final Duration HANDOVER_MAX = Duration.ofSeconds(5);
 
-  private final MemberContext context;
-  private final MembershipController leader;
-  private final SettingsReporter reporter;
-
-  public AutopilotView(
-      MemberContext context, MembershipController leader, SettingsReporter reporter) {
-    this.context = context;
-    this.leader = leader;
-    this.reporter = reporter;
-  }
-
   public Arrangement arrangement() {
     Deadline deadline = context.timing().deadline(context.config().requestTimeout());
     Optional<Arrangement> reported = retryUntilResponse(this::query, deadline, () -> false);
     return reported.orElseThrow(
         () ->
-            context.leadership().view().leader() == null
-                ? context.leadership().noLeader()
-                : new UnavailableException("the leader did not respond in time"));
+            context
+                .leadership()
+                .noLeaderOr(new UnavailableException("the leader did not respond in time")));
   }
 
   /** One non-blocking attempt to get the status. */

@@ -40,7 +40,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster as one member knows it. The view and its listeners outlast a repair, which replaces
@@ -161,7 +160,8 @@ public final class ClusterView implements ClusterState {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while waiting", e);
     } catch (TimeoutException e) {
-      throw notTransferred("leadership was not transferred in time", null);
+      throw leadership()
+          .noLeaderOr(new UnavailableException("leadership was not transferred in time"));
     } catch (ExecutionException e) {
       throw Rethrown.here(asUnavailable(Futures.cause(e)));
     }
@@ -200,13 +200,7 @@ public final class ClusterView implements ClusterState {
     }
     return failure instanceof UnavailableException e
         ? e
-        : notTransferred("leadership transfer failed", failure);
-  }
-
-  private StoreException notTransferred(String reason, @Nullable Throwable cause) {
-    return leadership().view().leader() == null
-        ? leadership().noLeader()
-        : new UnavailableException(reason, cause);
+        : leadership().noLeaderOr(new UnavailableException("leadership transfer failed", failure));
   }
 
   @Override
@@ -272,9 +266,7 @@ public final class ClusterView implements ClusterState {
 
   private <T> Subscription subscribe(
       Supplier<T> state, BiPredicate<T, T> isSame, Consumer<T> listener, List<Runnable> listeners) {
-    StateNotifier<T> notifier =
-        new StateNotifier<>(
-            new StateNotifier.Source<>(events, state, isSame, () -> closed), listener);
+    StateNotifier<T> notifier = new StateNotifier<>(events, state, isSame, () -> closed, listener);
     Runnable signal = notifier::signal;
     // In this order, so that a change between the two lines is not missed.
     listeners.add(signal);

@@ -7,6 +7,7 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -36,13 +37,9 @@ final class MemberAttributes {
     }
     Duration timeout = context.config().electionTimeout();
     try {
-      received.put(
-          member,
-          Map.copyOf(
-              context
-                  .calls()
-                  .call(member, PeerCall.ATTRIBUTES, PeerCall.Empty.VALUE, timeout)
-                  .get(timeout.toMillis(), TimeUnit.MILLISECONDS)));
+      CompletableFuture<Map<String, String>> response =
+          context.calls().call(member, PeerCall.ATTRIBUTES, PeerCall.Empty.VALUE, timeout);
+      received.put(member, Map.copyOf(response.get(timeout.toMillis(), TimeUnit.MILLISECONDS)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | RuntimeException e) {

@@ -199,11 +199,10 @@ final class MembershipView implements Membership {
   }
 
   private static void requireAddress(String address) {
-    AddressForm.problem(address)
-        .ifPresent(
-            requirement -> {
-              throw new InvalidArgumentException("address", address, requirement);
-            });
+    Optional<String> problem = AddressForm.problem(address);
+    if (problem.isPresent()) {
+      throw new InvalidArgumentException("address", address, problem.get());
+    }
   }
 
   private Deadline deadline() {

@@ -11,44 +11,48 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls one listener whenever a state of the cluster has changed. */
 public final class StateNotifier<T> extends ListenerNotifier {
-  private final Source<T> source;
+  private final Supplier<T> source;
+  private final BiPredicate<T, T> isSame;
+  private final BooleanSupplier isClosed;
   private final Consumer<T> listener;
 
   /** The state that was reported last. Written by the turn that runs. */
   private @Nullable T reported;
 
   /**
-   * Where the state comes from.
+   * Calls {@code listener} on {@code events}.
    *
-   * @param events calls listeners
-   * @param state returns the current state
    * @param isSame whether two states are the same for a listener
    * @param isClosed whether no call may begin any more
    */
-  public record Source<T>(
-      Executor events, Supplier<T> state, BiPredicate<T, T> isSame, BooleanSupplier isClosed) {
-    private void execute(Runnable task) {
-      try {
-        events.execute(task);
-      } catch (RejectedExecutionException e) {
-        // The store is closing, so listeners are no longer called.
-      }
-    }
+  public StateNotifier(
+      Executor events,
+      Supplier<T> source,
+      BiPredicate<T, T> isSame,
+      BooleanSupplier isClosed,
+      Consumer<T> listener) {
+    super("a cluster listener", task -> execute(events, task));
+    this.source = source;
+    this.isSame = isSame;
+    this.isClosed = isClosed;
+    this.listener = listener;
   }
 
-  public StateNotifier(Source<T> source, Consumer<T> listener) {
-    super("a cluster listener", source::execute);
-    this.source = source;
-    this.listener = listener;
+  private static void execute(Executor events, Runnable task) {
+    try {
+      events.execute(task);
+    } catch (RejectedExecutionException e) {
+      // The store is closing, so listeners are no longer called.
+    }
   }
 
   @Override
   protected void report() {
-    if (source.isClosed().getAsBoolean()) {
+    if (isClosed.getAsBoolean()) {
       return;
     }
-    T state = source.state().get();
-    if (reported == null || !source.isSame().test(reported, state)) {
+    T state = source.get();
+    if (reported == null || !isSame.test(reported, state)) {
       reported = state;
       call(() -> listener.accept(state));
     }

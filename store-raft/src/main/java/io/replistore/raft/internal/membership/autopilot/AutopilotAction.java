@@ -1,20 +1,15 @@
 package io.replistore.raft.internal.membership.autopilot;
 
-import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.MemberChange;
+import java.util.Optional;
 
-/** What the leader does next. */
-public sealed interface AutopilotAction {
-  String reason();
+/** What the leader does next, and why; without a {@code change}, why it does nothing. */
+public record AutopilotAction(Optional<MemberChange> change, String reason) {
+  public static AutopilotAction of(MemberChange change, String reason) {
+    return new AutopilotAction(Optional.of(change), reason);
+  }
 
-  record Promote(MemberId member, String reason) implements AutopilotAction {}
-
-  record Demote(MemberId member, String reason) implements AutopilotAction {}
-
-  /** Removes a member, which may rejoin. */
-  record Forget(MemberId member, String reason) implements AutopilotAction {}
-
-  /** Admits a new member as a learner. */
-  record Admit(MemberId member, String address, String reason) implements AutopilotAction {}
-
-  record Rest(String reason) implements AutopilotAction {}
+  public static AutopilotAction rest(String reason) {
+    return new AutopilotAction(Optional.empty(), reason);
+  }
 }

@@ -36,7 +36,6 @@ public record ClusterObservation(
   /**
    * A member of the cluster.
    *
-   * @param id its name
    * @param votes whether it is a voter now
    * @param intent the role that it requests
    * @param zone its zone; empty if not set
@@ -95,12 +94,7 @@ public record ClusterObservation(
     CAUGHT_UP
   }
 
-  /**
-   * An instance that wants to join.
-   *
-   * @param id its name
-   * @param address where it was reached
-   */
+  /** An instance that wants to join, and the address where it was reached. */
   public record Newcomer(MemberId id, String address) {}
 
   public ClusterObservation {

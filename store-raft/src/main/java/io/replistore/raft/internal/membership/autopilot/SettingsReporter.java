@@ -38,7 +38,6 @@ public final class SettingsReporter {
   private final Retries retries;
   private final Members members;
   private final LeaderTracker leadership;
-  private final PeerCalls calls;
   private final Duration timeout;
   private final BooleanSupplier isServing;
   private final AtomicInteger turn = new AtomicInteger();
@@ -59,7 +58,6 @@ public final class SettingsReporter {
     retries = context.timing().retries();
     members = context.members();
     leadership = context.leadership();
-    calls = context.calls();
     timeout = context.config().electionTimeout();
     reported = leadership.view();
   }
@@ -152,15 +150,10 @@ public final class SettingsReporter {
     CompletableFuture<Boolean> first = new CompletableFuture<>();
     List<CompletableFuture<?>> requested = new ArrayList<>();
     for (String address : someAddresses()) {
-      requested.add(
-          calls
-              .call(
-                  PeerCalls.Target.at(members.self(), address),
-                  PeerCall.ANNOUNCE,
-                  settings,
-                  timeout)
-              .thenAccept(first::complete)
-              .exceptionally(error -> null));
+      PeerCalls.Target anyMember = PeerCalls.Target.at(members.self(), address);
+      CompletableFuture<Boolean> response =
+          context.calls().call(anyMember, PeerCall.ANNOUNCE, settings, timeout);
+      requested.add(response.thenAccept(first::complete).exceptionally(error -> null));
     }
     CompletableFuture<?> unused =
         CompletableFuture.allOf(requested.toArray(CompletableFuture<?>[]::new))

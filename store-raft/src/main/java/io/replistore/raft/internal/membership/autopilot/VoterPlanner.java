@@ -1,6 +1,12 @@
 package io.replistore.raft.internal.membership.autopilot;
 
+import static io.replistore.raft.internal.membership.autopilot.AutopilotAction.rest;
+
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.MemberChange.AddLearner;
+import io.replistore.core.members.MemberChange.Demote;
+import io.replistore.core.members.MemberChange.Forget;
+import io.replistore.core.members.MemberChange.Promote;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
@@ -86,11 +92,7 @@ public final class VoterPlanner {
       return rest("only " + responding + " of " + voters.size() + " voters are reachable");
     }
     AutopilotAction ofVoters = safely(transferVote().orElseGet(this::stepOfVoters));
-    return ofVoters instanceof AutopilotAction.Rest ? stepOfLearners().orElse(ofVoters) : ofVoters;
-  }
-
-  private static AutopilotAction rest(String reason) {
-    return new AutopilotAction.Rest(reason);
+    return ofVoters.change().isEmpty() ? stepOfLearners().orElse(ofVoters) : ofVoters;
   }
 
   private static int quorum(int voters) {
@@ -99,20 +101,11 @@ public final class VoterPlanner {
 
   /** The step, unless too few of the resulting voters are reachable. */
   private AutopilotAction safely(AutopilotAction step) {
-    MemberId changed;
-    int more;
-    if (step instanceof AutopilotAction.Promote promote) {
-      changed = promote.member();
-      more = 1;
-    } else if (step instanceof AutopilotAction.Demote demote) {
-      changed = demote.member();
-      more = -1;
-    } else if (step instanceof AutopilotAction.Forget forget) {
-      changed = forget.member();
-      more = -1;
-    } else {
+    if (step.change().isEmpty()) {
       return step;
     }
+    MemberId changed = step.change().get().member();
+    int more = step.change().get() instanceof Promote ? 1 : -1;
     long others =
         voters.stream().filter(Known::responds).filter(one -> !one.id().equals(changed)).count();
     long responding = others + (more > 0 ? 1 : 0);
@@ -143,10 +136,10 @@ public final class VoterPlanner {
     }
     String reason = closing.get() + " hands over its vote";
     if (voters.size() > now.votersWanted()) {
-      return Optional.of(new AutopilotAction.Demote(closing.get(), reason));
+      return Optional.of(AutopilotAction.of(new Demote(closing.get()), reason));
     }
     return first(VoterRanking.sort(now.readyLearners(Duration.ZERO)), one -> down.keeps(one.id()))
-        .map(learner -> new AutopilotAction.Promote(learner.id(), reason));
+        .map(learner -> AutopilotAction.of(new Promote(learner.id()), reason));
   }
 
   private AutopilotAction stepOfVoters() {
@@ -173,12 +166,13 @@ public final class VoterPlanner {
     if (silent.isPresent()) {
       MemberId id = silent.get().id();
       return silent.get().isSilentFor(now.pause())
-          ? new AutopilotAction.Forget(id, "it is unreachable, and there are enough other voters")
+          ? AutopilotAction.of(
+              new Forget(id), "it is unreachable, and there are enough other voters")
           : rest("there is one voter too many, and " + id + " may be down");
     }
     Optional<Known> leaving = first(voters, one -> one.intent() == Intent.LEAVES);
     if (leaving.isPresent()) {
-      return new AutopilotAction.Forget(leaving.get().id(), "it is leaving");
+      return AutopilotAction.of(new Forget(leaving.get().id()), "it is leaving");
     }
     List<Known> lastFirst = new ArrayList<>(VoterRanking.sort(voters));
     Collections.reverse(lastFirst);
@@ -186,7 +180,7 @@ public final class VoterPlanner {
         first(lastFirst, one -> !one.isEligible())
             .or(() -> first(lastFirst, one -> !one.isSteadyFor(now.pause())))
             .orElseGet(() -> lastFirst.get(0));
-    return new AutopilotAction.Demote(last.id(), "there are enough other voters");
+    return AutopilotAction.of(new Demote(last.id()), "there are enough other voters");
   }
 
   private static Optional<Known> first(List<Known> members, Predicate<Known> which) {
@@ -198,7 +192,7 @@ public final class VoterPlanner {
         voters.stream().filter(one -> one.isSilentFor(now.voterPatience())).min(LONGEST_FIRST);
     if (silent.isPresent() && !isEven() && bestReady().isPresent()) {
       String reason = "it is unreachable, and " + bestReady().get().id() + " will replace it";
-      return Optional.of(new AutopilotAction.Forget(silent.get().id(), reason));
+      return Optional.of(AutopilotAction.of(new Forget(silent.get().id()), reason));
     }
     Optional<Known> replaced =
         first(voters, one -> one.intent() == Intent.LEAVES)
@@ -216,12 +210,12 @@ public final class VoterPlanner {
         };
     Optional<Known> ready = bestReady();
     if (ready.isPresent()) {
-      return new AutopilotAction.Promote(ready.get().id(), voter.id() + why);
+      return AutopilotAction.of(new Promote(ready.get().id()), voter.id() + why);
     }
     boolean isHopeless =
         now.learners().stream().noneMatch(one -> one.isEligible() && one.responds());
     return voter.intent() == Intent.LEAVES && isHopeless
-        ? new AutopilotAction.Forget(voter.id(), "it is leaving, and no learner can replace it")
+        ? AutopilotAction.of(new Forget(voter.id()), "it is leaving, and no learner can replace it")
         : rest("voter " + voter.id() + why + ", and no learner is ready to replace it");
   }
 
@@ -242,7 +236,7 @@ public final class VoterPlanner {
     }
     return Optional.of(
         ready >= needed
-            ? new AutopilotAction.Promote(bestReady().orElseThrow().id(), reason)
+            ? AutopilotAction.of(new Promote(bestReady().orElseThrow().id()), reason)
             : rest(reason + "; learners needed: " + needed + ", ready: " + ready));
   }
 
@@ -264,7 +258,8 @@ public final class VoterPlanner {
         .findFirst()
         .map(
             better ->
-                new AutopilotAction.Promote(better.id(), "this improves the spread of the voters"));
+                AutopilotAction.of(
+                    new Promote(better.id()), "this improves the spread of the voters"));
   }
 
   /** Learners do not count toward a quorum, so their steps only wait for a free slot. */
@@ -272,7 +267,7 @@ public final class VoterPlanner {
     List<Known> learners = now.learners();
     Optional<AutopilotAction> leaving =
         first(learners, one -> one.intent() == Intent.LEAVES)
-            .map(one -> new AutopilotAction.Forget(one.id(), "it is leaving"));
+            .map(one -> AutopilotAction.of(new Forget(one.id()), "it is leaving"));
     return leaving
         .or(() -> forgetSilent(learners, now.patience(), "it is unreachable"))
         .or(() -> admit(learners));
@@ -283,7 +278,7 @@ public final class VoterPlanner {
     return learners.stream()
         .filter(one -> one.isSilentFor(patience))
         .min(LONGEST_FIRST)
-        .map(one -> new AutopilotAction.Forget(one.id(), reason));
+        .map(one -> AutopilotAction.of(new Forget(one.id()), reason));
   }
 
   private Optional<AutopilotAction> admit(List<Known> learners) {
@@ -310,6 +305,7 @@ public final class VoterPlanner {
                     + " waits until "
                     + copying.get().id()
                     + " has finished its initial sync")
-            : new AutopilotAction.Admit(newcomer.id(), newcomer.address(), "it wants to join"));
+            : AutopilotAction.of(
+                new AddLearner(newcomer.id(), newcomer.address()), "it wants to join"));
   }
 }

@@ -7,6 +7,7 @@ import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.wire.PeerCall;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -62,16 +63,11 @@ public final class AddressUpdates {
   private List<MemberId> lagging() {
     long expected = Math.max(1, committedBefore);
     committedBefore = prober.self().committedIndex();
-    return members.others().stream()
-        .filter(
-            id ->
-                prober
-                    .known()
-                    .get(id)
-                    .report()
-                    .filter(report -> report.appliedIndex() < expected)
-                    .isPresent())
-        .toList();
+    return members.others().stream().filter(id -> hasAppliedLessThan(id, expected)).toList();
+  }
+
+  private boolean hasAppliedLessThan(MemberId id, long index) {
+    return prober.known().get(id).report().filter(one -> one.appliedIndex() < index).isPresent();
   }
 
   private List<MemberId> all() {
@@ -79,10 +75,8 @@ public final class AddressUpdates {
   }
 
   private void report(MemberId to, MemberId moved, String address) {
+    Duration timeout = context.config().electionTimeout();
     CompletableFuture<?> unused =
-        context
-            .calls()
-            .call(
-                to, PeerCall.MOVED, Map.entry(moved, address), context.config().electionTimeout());
+        context.calls().call(to, PeerCall.MOVED, Map.entry(moved, address), timeout);
   }
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +57,7 @@ public final class MemberChangeDriver {
   private final Members members;
   private final LeaderTracker leadership;
   private final LogConfiguration configuration;
-  private final Function<TermBound, CompletableFuture<Outcome>> proposer;
+  private final TermProposer proposer;
   private final BooleanSupplier transfer;
   private final Function<MemberTable, OptionalLong> clusterId;
   private final Function<MemberTable, ClusterVersion> commonVersion;
@@ -69,8 +70,11 @@ public final class MemberChangeDriver {
   /** The number of failed leadership transfers for the current change. Only used during a run. */
   private int transfers;
 
-  /** A command that may only be appended to the log in {@code term}. */
-  public record TermBound(Command command, long term, Duration timeout) {}
+  /** Proposes a command that may only be appended to the log in {@code term}. */
+  @FunctionalInterface
+  public interface TermProposer {
+    CompletableFuture<Outcome> propose(Command command, long term, Duration timeout);
+  }
 
   private enum Next {
     /** There is nothing to do until the table or the leader changes. */
@@ -90,7 +94,7 @@ public final class MemberChangeDriver {
   public MemberChangeDriver(
       MemberContext context,
       LogConfiguration configuration,
-      Function<TermBound, CompletableFuture<Outcome>> proposer,
+      TermProposer proposer,
       BooleanSupplier transfer,
       Function<MemberTable, OptionalLong> clusterId,
       Function<MemberTable, ClusterVersion> commonVersion) {
@@ -181,7 +185,7 @@ public final class MemberChangeDriver {
   private CompletableFuture<Next> drive(Pending pending, Content content, long term) {
     MemberChange change = pending.change();
     MemberId id = change.member();
-    Settler settler = new Settler(pending.number(), term);
+    Settler settler = done -> propose(new Command.SettleMemberChange(pending.number(), done), term);
     if (change instanceof MemberChange.AddLearner add) {
       return addLearner(new Incarnation(id, add.incarnation()), content, settler);
     }
@@ -199,74 +203,55 @@ public final class MemberChangeDriver {
   private CompletableFuture<Next> addLearner(Incarnation member, Content content, Settler settler) {
     return content.learners().contains(member)
         ? settler.settle(true)
-        : configuration.addLearner(member).thenCompose(settler::settleIfDone);
+        : after(configuration.addLearner(member), () -> settler.settle(true));
+  }
+
+  /** Continues with {@code next} if {@code change} succeeds. */
+  private static CompletableFuture<Next> after(
+      CompletableFuture<Result> change, Supplier<CompletableFuture<Next>> next) {
+    return change.thenCompose(
+        result ->
+            result == Result.DONE ? next.get() : CompletableFuture.completedFuture(Next.RETRY));
   }
 
   /** Removes the old incarnation first. That costs nothing, because it can never vote again. */
   private CompletableFuture<Next> renew(Incarnation member, Content content, Settler settler) {
+    Supplier<CompletableFuture<Next>> add = () -> addLearner(member, content, settler);
     Optional<Incarnation> voter = content.voter(member.id());
     if (voter.isPresent()) {
-      return configuration
-          .removeVoter(voter.get())
-          .thenCompose(result -> addIfDone(result, member, content, settler));
+      return after(configuration.removeVoter(voter.get()), add);
     }
-    Optional<Incarnation> learner = content.learner(member.id());
-    if (learner.isPresent() && !learner.get().equals(member)) {
-      return configuration
-          .removeLearner(learner.get())
-          .thenCompose(result -> addIfDone(result, member, content, settler));
-    }
-    return addLearner(member, content, settler);
-  }
-
-  private CompletableFuture<Next> addIfDone(
-      Result result, Incarnation member, Content content, Settler settler) {
-    return result == Result.DONE
-        ? addLearner(member, content, settler)
-        : CompletableFuture.completedFuture(Next.RETRY);
+    Optional<Incarnation> old = content.learner(member.id()).filter(one -> !one.equals(member));
+    return old.isPresent() ? after(configuration.removeLearner(old.get()), add) : add.get();
   }
 
   private CompletableFuture<Next> promote(Incarnation member, Content content, Settler settler) {
     if (content.voters().contains(member)) {
       return settler.settle(true);
     }
-    if (content.learners().contains(member)) {
-      return configuration
-          .removeLearner(member)
-          .thenCompose(
-              result ->
-                  result == Result.DONE
-                      ? addVoter(member, settler)
-                      : CompletableFuture.completedFuture(Next.RETRY));
-    }
-    return addVoter(member, settler);
+    return content.learners().contains(member)
+        ? after(configuration.removeLearner(member), () -> addVoter(member, settler))
+        : addVoter(member, settler);
   }
 
   private CompletableFuture<Next> addVoter(Incarnation member, Settler settler) {
-    return configuration
-        .addVoter(member)
-        .thenCompose(
-            result ->
-                result == Result.NOT_CAUGHT_UP
-                    ? takeBack(member, settler)
-                    : settler.settleIfDone(result));
+    CompletableFuture<Result> added = configuration.addVoter(member);
+    return added.thenCompose(
+        result ->
+            result == Result.NOT_CAUGHT_UP
+                ? takeBack(member, settler)
+                : after(added, () -> settler.settle(true)));
   }
 
   private CompletableFuture<Next> takeBack(Incarnation member, Settler settler) {
     log.warn("learner did not catch up and was not promoted member={}", member);
-    return configuration
-        .addLearner(member)
-        .thenCompose(
-            result ->
-                result == Result.DONE
-                    ? settler.settle(false)
-                    : CompletableFuture.completedFuture(Next.RETRY));
+    return after(configuration.addLearner(member), () -> settler.settle(false));
   }
 
   private CompletableFuture<Next> remove(MemberId id, Content content, Settler settler) {
     Optional<Incarnation> learner = content.learner(id);
     if (learner.isPresent()) {
-      return configuration.removeLearner(learner.get()).thenCompose(settler::settleIfDone);
+      return after(configuration.removeLearner(learner.get()), () -> settler.settle(true));
     }
     Optional<Incarnation> voter = content.voter(id);
     if (voter.isEmpty()) {
@@ -274,7 +259,7 @@ public final class MemberChangeDriver {
     }
     return transfers(id)
         ? CompletableFuture.completedFuture(Next.RETRY)
-        : configuration.removeVoter(voter.get()).thenCompose(settler::settleIfDone);
+        : after(configuration.removeVoter(voter.get()), () -> settler.settle(true));
   }
 
   /**
@@ -296,7 +281,7 @@ public final class MemberChangeDriver {
       return settler.settle(true);
     }
     if (!content.voters().contains(member)) {
-      return configuration.addLearner(member).thenCompose(settler::settleIfDone);
+      return after(configuration.addLearner(member), () -> settler.settle(true));
     }
     // Once the vote is removed, the next run adds the member back as a learner.
     return transfers(member.id())
@@ -306,26 +291,12 @@ public final class MemberChangeDriver {
 
   private CompletableFuture<Next> propose(Command command, long term) {
     return proposer
-        .apply(new TermBound(command, term, PROPOSAL_TIMEOUT))
+        .propose(command, term, PROPOSAL_TIMEOUT)
         .handle((outcome, error) -> error == null ? Next.REST : Next.RETRY);
   }
 
   /** Records the result of a change in the member table. */
-  private final class Settler {
-    private final long number;
-    private final long term;
-
-    Settler(long number, long term) {
-      this.number = number;
-      this.term = term;
-    }
-
-    CompletableFuture<Next> settleIfDone(Result result) {
-      return result == Result.DONE ? settle(true) : CompletableFuture.completedFuture(Next.RETRY);
-    }
-
-    CompletableFuture<Next> settle(boolean done) {
-      return propose(new Command.SettleMemberChange(number, done), term);
-    }
+  private interface Settler {
+    CompletableFuture<Next> settle(boolean done);
   }
 }

@@ -165,9 +165,9 @@ public final class MemberChangeRequests {
         return new IndeterminateException(
             "the membership change timed out before its outcome was known");
       }
-      return context.leadership().view().leader() == null
-          ? context.leadership().noLeader()
-          : new IndeterminateException("the leader did not respond in time");
+      return context
+          .leadership()
+          .noLeaderOr(new IndeterminateException("the leader did not respond in time"));
     }
   }
 }

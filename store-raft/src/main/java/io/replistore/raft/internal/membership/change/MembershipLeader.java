@@ -389,16 +389,8 @@ public final class MembershipLeader {
     }
 
     void checkProgress(MemberTable table) {
-      table
-          .settled(request.number())
-          .ifPresent(
-              settled -> {
-                if (settled.done()) {
-                  end(table, null);
-                } else {
-                  end(null, takenBack());
-                }
-              });
+      Optional<Boolean> isDone = table.settled(request.number()).map(settled -> settled.done());
+      isDone.ifPresent(done -> end(table, done ? null : takenBack()));
     }
 
     /**

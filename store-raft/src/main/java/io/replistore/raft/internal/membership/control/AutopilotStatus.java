@@ -9,7 +9,6 @@ import java.util.Optional;
  * leader has observed.
  *
  * @param reasonSince when {@code reason} began to hold
- * @param failure why the last step failed, at {@code endedAt}
  */
 record AutopilotStatus(
     long term,
@@ -17,56 +16,34 @@ record AutopilotStatus(
     Optional<Arrangement.Step> running,
     String reason,
     Duration reasonSince,
-    long done,
-    long failed,
-    Optional<Duration> endedAt,
-    Optional<String> failure) {
+    History history) {
+  /** The steps that have ended; {@code failure} is why the last one failed, at {@code endedAt}. */
+  record History(long done, long failed, Optional<Duration> endedAt, Optional<String> failure) {}
+
   static AutopilotStatus of(long term) {
-    return new AutopilotStatus(
-        term,
-        Duration.ZERO,
-        Optional.empty(),
-        "",
-        Duration.ZERO,
-        0,
-        0,
-        Optional.empty(),
-        Optional.empty());
+    History none = new History(0, 0, Optional.empty(), Optional.empty());
+    return new AutopilotStatus(term, Duration.ZERO, Optional.empty(), "", Duration.ZERO, none);
   }
 
   AutopilotStatus at(Duration now, String why) {
-    return new AutopilotStatus(
-        term,
-        now,
-        running,
-        why,
-        why.equals(reason) ? reasonSince : now,
-        done,
-        failed,
-        endedAt,
-        failure);
+    Duration since = why.equals(reason) ? reasonSince : now;
+    return new AutopilotStatus(term, now, running, why, since, history);
   }
 
   AutopilotStatus running(Arrangement.Step step) {
-    return new AutopilotStatus(
-        term, time, Optional.of(step), reason, reasonSince, done, failed, endedAt, failure);
+    return new AutopilotStatus(term, time, Optional.of(step), reason, reasonSince, history);
   }
 
   /** A step with an unknown outcome is not {@code isDone} and has no {@code error}. */
   AutopilotStatus ended(boolean isDone, Optional<String> error) {
-    return new AutopilotStatus(
-        term,
-        time,
-        Optional.empty(),
-        reason,
-        reasonSince,
-        done + (isDone ? 1 : 0),
-        failed + (error.isPresent() ? 1 : 0),
-        Optional.of(time),
-        error);
+    long done = history.done() + (isDone ? 1 : 0);
+    long failed = history.failed() + (error.isPresent() ? 1 : 0);
+    History next = new History(done, failed, Optional.of(time), error);
+    return new AutopilotStatus(term, time, Optional.empty(), reason, reasonSince, next);
   }
 
-  Optional<Duration> sinceLastStep() {
-    return endedAt.map(time::minus);
+  Arrangement.Steps steps() {
+    return new Arrangement.Steps(
+        history.done(), history.failed(), history.endedAt().map(time::minus));
   }
 }

@@ -146,7 +146,6 @@ public final class MembershipController {
 
   /** An instance is only added at an address where the leader has reached it. */
   private void searchForCandidates(PeerTable peers, ConfiguredPeers.Growth growth) {
-
     if (config.voters().isPresent()) {
       observer.candidates(peers).stream()
           .filter(one -> !peers.get(one.member()).presenceAt(one.address()).isReachable())
@@ -195,14 +194,14 @@ public final class MembershipController {
   private AutopilotAction consultAutopilot(PeerTable peers) {
     status = status.at(observer.time(), status.reason());
     if (status.running().isPresent()) {
-      return new AutopilotAction.Rest(status.reason());
+      return AutopilotAction.rest(status.reason());
     }
     if (config.voters().isEmpty()) {
       status =
           status.at(
               observer.time(),
               "autopilot is off because the leader is configured without voters; membership changes are manual");
-      return new AutopilotAction.Rest(status.reason());
+      return AutopilotAction.rest(status.reason());
     }
     AutopilotAction next =
         VoterPlanner.next(
@@ -224,17 +223,19 @@ public final class MembershipController {
   /** The autopilot retries a failed step after a pause, unless a closing voter is waiting. */
   private Optional<String> recentFailure(PeerTable peers) {
     boolean isRecent =
-        status.sinceLastStep().filter(since -> since.compareTo(pause) < 0).isPresent();
+        status.steps().sinceLast().filter(since -> since.compareTo(pause) < 0).isPresent();
     return status
+        .history()
         .failure()
-        .filter(
-            any ->
-                isRecent
-                    && members.voters().stream()
-                        .filter(this::isDependable)
-                        .flatMap(id -> peers.get(id).settings().stream())
-                        .noneMatch(this::transfersVote))
+        .filter(any -> isRecent && !isClosingVoterWaiting(peers))
         .map(failure -> "the last step failed: " + failure);
+  }
+
+  private boolean isClosingVoterWaiting(PeerTable peers) {
+    return members.voters().stream()
+        .filter(this::isDependable)
+        .flatMap(id -> peers.get(id).settings().stream())
+        .anyMatch(this::transfersVote);
   }
 
   /** Whether a quorum can rely on a member. */
@@ -339,6 +340,6 @@ public final class MembershipController {
             table.heldBy(),
             now.running(),
             now.reason(),
-            new Arrangement.Steps(now.done(), now.failed(), now.sinceLastStep())));
+            now.steps()));
   }
 }

@@ -96,7 +96,8 @@ final class MembershipPlanner {
     if (isFree && now.votersWanted().isEmpty()) {
       due.addAll(grow(now));
     }
-    changeOf(now.autopilot())
+    now.autopilot()
+        .change()
         .ifPresent(change -> due.add(new Step(Rule.AUTOPILOT, change, now.autopilot().reason())));
     due.sort(Comparator.comparing(Step::rule));
     return due;
@@ -145,18 +146,5 @@ final class MembershipPlanner {
               }
             });
     return steps;
-  }
-
-  private static Optional<MemberChange> changeOf(AutopilotAction action) {
-    if (action instanceof AutopilotAction.Promote promote) {
-      return Optional.of(new MemberChange.Promote(promote.member()));
-    } else if (action instanceof AutopilotAction.Demote demote) {
-      return Optional.of(new MemberChange.Demote(demote.member()));
-    } else if (action instanceof AutopilotAction.Forget forget) {
-      return Optional.of(new MemberChange.Forget(forget.member()));
-    } else if (action instanceof AutopilotAction.Admit admit) {
-      return Optional.of(new MemberChange.AddLearner(admit.member(), admit.address()));
-    }
-    return Optional.empty();
   }
 }

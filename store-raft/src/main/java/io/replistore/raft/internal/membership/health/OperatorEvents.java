@@ -76,7 +76,6 @@ public final class OperatorEvents {
   /**
    * A log of the changes after {@code first}.
    *
-   * @param log the destination
    * @param store the cluster name, which appears in every line, as does the member {@code self}
    * @param first the initial state, which is not logged as a change
    */

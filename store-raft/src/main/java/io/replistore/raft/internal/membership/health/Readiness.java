@@ -72,21 +72,15 @@ public final class Readiness {
     /** Why this member has stopped, or null. */
     @Nullable StoreException failure();
 
-    default boolean isRepairing() {
-      return false;
-    }
+    boolean isRepairing();
 
     /** Whether requests are rejected until this member has caught up. */
-    default boolean isSuspended() {
-      return false;
-    }
+    boolean isSuspended();
 
     Set<Alarm> alarms();
 
     /** Adds the details of the raised alarms to the reason. */
-    default LocalHealth explained(LocalHealth health) {
-      return health;
-    }
+    LocalHealth explained(LocalHealth health);
 
     long appliedIndex();
 

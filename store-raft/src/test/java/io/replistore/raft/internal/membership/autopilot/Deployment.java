@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.health.Fact;
 import io.replistore.core.health.MemberState;
+import io.replistore.core.members.MemberChange;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
@@ -207,14 +208,14 @@ final class Deployment {
   }
 
   private void apply(AutopilotAction step) {
-    if (step instanceof AutopilotAction.Promote promote) {
+    if (step.change().orElse(null) instanceof MemberChange.Promote promote) {
       get(promote.member().name()).votes = true;
-    } else if (step instanceof AutopilotAction.Demote demote) {
+    } else if (step.change().orElse(null) instanceof MemberChange.Demote demote) {
       get(demote.member().name()).votes = false;
-    } else if (step instanceof AutopilotAction.Forget forget) {
+    } else if (step.change().orElse(null) instanceof MemberChange.Forget forget) {
       get(forget.member().name()).votes = false;
       get(forget.member().name()).isMember = false;
-    } else if (step instanceof AutopilotAction.Admit in) {
+    } else if (step.change().orElse(null) instanceof MemberChange.AddLearner in) {
       get(in.member().name()).isMember = true;
     }
   }

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.membership.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.MemberChange;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
@@ -64,23 +65,23 @@ class VoterPlannerTest {
   }
 
   private void assertNoStep(String because) {
-    assertThat(next()).isInstanceOf(AutopilotAction.Rest.class);
+    assertThat(next().change()).isEmpty();
     assertThat(next().reason()).contains(because);
   }
 
   private void assertPromotes(String name) {
-    assertThat(next())
-        .isInstanceOfSatisfying(AutopilotAction.Promote.class, s -> is(s.member(), name));
+    assertThat(next().change().orElseThrow())
+        .isInstanceOfSatisfying(MemberChange.Promote.class, s -> is(s.member(), name));
   }
 
   private void assertDemotes(String name) {
-    assertThat(next())
-        .isInstanceOfSatisfying(AutopilotAction.Demote.class, s -> is(s.member(), name));
+    assertThat(next().change().orElseThrow())
+        .isInstanceOfSatisfying(MemberChange.Demote.class, s -> is(s.member(), name));
   }
 
   private void assertForgets(String name) {
-    assertThat(next())
-        .isInstanceOfSatisfying(AutopilotAction.Forget.class, s -> is(s.member(), name));
+    assertThat(next().change().orElseThrow())
+        .isInstanceOfSatisfying(MemberChange.Forget.class, s -> is(s.member(), name));
   }
 
   private static void is(MemberId member, String name) {
@@ -154,7 +155,7 @@ class VoterPlannerTest {
     members.add(
         new Known(id("d"), false, Intent.MAY_VOTE, "", true, ten, Progress.CAUGHT_UP, true));
     voter("c", false, SECONDS);
-    assertThat(next()).isInstanceOf(AutopilotAction.Rest.class);
+    assertThat(next().change()).isEmpty();
 
     members.remove(3);
     voter("c", false, ten);
@@ -400,7 +401,9 @@ class VoterPlannerTest {
     voters("a", "b", "c");
     learner("d");
     newcomers.add(new Newcomer(id("e"), "e:1"));
-    assertThat(next()).isEqualTo(new AutopilotAction.Admit(id("e"), "e:1", "it wants to join"));
+    assertThat(next())
+        .isEqualTo(
+            AutopilotAction.of(new MemberChange.AddLearner(id("e"), "e:1"), "it wants to join"));
 
     learnersMax = 1;
     assertNoStep("no slot for e");

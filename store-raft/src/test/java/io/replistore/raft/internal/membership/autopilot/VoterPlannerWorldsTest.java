@@ -118,8 +118,7 @@ class VoterPlannerWorldsTest {
     int rested = 0;
     for (int i = 0; rested < quiet; i++) {
       assertThat(i).as("converges: %s", world).isLessThan(ROUNDS_MAX);
-      boolean rests =
-          world.round().filter(step -> step instanceof AutopilotAction.Rest).isPresent();
+      boolean rests = world.round().filter(step -> step.change().isEmpty()).isPresent();
       rested = rests ? rested + 1 : 0;
     }
   }

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.membership.autopilot;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.MemberChange;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
@@ -119,7 +120,7 @@ final class World {
         ids(members.stream().filter(one -> one.isUp).toList()),
         ids(at(Place.VOTER)));
     AutopilotAction step = VoterPlanner.next(observation(members));
-    if (!(step instanceof AutopilotAction.Rest)) {
+    if (step.change().isPresent()) {
       steps++;
       check(step);
       make(step);
@@ -162,13 +163,13 @@ final class World {
   }
 
   private void make(AutopilotAction step) {
-    if (step instanceof AutopilotAction.Promote promote) {
+    if (step.change().orElse(null) instanceof MemberChange.Promote promote) {
       get(promote.member()).place = Place.VOTER;
-    } else if (step instanceof AutopilotAction.Demote demote) {
+    } else if (step.change().orElse(null) instanceof MemberChange.Demote demote) {
       get(demote.member()).place = Place.LEARNER;
-    } else if (step instanceof AutopilotAction.Forget forget) {
+    } else if (step.change().orElse(null) instanceof MemberChange.Forget forget) {
       get(forget.member()).place = Place.NONE;
-    } else if (step instanceof AutopilotAction.Admit in) {
+    } else if (step.change().orElse(null) instanceof MemberChange.AddLearner in) {
       get(in.member()).place = Place.LEARNER;
     }
   }
@@ -177,7 +178,7 @@ final class World {
   private void check(AutopilotAction step) {
     List<Instance> before = at(Place.VOTER);
     List<Instance> after = new ArrayList<>(before);
-    if (step instanceof AutopilotAction.Promote promote) {
+    if (step.change().orElse(null) instanceof MemberChange.Promote promote) {
       Instance learner = get(promote.member());
       require(learner.place == Place.LEARNER && learner.isUp && learner.copyLeft == 0, step);
       require(learner.intent == Intent.MAY_VOTE, step);
@@ -191,10 +192,10 @@ final class World {
               || before.size() == 1
               || before.stream().anyMatch(one -> one.intent != Intent.MAY_VOTE),
           step);
-    } else if (step instanceof AutopilotAction.Demote demote) {
+    } else if (step.change().orElse(null) instanceof MemberChange.Demote demote) {
       require(get(demote.member()).isVoter() && before.size() > wanted, step);
       after.remove(get(demote.member()));
-    } else if (step instanceof AutopilotAction.Forget forget) {
+    } else if (step.change().orElse(null) instanceof MemberChange.Forget forget) {
       Instance gone = get(forget.member());
       require(gone.place != Place.NONE && (!gone.isUp || gone.intent == Intent.LEAVES), step);
       // Removals must not add up: a voter that may return needs a replacement.
@@ -203,7 +204,7 @@ final class World {
               || (before.size() % 2 == 1 && at(Place.LEARNER).stream().anyMatch(Instance::canVote));
       require(!gone.isVoter() || isReplaced || gone.intent == Intent.LEAVES, step);
       after.remove(gone);
-    } else if (step instanceof AutopilotAction.Admit in) {
+    } else if (step.change().orElse(null) instanceof MemberChange.AddLearner in) {
       require(get(in.member()).place == Place.NONE, step);
       require(at(Place.LEARNER).size() < learnersMax, step);
     }

@@ -62,22 +62,21 @@ class MemberChangeDriverTest {
     return driver(new Members("c", A, FOUNDERS));
   }
 
-  private CompletableFuture<Outcome> commit(MemberChangeDriver.TermBound bound) {
+  private CompletableFuture<Outcome> commit(Command command, long term, Duration timeout) {
     if (isOutOfMemory) {
       isOutOfMemory = false;
       throw new OutOfMemoryError("for a moment");
     }
-    if (bound.term() != leadership.view().term()) {
+    if (term != leadership.view().term()) {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
     MemberTable table = holder.table();
     holder.publish(
-        bound.command() instanceof Command.BeginMemberChange begin
+        command instanceof Command.BeginMemberChange begin
             ? table.begin(begin.number(), begin.change())
-            : settle(table, (Command.SettleMemberChange) bound.command()));
+            : settle(table, (Command.SettleMemberChange) command));
     return CompletableFuture.completedFuture(
-        new Outcome.Done(
-            new Outcome.Acknowledged(new Header(A, Revision.of(1), new Term(bound.term())))));
+        new Outcome.Done(new Outcome.Acknowledged(new Header(A, Revision.of(1), new Term(term)))));
   }
 
   private static MemberTable settle(MemberTable table, Command.SettleMemberChange settle) {

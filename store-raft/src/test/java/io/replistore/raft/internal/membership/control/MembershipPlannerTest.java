@@ -46,7 +46,7 @@ class MembershipPlannerTest {
   private Set<MemberId> replicating = Set.of(A);
   private OptionalInt votersWanted = OptionalInt.empty();
   private ConfiguredPeers.Growth growth = ConfiguredPeers.Growth.NONE;
-  private AutopilotAction autopilot = new AutopilotAction.Rest("no change is needed");
+  private AutopilotAction autopilot = AutopilotAction.rest("no change is needed");
 
   private List<Step> due() {
     return MembershipPlanner.due(
@@ -72,7 +72,7 @@ class MembershipPlannerTest {
 
   @Test
   void due_severalRulesApply_readmissionIsFirstAndTheAutopilotLast() {
-    autopilot = new AutopilotAction.Admit(C, "h:3", "it wants to join");
+    autopilot = AutopilotAction.of(new MemberChange.AddLearner(C, "h:3"), "it wants to join");
     moved.put(A, "h:9");
     loseDiskOfB();
 

@@ -4,6 +4,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
@@ -116,6 +117,21 @@ public final class FakeHealth {
     @Override
     public @Nullable StoreException failure() {
       return failure;
+    }
+
+    @Override
+    public boolean isRepairing() {
+      return false;
+    }
+
+    @Override
+    public boolean isSuspended() {
+      return false;
+    }
+
+    @Override
+    public LocalHealth explained(LocalHealth health) {
+      return health;
     }
 
     @Override
