@@ -3,7 +3,6 @@ package io.replistore.raft.internal;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.repair.KeptDataAlarm;
@@ -27,7 +26,7 @@ final class DataProtection implements AutoCloseable {
 
   /** Called unless the data is damaged, which also makes it look empty. */
   void onOpened() {
-    if (state.machine().appliedIndex() <= restoredIndex()) {
+    if (state.machine().appliedIndex() <= disk.baseIndex()) {
       standing.onEmpty();
     }
   }
@@ -47,14 +46,10 @@ final class DataProtection implements AutoCloseable {
       disk.keepState(state.machine()::saveSnapshot, revision);
       kept.refresh();
     }
-    if (index > restoredIndex()) {
+    // A backup that this member has restored itself is not a copy of another member.
+    if (index > disk.baseIndex()) {
       standing.beforeCopy(index);
     }
-  }
-
-  /** A backup that this member has restored itself is not a copy of another member. */
-  private long restoredIndex() {
-    return disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
   }
 
   @Override

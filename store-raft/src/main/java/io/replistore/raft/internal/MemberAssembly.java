@@ -22,13 +22,8 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.jraft.AppliedEntry;
 import io.replistore.raft.internal.jraft.Divergence;
-import io.replistore.raft.internal.jraft.GuardedNode;
-import io.replistore.raft.internal.jraft.HistoryGuard;
-import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
-import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.leader.LeaderAges;
 import io.replistore.raft.internal.leader.LeaseClockSwitch;
@@ -41,10 +36,8 @@ import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.repair.PeerReportCollector;
 import io.replistore.raft.internal.repair.PeerReports;
 import io.replistore.raft.internal.rpc.PeerService;
-import io.replistore.raft.internal.rpc.RaftRpcClient;
 import io.replistore.raft.internal.rpc.RpcCalls;
 import io.replistore.raft.internal.snapshot.MemberSnapshots;
-import io.replistore.raft.internal.snapshot.RejectedSnapshots;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.snapshot.SnapshotReads;
 import io.replistore.raft.internal.transport.call.Peers;
@@ -272,10 +265,19 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     // Nothing that can fail may come between starting the node and registering its shutdown.
     NodeStart nodeStart =
         new NodeStart(
-            () -> startNode(connections),
-            started -> connect(connections, started),
-            started -> withdraw(connections, started),
-            started -> end(connections, started));
+            new NodeWiring(
+                context,
+                base,
+                environment.gate(),
+                node,
+                requests,
+                snapshots,
+                snapshotReads,
+                electionTimeout,
+                clusterId,
+                control,
+                connections,
+                this));
     closer.add(control.directory()::close);
     closer.add(nodeStart::close);
     closer.add(this::leave);
@@ -329,7 +331,6 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     Bootstrap decision =
         bootstrap.prepare(environment.listens(), nodeStart, base.threads().calls(), state::fail);
     if (onDisk == 0) {
-
       decision.start();
     } else if (startAs(onDisk, nodeStart)) {
       // Only the node can find out whether the log is empty.
@@ -378,7 +379,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
 
   /** Whether the state or a snapshot has more than the cluster's initial state. */
   private boolean hasData() {
-    long base = disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
+    long base = disk.baseIndex();
     return state.machine().appliedIndex() > base || disk.newestSnapshotIndex() > base;
   }
 
@@ -394,66 +395,6 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   /** Starts the node without querying peers, if it is still waiting for them. */
   void beginAlone() {
     tentative().ifPresent(Bootstrap::beginAlone);
-  }
-
-  private void connect(MemberConnections connections, JRaftNode started) {
-    connections.connect(started);
-    snapshots.counts().onStarted();
-    requests.connect(started);
-    // A snapshot covers the node's applied index, which the node updates after each batch.
-    started.progress().whenApplied(snapshots::check);
-    RejectedSnapshots.follow(started, snapshotReads, control.replication()::transfer);
-    node.onStarted(started);
-  }
-
-  private JRaftNode startNode(MemberConnections connections) {
-
-    RaftRpcClient client = connections.client(electionTimeout, state.timings());
-    RaftStateMachine machine =
-        new RaftStateMachine(
-            state.machine(),
-            context.leadership(),
-            new RaftStateMachine.Executors(base.threads().completer(), snapshotReads),
-            snapshots.counts(),
-            state.timings(),
-            this);
-    GuardedNode created = requests.newNode(electionTimeout);
-    try {
-      return JRaftNode.start(
-          context,
-          machine,
-          state.machine().appliedIndex(),
-          created,
-          new JRaftNode.Environment(
-              disk,
-              environment.gate(),
-              client,
-              loaded -> onLoaded(loaded, created, client),
-              node.logListener()));
-    } catch (CorruptionException e) {
-      // The state may have the root cause. The node only reports that it did not start.
-      StoreException cause = state.serving().failure();
-      throw cause == null ? e : cause;
-    }
-  }
-
-  /** Stops a node that has no log entry, and leaves the rest of the member ready for another. */
-  private void withdraw(MemberConnections connections, JRaftNode started) {
-    connections.disconnect();
-    requests.connect(null);
-    node.onWithdrawn();
-    started.close();
-    snapshots.counts().onStopped();
-  }
-
-  /** Rejects peers first, because a request fails in a node that is partly shut down. */
-  private void end(MemberConnections connections, JRaftNode started) {
-    connections.disconnect();
-    // The node waits for a snapshot that is being saved or loaded.
-    snapshotReads.close();
-    started.close();
-    node.awaitSync();
-    snapshots.record(started.durableIndexAtClose());
   }
 
   RequestServices requests() {
@@ -529,26 +470,6 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     if (!environment.gate().isEnded()) {
       requests.transfer().prepareAndWait();
     }
-  }
-
-  /** Makes a starting node resume from this member's applied index. */
-  private void onLoaded(NodeProgress loaded, GuardedNode created, RaftRpcClient client) {
-    HistoryGuard history =
-        new HistoryGuard(
-            () -> AppliedEntry.of(state.store().meta()),
-            loaded,
-            created::currentTerm,
-            this::onFailure);
-    created.guardHistory(history);
-    client.guardHistory(history);
-    clusterId.onLoaded(
-        loaded.bootstrapLog(created::currentTerm, disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX),
-        !members.founders().isEmpty());
-    long skipped =
-        loaded.skipApplied(state.machine().appliedIndex(), state.machine().appliedTerm());
-    loaded.awaitCommits();
-    snapshots.onLoaded(loaded, skipped);
-    loaded.replayMemberChanges();
   }
 
   private StoreException rejection() {

@@ -61,7 +61,8 @@ public record MemberEnvironment(
   /** The network of this machine. Throws if the certificates are invalid. */
   private static Network tcp(RaftStoreConfig config) {
     TcpLimits limits = TcpLimits.withFrames(frameBytesMax(config.limits()));
-    return new TcpNetwork(limits, config.tls().map(MemberEnvironment::tls), config.alsoBind());
+    return new TcpNetwork(limits, config.tls().map(MemberEnvironment::tls))
+        .alsoListeningOn(config.alsoBind());
   }
 
   private static Tls tls(TlsConfig config) {

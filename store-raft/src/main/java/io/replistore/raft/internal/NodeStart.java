@@ -3,45 +3,26 @@ package io.replistore.raft.internal;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a member's Raft node: on open, or after each bootstrap decision. */
 final class NodeStart implements AutoCloseable {
-  private final Supplier<JRaftNode> start;
-  private final Consumer<JRaftNode> onStarted;
-  private final Consumer<JRaftNode> stop;
-  private final Consumer<JRaftNode> end;
+  private final NodeWiring wiring;
 
   // Guarded by this.
   private @Nullable JRaftNode started;
   private boolean closed;
 
-  /**
-   * A starter that has not run yet.
-   *
-   * @param start starts the node
-   * @param onStarted wires the node to the other components
-   * @param stop stops the node, so that another one can start
-   * @param end stops the node for good
-   */
-  NodeStart(
-      Supplier<JRaftNode> start,
-      Consumer<JRaftNode> onStarted,
-      Consumer<JRaftNode> stop,
-      Consumer<JRaftNode> end) {
-    this.stop = stop;
-    this.start = start;
-    this.onStarted = onStarted;
-    this.end = end;
+  NodeStart(NodeWiring wiring) {
+    this.wiring = wiring;
   }
 
   /** Starts the node, unless the member has been closed. Blocks. */
   synchronized void run() {
     if (!closed) {
-      JRaftNode node = start.get();
+      JRaftNode node = wiring.start();
       started = node;
-      onStarted.accept(node);
+      wiring.connect(node);
     }
   }
 
@@ -69,7 +50,7 @@ final class NodeStart implements AutoCloseable {
       return false;
     }
     started = null;
-    stop.accept(running);
+    wiring.withdraw(running);
     return true;
   }
 
@@ -79,7 +60,7 @@ final class NodeStart implements AutoCloseable {
     closed = true;
     JRaftNode running = started;
     if (running != null) {
-      end.accept(running);
+      wiring.end(running);
     }
   }
 }

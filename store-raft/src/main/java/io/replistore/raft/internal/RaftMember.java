@@ -31,15 +31,30 @@ public final class RaftMember {
   private final MemberStore member;
   private volatile boolean closed;
 
+  /**
+   * An interrupt closes the files that are being opened, which may cause any exception; the
+   * interrupt is reported instead.
+   */
   private RaftMember(
       RaftStoreConfig config,
       MemberEnvironment environment,
       LongFunction<SnapshotCounts> counts,
       boolean repairs,
       Optional<Recovery> recovery) {
+    long begin = System.nanoTime();
     this.config = config;
     gate = environment.gate();
-    member = new MemberStore(config, environment, counts, repairs, recovery, this::close);
+    try {
+      member = new MemberStore(config, environment, counts, repairs, recovery, this::close);
+    } catch (RuntimeException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new UnavailableException("interrupted while opening", e);
+      }
+      throw e;
+    }
+    long millis = (System.nanoTime() - begin) / 1_000_000;
+    log.info(
+        "store opened store={} member={} millis={}", config.clusterName(), config.self(), millis);
   }
 
   /**
@@ -50,13 +65,8 @@ public final class RaftMember {
    */
   public static ReplicatedStore openStore(
       RaftStoreConfig config, Supplier<List<String>> alsoBind, Optional<Recovery> recovery) {
-    return open(
-            config,
-            MemberEnvironment.real(config, alsoBind),
-            SnapshotCounts::new,
-            config.selfRepair(),
-            recovery)
-        .store();
+    MemberEnvironment real = MemberEnvironment.real(config, alsoBind);
+    return new RaftMember(config, real, SnapshotCounts::new, config.selfRepair(), recovery).store();
   }
 
   /** Opens a member on the disk and the network of {@code environment}, without self-repair. */
@@ -71,43 +81,7 @@ public final class RaftMember {
    */
   static RaftMember open(
       RaftStoreConfig config, MemberEnvironment environment, LongFunction<SnapshotCounts> counts) {
-    return open(config, environment, counts, false, Optional.empty());
-  }
-
-  private static RaftMember open(
-      RaftStoreConfig config,
-      MemberEnvironment environment,
-      LongFunction<SnapshotCounts> counts,
-      boolean repairs,
-      Optional<Recovery> recovery) {
-    long begin = System.nanoTime();
-    RaftMember member = newMember(config, environment, counts, repairs, recovery);
-    log.info(
-        "store opened store={} member={} millis={}",
-        config.clusterName(),
-        config.self(),
-        (System.nanoTime() - begin) / 1_000_000);
-    return member;
-  }
-
-  /**
-   * Opens a member. An interrupt closes the files that are being opened, which may cause any
-   * exception; the interrupt is reported instead.
-   */
-  private static RaftMember newMember(
-      RaftStoreConfig config,
-      MemberEnvironment environment,
-      LongFunction<SnapshotCounts> counts,
-      boolean repairs,
-      Optional<Recovery> recovery) {
-    try {
-      return new RaftMember(config, environment, counts, repairs, recovery);
-    } catch (RuntimeException e) {
-      if (Thread.currentThread().isInterrupted()) {
-        throw new UnavailableException("interrupted while opening", e);
-      }
-      throw e;
-    }
+    return new RaftMember(config, environment, counts, false, Optional.empty());
   }
 
   /** The store as its application sees it. Closing it closes this member. */
@@ -127,7 +101,7 @@ public final class RaftMember {
    * @return the last entry
    */
   public LastEntry applyAll() {
-    member.assembly().beginAlone();
+    beginAlone();
     awaitUnlessStopped(() -> node().whenStarted().isDone());
     NodeProgress progress = node().whenStarted().join().progress();
     progress.commitAll();

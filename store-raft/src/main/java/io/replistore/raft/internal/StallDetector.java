@@ -24,11 +24,7 @@ final class StallDetector {
   /** This member has been behind at {@code applied} since {@code nanos}. */
   private record Lag(long applied, long nanos) {}
 
-  /**
-   * A detector that reads {@code node}.
-   *
-   * @param appliedElsewhere the highest applied index that another member reports
-   */
+  /** {@code appliedElsewhere} is the highest applied index that another member reports. */
   StallDetector(Ticker ticker, MemberNode node, LongSupplier appliedElsewhere) {
     this.ticker = ticker;
     this.node = node;

@@ -18,20 +18,12 @@ import java.util.stream.Collectors;
 /**
  * Waits, with a timeout, until the running members of a cluster agree on a leader or on content.
  */
-final class Convergence {
+record Convergence(List<TestMember> members, Duration timeout) {
   /** Stands for a quorum of the voters. */
   static final int MAJORITY = 0;
 
   /** The pause between checks grows to this, because each check costs CPU time. */
   private static final long POLL_MILLIS_MAX = 25;
-
-  private final List<TestMember> members;
-  private final Duration timeout;
-
-  Convergence(List<TestMember> members, Duration timeout) {
-    this.members = members;
-    this.timeout = timeout;
-  }
 
   /**
    * Waits for a leader that is known to at least {@code followers} members, including itself, or to

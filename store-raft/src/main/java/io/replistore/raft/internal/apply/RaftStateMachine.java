@@ -64,7 +64,8 @@ public final class RaftStateMachine extends StateMachineAdapter {
 
   private final StateMachine machine;
   private final LeaderTracker leadership;
-  private final Executors executors;
+  private final Executor completer;
+  private final SnapshotReads reads;
   private final SnapshotTransfers snapshots;
   private final Listener listener;
   private final TimingListener timings;
@@ -87,14 +88,6 @@ public final class RaftStateMachine extends StateMachineAdapter {
    */
   private record Awaited(RaftPort.EntryListener proposer, int from, int to) {}
 
-  /**
-   * The threads to use.
-   *
-   * @param completer completes the futures of proposals
-   * @param snapshots reads snapshot files
-   */
-  public record Executors(Executor completer, SnapshotReads snapshots) {}
-
   /** Called on the apply thread. */
   public interface Listener {
     /** This member cannot continue. */
@@ -112,23 +105,22 @@ public final class RaftStateMachine extends StateMachineAdapter {
     default void beforeSnapshotLoad(long index) {}
   }
 
+  /** {@code completer} completes the futures of proposals. */
   public RaftStateMachine(
       StateMachine machine,
       LeaderTracker leadership,
-      Executors executors,
+      Executor completer,
+      SnapshotReads reads,
       SnapshotCounts snapshotCounts,
       TimingListener timings,
       Listener listener) {
     this.machine = machine;
     this.leadership = leadership;
-    this.executors = executors;
+    this.completer = completer;
+    this.reads = reads;
     this.snapshots =
         new SnapshotTransfers(
-            machine,
-            executors.snapshots(),
-            snapshotCounts,
-            this::fail,
-            listener::beforeSnapshotLoad);
+            machine, reads, snapshotCounts, this::fail, listener::beforeSnapshotLoad);
     this.timings = timings;
     this.listener = listener;
   }
@@ -235,7 +227,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
     for (Awaited one : responded) {
       List<Outcome> own = outcomes.subList(one.from, one.to);
       if (!one.proposer.onAppliedInline(own)) {
-        Tasks.executeOrRun(executors.completer(), () -> one.proposer.onApplied(own));
+        Tasks.executeOrRun(completer, () -> one.proposer.onApplied(own));
       }
     }
   }
@@ -276,8 +268,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
   public void onError(RaftException e) {
     // jraft reports an aborted snapshot as a state machine error. Real errors of that type were
     // already reported when they occurred.
-    boolean isOfTheEnd =
-        e.getType() == ErrorType.ERROR_TYPE_STATE_MACHINE && executors.snapshots().isClosed();
+    boolean isOfTheEnd = e.getType() == ErrorType.ERROR_TYPE_STATE_MACHINE && reads.isClosed();
     if (!isOfTheEnd) {
       stop(ofNode(e));
     }

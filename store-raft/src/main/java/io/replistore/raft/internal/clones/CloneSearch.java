@@ -14,19 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Searches for members that run at two addresses. The futures never fail. */
-final class CloneSearch {
-  private final Members members;
-  private final PeerCalls calls;
-  private final Prober prober;
-
+record CloneSearch(Members members, PeerCalls calls, Prober prober) {
   /** A member with two live addresses. */
   record Duplicate(MemberId member, String original, String copy) {}
-
-  CloneSearch(Members members, PeerCalls calls, Prober prober) {
-    this.prober = prober;
-    this.members = members;
-    this.calls = calls;
-  }
 
   /** Looks for this member's original at {@code address}. */
   CompletableFuture<Optional<Duplicate>> originalAt(String address) {

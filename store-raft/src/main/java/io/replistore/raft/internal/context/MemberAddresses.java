@@ -198,12 +198,10 @@ public final class MemberAddresses {
 
   /** Records that a member was not at the address that was tried last. */
   public void onMissed(MemberId id) {
-    known.compute(
+    known.merge(
         id,
-        (key, old) ->
-            old == null
-                ? new Whereabouts(null, null, 1)
-                : new Whereabouts(old.reported, old.reached, old.missed + 1));
+        new Whereabouts(null, null, 1),
+        (old, first) -> new Whereabouts(old.reported, old.reached, old.missed + 1));
   }
 
   /**

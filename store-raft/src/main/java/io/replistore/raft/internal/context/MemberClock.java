@@ -7,13 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A member's clock and the helpers that depend on it.
- *
- * @param ticker the clock
- * @param retries schedules retries
- * @param rtt the minimum round-trip time of small messages
- */
+/** A member's clock and the helpers that depend on it; {@code rtt} is that of small messages. */
 public record MemberClock(Ticker ticker, Retries retries, RttEstimator rtt) {
   /**
    * How long after its deadline a request times out locally. The leader knows the deadline, and its

@@ -8,15 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The dependencies that all components of a member share.
- *
- * @param config the member's configuration
- * @param members the cluster's members
- * @param leadership the current leader
- * @param timing the clock and its helpers
- * @param calls sends requests to other members
- */
+/** The dependencies that all components of a member share. */
 public record MemberContext(
     RaftStoreConfig config,
     Members members,

@@ -15,9 +15,6 @@ public final class PauseGate {
   private volatile @Nullable CountDownLatch shut;
   private volatile boolean ended;
 
-  /** Creates an open gate. */
-  public PauseGate() {}
-
   /** Waits until the gate is open. An interrupt does not end the wait, and its flag stays set. */
   public void pass() {
     for (CountDownLatch latch = shut; latch != null; latch = shut) {

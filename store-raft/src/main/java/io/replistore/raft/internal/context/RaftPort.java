@@ -49,7 +49,21 @@ public interface RaftPort {
 
   long proposedCount();
 
-  interface EntryListener {
+  /** Notified of a proposal that this member does not apply. */
+  interface FailureListener {
+    /**
+     * The proposal is certainly not in the log.
+     *
+     * @param failure the failure to report; null if the proposal should be retried, because the
+     *     leader is changing
+     */
+    void onNotProposed(@Nullable StoreException failure);
+
+    /** The proposal may be in a log, and it is not known whether it will be applied. */
+    void onUnknown(String reason);
+  }
+
+  interface EntryListener extends FailureListener {
     /**
      * This member has applied the entry.
      *
@@ -66,17 +80,6 @@ public interface RaftPort {
     default boolean onAppliedInline(List<Outcome> outcomes) {
       return false;
     }
-
-    /**
-     * The entry is certainly not in the log.
-     *
-     * @param failure the failure to report; null if the proposal should be retried, because the
-     *     leader is changing
-     */
-    void onNotProposed(@Nullable StoreException failure);
-
-    /** The entry may be in a log, and it is not known whether it will be applied. */
-    void onUnknown(String reason);
   }
 
   @FunctionalInterface

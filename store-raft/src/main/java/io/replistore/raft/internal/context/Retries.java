@@ -9,21 +9,13 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Runs tasks later, on an executor whose threads may send messages. */
-public final class Retries {
+/** Runs tasks later, on an {@code executor} whose threads may send messages. */
+public record Retries(Ticker ticker, Executor executor) {
   private static final Duration SHORTEST = Duration.ofMillis(5);
   private static final Duration LONGEST = Duration.ofMillis(160);
 
   /** The maximum time that an abandoned request stays in memory. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
-  private final Ticker ticker;
-  private final Executor executor;
-
-  Retries(Ticker ticker, Executor executor) {
-    this.ticker = ticker;
-    this.executor = executor;
-  }
 
   /** A new backoff for the attempts of a request to the leader. */
   public static Backoff backoff() {
@@ -42,11 +34,6 @@ public final class Retries {
     } catch (RuntimeException | Error e) {
       end.accept(null, e);
     }
-  }
-
-  /** The executor, for tasks that must run elsewhere if it rejects them. */
-  public Executor executor() {
-    return executor;
   }
 
   /** Runs {@code task} on the executor as soon as a thread is available; never after shutdown. */

@@ -47,7 +47,8 @@ import java.util.stream.Stream;
  * state      the data
  * </pre>
  *
- * <p>A recovery in place adds the subdirectories of {@link DirectoryReplacement}.
+ * <p>A recovery in place adds the subdirectories of {@link DirectoryReplacement}. The methods that
+ * record or note something throw {@link StorageException} if IDENTITY cannot be written.
  */
 final class DataDirectory implements AutoCloseable {
   private static final long IDENTITY_BYTES_MAX = 4_096;
@@ -340,8 +341,6 @@ final class DataDirectory implements AutoCloseable {
    * Records that the log in this directory has reached {@code term} and {@code index}, which must
    * already be durable. A later start fails if they are missing. Does nothing if this was already
    * recorded. Any thread; blocks on disk I/O.
-   *
-   * @throws StorageException if it cannot be written
    */
   synchronized void record(long term, long index) {
     DirectoryIdentity next = identity.with(term, index);
@@ -354,8 +353,6 @@ final class DataDirectory implements AutoCloseable {
    * Notes that the member is in {@code term}, which must already be durable. It is written to
    * IDENTITY with the next change or at the next start, which saves one write per vote. The first
    * term is written immediately, so that a missing vote file is detected from then on.
-   *
-   * @throws StorageException if it cannot be written
    */
   synchronized void note(long term) {
     if (identity.hasParticipated()) {
@@ -365,28 +362,18 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Records the log's cluster ID. Any thread; blocks on disk I/O.
-   *
-   * @throws StorageException if it cannot be written
-   */
+  /** Records the log's cluster ID. Any thread; blocks on disk I/O. */
   synchronized void record(ClusterId clusterId) {
     record(identity.with(clusterId));
   }
 
-  /**
-   * Records which backup the data in this directory comes from. Blocks on disk I/O.
-   *
-   * @throws StorageException if it cannot be written
-   */
+  /** Records which backup the data in this directory comes from. Blocks on disk I/O. */
   synchronized void recordBase(long base) {
     record(identity.withBase(base));
   }
 
   /**
    * Records which incarnation of the member owns this directory. Any thread; blocks on disk I/O.
-   *
-   * @throws StorageException if it cannot be written
    */
   synchronized void recordIncarnation(int incarnation) {
     record(identity.with(incarnation));
@@ -395,8 +382,6 @@ final class DataDirectory implements AutoCloseable {
   /**
    * Notes a change that belongs to a bootstrap or a join. A member that has not taken part in Raft
    * has promised nothing, so the change is then only written with its first term.
-   *
-   * @throws StorageException if it cannot be written
    */
   synchronized void noteDecision(UnaryOperator<DirectoryIdentity> change) {
     if (identity.hasParticipated()) {
@@ -409,8 +394,6 @@ final class DataDirectory implements AutoCloseable {
   /**
    * Raises the format to that of {@code version}, if it is older. Any thread; may block on disk
    * I/O.
-   *
-   * @throws StorageException if it cannot be written
    */
   synchronized void recordVersion(ClusterVersion version) {
     if (identity.with(version).version() != identity.version()) {

@@ -56,8 +56,6 @@ public final class DirectoryDisk implements MemberDisk {
   /**
    * The owner of a data directory.
    *
-   * @param cluster the cluster name
-   * @param member the member
    * @param clusterId the cluster ID; 0 if there is none
    * @param index a log index that the member has reached
    */

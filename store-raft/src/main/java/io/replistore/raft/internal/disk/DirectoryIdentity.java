@@ -44,8 +44,6 @@ import java.util.stream.Stream;
  * is written after each snapshot and on close. Both are 0 until the member first takes part in an
  * election or is contacted by a leader.
  *
- * @param cluster the cluster name
- * @param member the member name
  * @param term a term that the member has reached
  * @param index an entry that it has acknowledged
  * @param clusterId the cluster ID of its log
@@ -161,7 +159,6 @@ record DirectoryIdentity(
   }
 
   private ClusterVersion oldestReader() {
-
     boolean hasNewerLines = clusterId.id() != 0 || incarnation != Incarnation.FIRST || base != 0;
     return version.orLater(hasNewerLines ? ClusterVersion.V0_2 : ClusterVersion.V0_1);
   }

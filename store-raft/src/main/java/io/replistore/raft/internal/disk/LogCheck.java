@@ -124,7 +124,6 @@ final class LogCheck extends DefaultJRaftServiceFactory {
    * may be a quorum by itself.
    */
   private static void checkFamilies(Path log) {
-
     try (Options options = new Options()) {
       if (RocksDB.listColumnFamilies(options, NativePaths.of(log)).size() == 1) {
         throw new DataLostException("the Raft log has lost its configuration entries");

@@ -3,11 +3,8 @@ package io.replistore.raft.internal.jraft;
 import io.replistore.core.codec.StoreMeta;
 
 /**
- * The last log entry whose effects are in a member's data. It is committed, so the log of every
- * later leader contains it.
- *
- * @param index 0 if nothing was applied
- * @param term its term
+ * The last log entry whose effects are in a member's data; index 0 if nothing was applied. It is
+ * committed, so the log of every later leader contains it.
  */
 public record AppliedEntry(long index, long term) {
   /** The entry that is stored with the data; safe on any thread. */

@@ -16,17 +16,11 @@ import org.slf4j.LoggerFactory;
  * memory. jraft only logs the exception: a leader would stay leader, with proposals that are
  * counted but in no log, and accept no more.
  */
-final class FailStop implements ExceptionHandler<Object> {
+record FailStop(GuardedNode node) implements ExceptionHandler<Object> {
   private static final Logger log = LoggerFactory.getLogger(FailStop.class);
 
   /** How long to wait for memory. */
   static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-  private final GuardedNode node;
-
-  private FailStop(GuardedNode node) {
-    this.node = node;
-  }
 
   /** Watches {@code node}, which has loaded its log and is not participating in Raft yet. */
   static void watch(GuardedNode node) {

@@ -16,15 +16,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotWrit
  * Passes all calls of Raft to a state machine through a {@link PauseGate}. After the gate has
  * ended, which simulates a crash, calls no longer reach the state machine.
  */
-final class GatedStateMachine implements StateMachine {
-  private final StateMachine machine;
-  private final PauseGate gate;
-
-  GatedStateMachine(StateMachine machine, PauseGate gate) {
-    this.machine = machine;
-    this.gate = gate;
-  }
-
+record GatedStateMachine(StateMachine machine, PauseGate gate) implements StateMachine {
   @Override
   public void onApply(Iterator iterator) {
     gate.pass();

@@ -17,21 +17,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration of a Raft node. */
-public final class JRaftConfiguration implements LogConfiguration {
+/**
+ * The configuration of a Raft {@code node}, which is null before it has started. {@code emptyEntry}
+ * proposes a no-op entry.
+ */
+public record JRaftConfiguration(
+    Supplier<@Nullable JRaftNode> node, Ticker ticker, Runnable emptyEntry)
+    implements LogConfiguration {
   private static final Duration ENTRIES_EVERY = Duration.ofMillis(50);
-
-  private final Supplier<@Nullable JRaftNode> node;
-  private final Ticker ticker;
-  private final Runnable emptyEntry;
-
-  /** {@code node} is null before it has started; {@code emptyEntry} proposes a no-op entry. */
-  public JRaftConfiguration(
-      Supplier<@Nullable JRaftNode> node, Ticker ticker, Runnable emptyEntry) {
-    this.node = node;
-    this.ticker = ticker;
-    this.emptyEntry = emptyEntry;
-  }
 
   @Override
   public Optional<Content> content() {

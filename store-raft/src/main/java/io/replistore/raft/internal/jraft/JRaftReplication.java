@@ -14,23 +14,16 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Restarts the replicators of a Raft node, for which jraft has no API. */
-public final class JRaftReplication implements ReplicationControl {
-  private final Supplier<@Nullable JRaftNode> node;
-
-  /** Lets the other members vote for another leader. */
-  private final LeadershipTransfer transfer;
-
-  private final Runnable emptyEntry;
-
-  /** {@code node} is null before it has started; {@code emptyEntry} proposes a no-op entry. */
-  public JRaftReplication(
-      Supplier<@Nullable JRaftNode> node, LeadershipTransfer transfer, Runnable emptyEntry) {
-    this.node = node;
-    this.transfer = transfer;
-    this.emptyEntry = emptyEntry;
-  }
-
+/**
+ * Restarts the replicators of a Raft node, for which jraft has no API.
+ *
+ * @param node null before it has started
+ * @param handover lets the other members vote for another leader
+ * @param emptyEntry proposes a no-op entry
+ */
+public record JRaftReplication(
+    Supplier<@Nullable JRaftNode> node, LeadershipTransfer handover, Runnable emptyEntry)
+    implements ReplicationControl {
   @Override
   public long durableIndex() {
     JRaftNode running = node.get();
@@ -110,7 +103,7 @@ public final class JRaftReplication implements ReplicationControl {
     if (running == null || !running.isLeading()) {
       return false;
     }
-    transfer.prepareAndWait();
+    handover.prepareAndWait();
     return running.transfer();
   }
 }

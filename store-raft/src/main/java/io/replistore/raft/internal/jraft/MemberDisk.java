@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 /**
  * The persistent storage of one member, which is locked until {@link #close}. All implementations
  * lose the same things in a crash: entries of the log, terms and votes that were not synced, and
- * data that was not flushed.
+ * data that was not flushed. Methods that write throw {@link
+ * io.replistore.api.error.StorageException} if they cannot.
  */
 public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, AutoCloseable {
   /** Opens the data. The caller closes it before this. */
@@ -47,6 +48,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
     default void onRead(long nanos) {}
   }
 
+  /** The entry that represents the cluster's initial state; 0 if it started empty. */
+  default long baseIndex() {
+    return base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
+  }
+
   /** The last index in the newest snapshot, 0 without one. */
   long newestSnapshotIndex();
 
@@ -56,8 +62,6 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
   /**
    * Records that this member has the committed entry {@code index}. A later start fails if it is
    * missing. Blocks; any thread.
-   *
-   * @throws io.replistore.api.error.StorageException if it cannot be written
    */
   void record(long index);
 
@@ -67,11 +71,7 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
    */
   int incarnation();
 
-  /**
-   * Records which incarnation keeps its data here. Blocks; any thread.
-   *
-   * @throws io.replistore.api.error.StorageException if it cannot be written
-   */
+  /** Records which incarnation keeps its data here. Blocks; any thread. */
   void recordIncarnation(int incarnation);
 
   /** Like {@link #recordIncarnation}, but it need not be durable before the first term is. */
@@ -82,16 +82,12 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
   /**
    * Makes releases older than {@code version} reject this storage, if it outlives the process. May
    * block; any thread.
-   *
-   * @throws io.replistore.api.error.StorageException if it cannot be written
    */
   default void recordVersion(ClusterVersion version) {}
 
   /**
    * Records that the cluster has another history, so that this storage is not opened again, if it
    * outlives the process. Blocks; any thread.
-   *
-   * @throws io.replistore.api.error.StorageException if it cannot be written
    */
   default void recordDivergence(String reason) {}
 
@@ -105,7 +101,6 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
    * Keeps a copy of the state until an operator removes it, if this storage outlives the process.
    *
    * @param checkpoint writes the state into a new directory
-   * @throws io.replistore.api.error.StorageException if it cannot be written
    */
   default void keepState(Consumer<Path> checkpoint, long revision) {}
 
@@ -138,7 +133,6 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
   /**
    * Names that only the storages of {@link #raftStorages} interpret.
    *
-   * @param log the log
    * @param meta the term and the vote
    * @param snapshots a directory for snapshots
    */

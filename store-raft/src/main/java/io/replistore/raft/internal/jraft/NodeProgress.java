@@ -29,7 +29,6 @@ import java.util.function.LongSupplier;
  *
  * @param ballots counts the acknowledgements of entries
  * @param applier calls the state machine
- * @param log the log
  * @param replicators send entries to the other members
  */
 public record NodeProgress(

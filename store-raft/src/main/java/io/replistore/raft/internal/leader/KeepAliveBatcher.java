@@ -189,11 +189,6 @@ final class KeepAliveBatcher {
     }
 
     @Override
-    public boolean goesWith(KeepAlive first) {
-      return true;
-    }
-
-    @Override
     public long deadlineNanos() {
       return deadline.nanos();
     }

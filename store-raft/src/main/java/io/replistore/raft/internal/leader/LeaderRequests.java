@@ -90,9 +90,7 @@ public final class LeaderRequests {
   }
 
   StoreException timedOut() {
-    return leadership.view().leader() == null
-        ? leadership.noLeader()
-        : new UnavailableException("the leader did not respond in time");
+    return leadership.noLeaderOr(new UnavailableException("the leader did not respond in time"));
   }
 
   /** A request in flight to another member. */

@@ -87,17 +87,8 @@ public final class LeaseClockSwitch implements AutoCloseable {
   }
 
   /** Proposes as the leader of one term. */
-  static final class TermProposals implements LeaseProposals {
-    private final RaftProposer proposer;
-    private final long term;
-    private final Duration timeout;
-
-    TermProposals(RaftProposer proposer, long term, Duration timeout) {
-      this.proposer = proposer;
-      this.term = term;
-      this.timeout = timeout;
-    }
-
+  record TermProposals(RaftProposer proposer, long term, Duration timeout)
+      implements LeaseProposals {
     @Override
     public CompletableFuture<?> expire(List<GrantedLease> leases) {
       return propose(new Command.LeaseExpire(leases));

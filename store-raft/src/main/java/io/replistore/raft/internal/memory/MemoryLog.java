@@ -18,25 +18,9 @@ final class MemoryLog {
   /** The last entry that survives a crash. */
   private volatile long syncedIndex;
 
-  /** An entry, and whether it contains a Raft configuration. */
-  static final class Stored {
-    private final byte[] bytes;
-    private final boolean isConfiguration;
-
-    /** {@code bytes} must not be modified afterwards. */
-    Stored(byte[] bytes, boolean isConfiguration) {
-      this.bytes = bytes;
-      this.isConfiguration = isConfiguration;
-    }
-
-    byte[] bytes() {
-      return bytes;
-    }
-
-    boolean isConfiguration() {
-      return isConfiguration;
-    }
-  }
+  /** An entry, whose bytes must not be modified, and whether it contains a Raft configuration. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Stored(byte[] bytes, boolean isConfiguration) {}
 
   @Nullable Stored get(long index) {
     return index < truncatedAt ? null : entries.get(index);

@@ -178,13 +178,9 @@ public final class KnownPeers {
 
   private void recordWithoutHeader(MemberId id, boolean isReachable) {
     long now = ticker.nanos();
-    update(
-        peers ->
-            peers.with(
-                id,
-                peer ->
-                    peer.with(
-                        new Contact(isReachable, null, Optional.empty(), peer.isForeign(), now))));
+    UnaryOperator<Peer> change =
+        peer -> peer.with(new Contact(isReachable, null, Optional.empty(), peer.isForeign(), now));
+    update(peers -> peers.with(id, change));
   }
 
   public void onAnnouncement(MemberSettings settings) {

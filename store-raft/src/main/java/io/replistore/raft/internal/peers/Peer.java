@@ -66,6 +66,11 @@ public record Peer(
     return new Peer(contact, next, announcement, sighting);
   }
 
+  /** Keeps the last response. */
+  Peer withFailedPoll(String error) {
+    return with(new Poll(poll == null ? null : poll.response(), reportedNanos(), error));
+  }
+
   Peer with(Announcement next) {
     return new Peer(contact, poll, next, sighting);
   }

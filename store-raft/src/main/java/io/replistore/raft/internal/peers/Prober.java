@@ -143,18 +143,7 @@ public final class Prober implements HeaderProbe {
       Throwable failure = Futures.cause(error);
       Throwable cause = failure instanceof PeerCalls.NotSentException ? failure.getCause() : null;
       String reason = StoreException.describe(cause == null ? failure : cause);
-      known.update(
-          peers ->
-              peers.with(
-                  id,
-                  peer -> {
-                    Poll before = peer.poll();
-                    return peer.with(
-                        new Poll(
-                            before == null ? null : before.response(),
-                            peer.reportedNanos(),
-                            reason));
-                  }));
+      known.update(peers -> peers.with(id, peer -> peer.withFailedPoll(reason)));
       return Optional.empty();
     }
     Poll poll = new Poll(response, context.ticker().nanos(), null);

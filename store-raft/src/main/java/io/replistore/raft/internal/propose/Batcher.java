@@ -79,7 +79,9 @@ public final class Batcher<T extends Batcher.Item<T>> {
     int length();
 
     /** Whether it can be in the same batch as {@code first}. */
-    boolean goesWith(T first);
+    default boolean goesWith(T first) {
+      return true;
+    }
   }
 
   /** Sends the batches. */
@@ -122,7 +124,6 @@ public final class Batcher<T extends Batcher.Item<T>> {
    * @param depth the current in-flight window
    * @param executor dispatches further batches, so that the current thread does only its own; may
    *     reject them
-   * @param nanos the clock
    */
   public Batcher(
       Supplier<PipelineDepth> depth, Executor executor, Sender<T> sender, LongSupplier nanos) {

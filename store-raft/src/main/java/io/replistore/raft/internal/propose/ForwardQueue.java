@@ -83,34 +83,13 @@ final class ForwardQueue {
     }
   }
 
-  /** A command for the leader. */
-  static final class Forwarded implements Batcher.Item<Forwarded> {
-    private final MemberId leader;
-    private final byte[] command;
-    private final Deadline deadline;
-    private final Listener listener;
-
-    /**
-     * Creates a forwarded command.
-     *
-     * @param leader the presumed leader
-     * @param deadline the time after which a response is useless
-     */
-    Forwarded(MemberId leader, byte[] command, Deadline deadline, Listener listener) {
-      this.leader = leader;
-      this.command = command;
-      this.deadline = deadline;
-      this.listener = listener;
-    }
-
+  /** A command for the presumed {@code leader}, whose response is useless after the deadline. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Forwarded(MemberId leader, byte[] command, Deadline deadline, Listener listener)
+      implements Batcher.Item<Forwarded> {
     @Override
     public int length() {
       return command.length;
-    }
-
-    @Override
-    public boolean goesWith(Forwarded first) {
-      return true;
     }
   }
 
@@ -169,10 +148,7 @@ final class ForwardQueue {
 
   /** Each command has its own deadline locally; the leader gets the latest one. */
   private CompletableFuture<RpcCodec.Response> call(List<Forwarded> batch) {
-    Deadline last = batch.get(0).deadline;
-    for (Forwarded one : batch) {
-      last = one.deadline.nanos() > last.nanos() ? one.deadline : last;
-    }
+    Deadline last = batch.stream().map(Forwarded::deadline).max(Deadline.ORDER).orElseThrow();
     boolean single = batch.size() == 1;
     return calls.send(
         PeerCalls.Target.member(batch.get(0).leader),

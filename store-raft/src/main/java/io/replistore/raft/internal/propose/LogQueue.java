@@ -18,36 +18,17 @@ final class LogQueue {
   private final Batcher<Waiting> batcher;
 
   /** Notified of a command's outcome by exactly one call. */
-  interface Listener {
+  interface Listener extends RaftPort.FailureListener {
     /** Whether it notifies a local caller, which may submit its next command immediately. */
     boolean isForCaller();
 
     /** This member has applied the command. */
     void onApplied(Outcome outcome);
-
-    /**
-     * The command is certainly not in the log.
-     *
-     * @param failure the failure to report; null if the proposal should be retried, because the
-     *     leader is changing
-     */
-    void onNotProposed(@Nullable StoreException failure);
-
-    /** The command may be in a log, and it is not known whether it will be applied. */
-    void onUnknown(String reason);
   }
 
-  private static final class Waiting implements Batcher.Item<Waiting> {
-    final byte[] command;
-    final long term;
-    final Listener listener;
-
-    Waiting(byte[] command, long term, Listener listener) {
-      this.command = command;
-      this.term = term;
-      this.listener = listener;
-    }
-
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Waiting(byte[] command, long term, Listener listener)
+      implements Batcher.Item<Waiting> {
     @Override
     public int length() {
       return command.length;

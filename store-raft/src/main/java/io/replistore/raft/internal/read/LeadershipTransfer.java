@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.read;
 
-import io.replistore.api.cluster.Member;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
@@ -29,11 +28,7 @@ public final class LeadershipTransfer {
   private final Ticker ticker;
   private final Duration timeout;
 
-  /**
-   * Creates the helper.
-   *
-   * @param guard enforces this member's promises; empty if lease reads are disabled
-   */
+  /** {@code guard} enforces this member's promises; it is empty if lease reads are disabled. */
   public LeadershipTransfer(MemberContext context, LeaderLease lease, Optional<VoteGuard> guard) {
     this.leadership = context.leadership();
     this.members = context.members();
@@ -59,9 +54,7 @@ public final class LeadershipTransfer {
     onReleased(term);
 
     List<CompletableFuture<Void>> reported =
-        members.all().stream()
-            .map(Member::id)
-            .filter(member -> !member.equals(members.self()))
+        members.others().stream()
             .map(member -> calls.call(member, PeerCall.RELEASE, term, timeout))
             .map(response -> response.<Void>handle((done, failure) -> null))
             .toList();

@@ -96,9 +96,7 @@ final class WaitingReads {
   }
 
   private StoreException timeoutFailure(Read read) {
-    return leadership.view().leader() == null
-        ? leadership.noLeader()
-        : new DeadlineExceededException(read.deadline.timeout());
+    return leadership.noLeaderOr(new DeadlineExceededException(read.deadline.timeout()));
   }
 
   /** Fails all waiting and future reads with {@code cause}. */

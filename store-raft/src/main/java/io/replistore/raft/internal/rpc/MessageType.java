@@ -11,7 +11,7 @@ import java.util.Optional;
  * The message types between members. The codes are part of the protocol. Unlisted messages are
  * rejected, in particular jraft's administration commands.
  */
-final class MessageType {
+record MessageType(int code, Message request, Message response) {
   /** A Raft error, as the response to any request. */
   static final int ERROR = 0;
 
@@ -53,20 +53,6 @@ final class MessageType {
               6,
               RpcRequests.GetFileRequest.getDefaultInstance(),
               RpcRequests.GetFileResponse.getDefaultInstance()));
-
-  private final int code;
-  private final Message request;
-  private final Message response;
-
-  private MessageType(int code, Message request, Message response) {
-    this.code = code;
-    this.request = request;
-    this.response = response;
-  }
-
-  int code() {
-    return code;
-  }
 
   static Optional<MessageType> of(int code) {
     return ALL.stream().filter(type -> type.code == code).findFirst();

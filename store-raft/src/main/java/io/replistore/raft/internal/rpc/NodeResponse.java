@@ -34,15 +34,7 @@ final class NodeResponse extends RpcRequestClosure {
     }
   }
 
-  private static final class Context implements RpcContext {
-    private final MessageType type;
-    private final Reply reply;
-
-    Context(MessageType type, Reply reply) {
-      this.type = type;
-      this.reply = reply;
-    }
-
+  private record Context(MessageType type, Reply reply) implements RpcContext {
     @Override
     public void sendResponse(Object response) {
       Message answer = (Message) response;

@@ -56,10 +56,7 @@ public final class RaftRequests implements RequestHandler {
   public record Executors(Executor raft, Executor serve, Executor urgent) {}
 
   /**
-   * Creates the dispatcher.
-   *
-   * @param snapshots the snapshots that may be read
-   * @param peers detects peers with a different cluster ID
+   * Serves only the offered {@code snapshots}, and rejects {@code peers} with another cluster ID.
    */
   public RaftRequests(
       Members members,

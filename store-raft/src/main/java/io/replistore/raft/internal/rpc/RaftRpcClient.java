@@ -183,7 +183,11 @@ public final class RaftRpcClient implements RpcClient {
       // Log only once the transfer starts: an unreachable member gets repeated offers.
       Runnable onBegun = () -> logSending(endpoint, offer);
       listener =
-          new SnapshotListener(listener, offer, snapshots.onOffered(offer, onBegun), timeout);
+          new SnapshotListener(
+              listener,
+              snapshots.onOffered(offer, onBegun),
+              timeout,
+              () -> snapshots.onOver(offer));
     }
     try {
       if (isVote(request)) {
@@ -257,26 +261,12 @@ public final class RaftRpcClient implements RpcClient {
    * Waits until the other member has fetched and loaded a snapshot. That may take days, so only the
    * time without progress is limited.
    */
-  private final class SnapshotListener implements CallListener {
-    private final CallListener listener;
-    private final RpcRequests.InstallSnapshotRequest request;
-    private final OfferedSnapshots.Offer offer;
-    private final Duration timeout;
-
-    SnapshotListener(
-        CallListener listener,
-        RpcRequests.InstallSnapshotRequest request,
-        OfferedSnapshots.Offer offer,
-        Duration timeout) {
-      this.listener = listener;
-      this.request = request;
-      this.offer = offer;
-      this.timeout = timeout;
-    }
-
+  private record SnapshotListener(
+      CallListener listener, OfferedSnapshots.Offer offer, Duration timeout, Runnable onOver)
+      implements CallListener {
     @Override
     public void onResponse(int type, byte[] body) {
-      snapshots.onOver(request);
+      onOver.run();
       listener.onResponse(type, body);
     }
 
@@ -287,7 +277,7 @@ public final class RaftRpcClient implements RpcClient {
 
     @Override
     public void onFailure(CallFailedException failure) {
-      snapshots.onOver(request);
+      onOver.run();
       listener.onFailure(failure);
     }
   }

@@ -12,24 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decodes the response to a Raft message and passes it to the node. */
-final class ResponseListener implements CallListener {
+/**
+ * Decodes the response to a Raft message and passes it to the node.
+ *
+ * @param isQuick whether a response may be handled on the network thread
+ */
+record ResponseListener(MessageType type, InvokeCallback callback, Predicate<Message> isQuick)
+    implements CallListener {
   private static final Logger log = LoggerFactory.getLogger(ResponseListener.class);
-
-  private final MessageType type;
-  private final InvokeCallback callback;
-  private final Predicate<Message> isQuick;
-
-  /**
-   * Creates the listener.
-   *
-   * @param isQuick whether a response may be handled on the network thread
-   */
-  ResponseListener(MessageType type, InvokeCallback callback, Predicate<Message> isQuick) {
-    this.type = type;
-    this.callback = callback;
-    this.isQuick = isQuick;
-  }
 
   @Override
   public void onResponse(int responseType, byte[] body) {

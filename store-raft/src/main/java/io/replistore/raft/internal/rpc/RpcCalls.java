@@ -29,34 +29,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends requests to other members over the same connections as Raft, each with this member's
  * header. A member on an older release rejects the header, and then gets the request without it.
+ *
+ * @param known receives the peers' headers
+ * @param connections requests fail as unsent while it returns null
+ * @param executor handles responses
+ * @param urgent handles responses that must not queue behind others
  */
-public final class RpcCalls implements PeerCalls {
-  private final Members members;
-  private final KnownPeers known;
-  private final Supplier<@Nullable Peers> connections;
-  private final Executor executor;
-  private final Executor urgent;
-
-  /**
-   * Requests fail as unsent while {@code connections} returns null.
-   *
-   * @param known receives the peers' headers
-   * @param executor handles responses
-   * @param urgent handles responses that must not queue behind others
-   */
-  public RpcCalls(
-      Members members,
-      KnownPeers known,
-      Supplier<@Nullable Peers> connections,
-      Executor executor,
-      Executor urgent) {
-    this.members = members;
-    this.known = known;
-    this.connections = connections;
-    this.executor = executor;
-    this.urgent = urgent;
-  }
-
+public record RpcCalls(
+    Members members,
+    KnownPeers known,
+    Supplier<@Nullable Peers> connections,
+    Executor executor,
+    Executor urgent)
+    implements PeerCalls {
   @Override
   public CompletableFuture<RpcCodec.Response> send(
       Target target, PeerCall<?, ?> kind, byte[] payload, Duration timeout) {
@@ -177,19 +162,17 @@ public final class RpcCalls implements PeerCalls {
         return;
       }
       String target = request.target().name();
-      byte[] body = RpcCodec.encode(request);
+      boolean hasHeader = address != null || !toOlderRelease;
+      int type = hasHeader ? MessageType.CALL_WITH_HEADER : MessageType.LEADER_CALL;
+      byte[] body =
+          hasHeader ? known.own().before(RpcCodec.encode(request)) : RpcCodec.encode(request);
       try {
         if (address != null) {
-          byte[] withHeader = known.own().before(body);
-          connected.callAt(address, MessageType.CALL_WITH_HEADER, withHeader, timeout, this);
-        } else if (toOlderRelease) {
-          connected.call(target, MessageType.LEADER_CALL, body, timeout, this);
-        } else if (request.call().isUrgent()) {
-          byte[] withHeader = known.own().before(body);
-          connected.callUrgently(target, MessageType.CALL_WITH_HEADER, withHeader, timeout, this);
+          connected.callAt(address, type, body, timeout, this);
+        } else if (hasHeader && request.call().isUrgent()) {
+          connected.callUrgently(target, type, body, timeout, this);
         } else {
-          byte[] withHeader = known.own().before(body);
-          connected.call(target, MessageType.CALL_WITH_HEADER, withHeader, timeout, this);
+          connected.call(target, type, body, timeout, this);
         }
       } catch (CallFailedException e) {
         fail(e);

@@ -12,6 +12,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,37 +21,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Saves the state machine as a snapshot, and loads it from one. Runs on the apply thread of the
  * member, except that another thread computes the checksums when a snapshot is saved.
+ *
+ * @param onFailure gets the description and cause of a failure after which this member must stop
+ * @param beforeLoad gets a snapshot's last index before the snapshot replaces the data
  */
-public final class SnapshotTransfers {
+public record SnapshotTransfers(
+    StateMachine machine,
+    SnapshotReads reads,
+    SnapshotCounts counts,
+    BiConsumer<String, @Nullable Throwable> onFailure,
+    LongConsumer beforeLoad) {
   private static final Logger log = LoggerFactory.getLogger(SnapshotTransfers.class);
-
-  private final StateMachine machine;
-  private final SnapshotReads reads;
-  private final SnapshotCounts counts;
-  private final Failure onFailure;
-
-  /** Gets a snapshot's last index before the snapshot replaces the data. */
-  private final LongConsumer beforeLoad;
-
-  /** Is called with a failure after which this member cannot continue. */
-  @FunctionalInterface
-  public interface Failure {
-    /** Reports the failure described by {@code what}, with its {@code cause}. */
-    void accept(String what, @Nullable Throwable cause);
-  }
-
-  public SnapshotTransfers(
-      StateMachine machine,
-      SnapshotReads reads,
-      SnapshotCounts counts,
-      Failure onFailure,
-      LongConsumer beforeLoad) {
-    this.beforeLoad = beforeLoad;
-    this.machine = machine;
-    this.reads = reads;
-    this.counts = counts;
-    this.onFailure = onFailure;
-  }
 
   /** Saves a snapshot, and calls {@code done} when it is complete or has failed. */
   public void save(SnapshotWriter writer, Closure done) {

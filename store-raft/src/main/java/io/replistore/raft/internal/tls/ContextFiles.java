@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
 /** The files that hold a private key and the trusted certificates. */
-interface ContextFiles {
+public interface ContextFiles {
   List<Path> paths();
 
   /** Rereads all files. The context only trusts peers whose certificate is {@code accepted}. */

@@ -51,11 +51,7 @@ public final class WatchedFiles implements Supplier<SSLContext> {
    */
   private record Stamp(FileTime modified, long size, String key) {}
 
-  public WatchedFiles(PemFiles files) {
-    this(files, certificate -> true);
-  }
-
-  public WatchedFiles(KeyStoreFiles files) {
+  public WatchedFiles(ContextFiles files) {
     this(files, certificate -> true);
   }
 

@@ -8,19 +8,19 @@ import java.nio.ByteBuffer;
  * <pre>
  * version (1), kind (1), type (1), 0 (1), id (8), body
  * </pre>
+ *
+ * @param type the type of the body, from 0 to 255
+ * @param id the request ID
+ * @param body not copied; must not be modified
  */
-public final class Frame {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record Frame(Kind kind, int type, long id, byte[] body) {
   /** The length of a frame without its body. */
   public static final int HEAD_BYTES = 12;
 
   private static final byte VERSION = 1;
   private static final byte[] NO_BODY = new byte[0];
   private static final Kind[] KINDS = Kind.values();
-
-  private final Kind kind;
-  private final int type;
-  private final long id;
-  private final byte[] body;
 
   /** The purpose of a frame. */
   public enum Kind {
@@ -60,36 +60,9 @@ public final class Frame {
     }
   }
 
-  /** Does not copy {@code body}, which must not be modified afterwards. */
-  public Frame(Kind kind, int type, long id, byte[] body) {
-    this.kind = kind;
-    this.type = type;
-    this.id = id;
-    this.body = body;
-  }
-
   /** A frame without a type, an id and a body. */
   public static Frame of(Kind kind) {
     return new Frame(kind, 0, 0, NO_BODY);
-  }
-
-  public Kind kind() {
-    return kind;
-  }
-
-  /** The type of the body, from 0 to 255. */
-  public int type() {
-    return type;
-  }
-
-  /** The request ID. */
-  public long id() {
-    return id;
-  }
-
-  /** The body; must not be modified. */
-  public byte[] body() {
-    return body;
   }
 
   /** The frame's length in bytes. */

@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
  * Why a member rejects a {@link Hello}. Only the text is sent, so the texts are part of the
  * protocol; this class alone builds and decodes them.
  *
- * @param kind the cause
  * @param text what is sent
  * @param cluster the member's cluster name, if the caller queried it and the member has one
  */

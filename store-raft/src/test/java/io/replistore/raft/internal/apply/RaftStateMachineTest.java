@@ -46,7 +46,8 @@ class RaftStateMachineTest {
       new RaftStateMachine(
           machine,
           leadership,
-          new RaftStateMachine.Executors(Runnable::run, new SnapshotReads(Runnable::run)),
+          Runnable::run,
+          new SnapshotReads(Runnable::run),
           new SnapshotCounts(0),
           new TimingListener() {},
           failures::add);

@@ -197,7 +197,8 @@ class SnapshotTransfersTest {
     return new RaftStateMachine(
         new FailingDisk(applied),
         new LeaderTracker(MemberId.of("a")),
-        new RaftStateMachine.Executors(Runnable::run, reads),
+        Runnable::run,
+        reads,
         counts,
         new TimingListener() {},
         failures::add);

@@ -8,15 +8,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 
 /** Sets up incoming connections. */
-final class ConnectionAcceptor {
-  private final TcpPort port;
-  private final TcpThreads threads;
-
-  ConnectionAcceptor(TcpPort port, TcpThreads threads) {
-    this.port = port;
-    this.threads = threads;
-  }
-
+record ConnectionAcceptor(TcpPort port, TcpThreads threads) {
   /** Accepts a new connection. On the event loop. */
   void accept(Channel channel) {
     port.callers()

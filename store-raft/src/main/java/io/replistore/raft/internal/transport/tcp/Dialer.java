@@ -33,7 +33,9 @@ final class Dialer {
     try {
       threads.names().execute(() -> prepare(to, listener));
     } catch (RejectedExecutionException e) {
-      fail(listener, "too many connection attempts are in progress");
+      if (!port.isClosed()) {
+        listener.onClosed("too many connection attempts are in progress");
+      }
     } catch (OutOfMemoryError e) {
       fail(listener, e); // the system has no thread left
     }
@@ -43,10 +45,8 @@ final class Dialer {
     HostPort address = HostPort.of(to.address());
     try {
       Destination destination = destinations.resolve(to);
-      Optional<SSLEngine> engine = Optional.empty();
-      if (port.tls().isPresent()) {
-        engine = Optional.of(port.tls().get().toServer(address.host(), address.port()));
-      }
+      Optional<SSLEngine> engine =
+          port.tls().map(tls -> tls.toServer(address.host(), address.port()));
       dial(destination.addresses(), engine, new DialAttempt(port, destination, listener));
     } catch (IOException | RuntimeException | Error e) {
       fail(listener, e);
@@ -110,12 +110,6 @@ final class Dialer {
   private void fail(ConnectionListener listener, Throwable cause) {
     if (!port.isClosed()) {
       listener.onConnectFailed(Causes.classify(cause), Causes.describe(cause));
-    }
-  }
-
-  private void fail(ConnectionListener listener, String reason) {
-    if (!port.isClosed()) {
-      listener.onClosed(reason);
     }
   }
 }

@@ -51,38 +51,29 @@ final class Handshake {
   }
 
   static byte[] encode(Hello hello) {
-    ByteBuffer out = begin();
-    put(out, hello.cluster());
-    put(out, hello.from());
-    put(out, hello.to());
-    return end(out);
+    return end(begin(), hello.cluster(), hello.from(), hello.to());
   }
 
   static byte[] accept(String name) {
-    ByteBuffer out = begin().put(ACCEPTED);
-    put(out, name);
-    return end(out);
+    return end(begin().put(ACCEPTED), name);
   }
 
   static byte[] reject(String reason) {
-    ByteBuffer out = begin().put(REJECTED);
-    put(out, reason);
-    return end(out);
+    return end(begin().put(REJECTED), reason);
   }
 
   private static ByteBuffer begin() {
     return ByteBuffer.allocate(BYTES_MAX).putInt(MAGIC).putShort(VERSION);
   }
 
-  private static void put(ByteBuffer out, String text) {
-    byte[] bytes = text.getBytes(UTF_8);
-    out.putShort((short) bytes.length).put(bytes);
-  }
-
-  private static byte[] end(ByteBuffer out) {
-    byte[] bytes = new byte[out.position()];
-    out.flip().get(bytes);
-    return bytes;
+  private static byte[] end(ByteBuffer out, String... texts) {
+    for (String text : texts) {
+      byte[] bytes = text.getBytes(UTF_8);
+      out.putShort((short) bytes.length).put(bytes);
+    }
+    byte[] message = new byte[out.position()];
+    out.flip().get(message);
+    return message;
   }
 
   static Hello decodeHello(ByteBuffer in) throws RejectedException {

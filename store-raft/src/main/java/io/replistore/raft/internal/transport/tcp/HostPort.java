@@ -1,11 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
-/**
- * A parsed address.
- *
- * @param host a name, or an IP address without brackets
- * @param port the port
- */
+/** A parsed address; {@code host} is a name, or an IP address without brackets. */
 record HostPort(String host, int port) {
   /** Parses {@code host:port} or {@code [host]:port}. */
   static HostPort of(String address) {

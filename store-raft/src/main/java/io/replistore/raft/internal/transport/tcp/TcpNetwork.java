@@ -24,12 +24,7 @@ public final class TcpNetwork implements Network {
 
   /** Without {@code tls}, nothing is encrypted. */
   public TcpNetwork(TcpLimits limits, Optional<Tls> tls) {
-    this(limits, tls, List.of());
-  }
-
-  /** As above; a port listens on the addresses {@code alsoBind} in addition to its member's. */
-  public TcpNetwork(TcpLimits limits, Optional<Tls> tls, List<String> alsoBind) {
-    this(limits, tls, alsoBind, log::warn);
+    this(limits, tls, log::warn);
   }
 
   /** As above; {@code rejections} receives the log lines about rejected connections. */

@@ -1,0 +1,116 @@
+package io.replistore.raft.internal;
+
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.raft.internal.apply.RaftStateMachine;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.PauseGate;
+import io.replistore.raft.internal.jraft.AppliedEntry;
+import io.replistore.raft.internal.jraft.GuardedNode;
+import io.replistore.raft.internal.jraft.HistoryGuard;
+import io.replistore.raft.internal.jraft.JRaftNode;
+import io.replistore.raft.internal.jraft.NodeProgress;
+import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
+import io.replistore.raft.internal.rpc.RaftRpcClient;
+import io.replistore.raft.internal.snapshot.MemberSnapshots;
+import io.replistore.raft.internal.snapshot.RejectedSnapshots;
+import io.replistore.raft.internal.snapshot.SnapshotReads;
+
+/** Creates a Raft node, connects it to the other components of its member, and disconnects it. */
+record NodeWiring(
+    MemberContext context,
+    MemberAssembly.Base base,
+    PauseGate gate,
+    MemberNode node,
+    RequestServices requests,
+    MemberSnapshots snapshots,
+    SnapshotReads snapshotReads,
+    AdaptiveElectionTimeout electionTimeout,
+    ClusterIdGuard clusterId,
+    ControlPlane control,
+    MemberConnections connections,
+    RaftStateMachine.Listener listener) {
+  void connect(JRaftNode started) {
+    connections.connect(started);
+    snapshots.counts().onStarted();
+    requests.connect(started);
+    // A snapshot covers the node's applied index, which the node updates after each batch.
+    started.progress().whenApplied(snapshots::check);
+    RejectedSnapshots.follow(started, snapshotReads, control.replication()::transfer);
+    node.onStarted(started);
+  }
+
+  JRaftNode start() {
+    LocalState state = base.state();
+    RaftRpcClient client = connections.client(electionTimeout, state.timings());
+    RaftStateMachine machine =
+        new RaftStateMachine(
+            state.machine(),
+            context.leadership(),
+            base.threads().completer(),
+            snapshotReads,
+            snapshots.counts(),
+            state.timings(),
+            listener);
+    GuardedNode created = requests.newNode(electionTimeout);
+    try {
+      return JRaftNode.start(
+          context,
+          machine,
+          state.machine().appliedIndex(),
+          created,
+          new JRaftNode.Environment(
+              base.disk(),
+              gate,
+              client,
+              loaded -> onLoaded(loaded, created, client),
+              node.logListener()));
+    } catch (CorruptionException e) {
+      // The state may have the root cause. The node only reports that it did not start.
+      StoreException cause = state.serving().failure();
+      throw cause == null ? e : cause;
+    }
+  }
+
+  /** Stops a node that has no log entry, and leaves the rest of the member ready for another. */
+  void withdraw(JRaftNode started) {
+    connections.disconnect();
+    requests.connect(null);
+    node.onWithdrawn();
+    started.close();
+    snapshots.counts().onStopped();
+  }
+
+  /** Rejects peers first, because a request fails in a node that is partly shut down. */
+  void end(JRaftNode started) {
+    connections.disconnect();
+    // The node waits for a snapshot that is being saved or loaded.
+    snapshotReads.close();
+    started.close();
+    node.awaitSync();
+    snapshots.record(started.durableIndexAtClose());
+  }
+
+  /** Makes a starting node resume from this member's applied index. */
+  private void onLoaded(NodeProgress loaded, GuardedNode created, RaftRpcClient client) {
+    LocalState state = base.state();
+    HistoryGuard history =
+        new HistoryGuard(
+            () -> AppliedEntry.of(state.store().meta()),
+            loaded,
+            created::currentTerm,
+            listener::onFailure);
+    created.guardHistory(history);
+    client.guardHistory(history);
+    clusterId.onLoaded(
+        loaded.bootstrapLog(created::currentTerm, base.disk().baseIndex()),
+        !context.members().founders().isEmpty());
+    long skipped =
+        loaded.skipApplied(state.machine().appliedIndex(), state.machine().appliedTerm());
+    loaded.awaitCommits();
+    snapshots.onLoaded(loaded, skipped);
+    loaded.replayMemberChanges();
+  }
+}
