@@ -57,7 +57,6 @@ public final class RaftStore {
    *     loaded; the message names the directory and the remedy
    */
   public static ReplicatedStore open(RaftStoreConfig config) {
-
     return RaftMember.openStore(
         config, () -> LoopbackName.alsoBind(config), ForcedRecovery.of(config));
   }

@@ -128,8 +128,7 @@ final class ControlPlane implements ControlLoop.Round {
             context,
             prober,
             new ReadinessSources(state, node, peers, context, reporter, autopilot));
-    health =
-        new HealthView(context, prober, readiness, state.serving()::failure, watchdog::isStalled);
+    health = new HealthView(context, prober, readiness, this::failure, watchdog::isStalled);
     corruptionCheck = new CorruptionCheck(context, state, standing);
     context.leadership().addListener(this::onLeadership);
     context.members().addListener(this::onTable);
@@ -202,6 +201,11 @@ final class ControlPlane implements ControlLoop.Round {
     node.onTable();
     configured.onTable();
     context.timing().retries().soon(readiness::onChange);
+  }
+
+  /** A member that replaces an obsolete directory must not appear as removed. */
+  private @Nullable StoreException failure() {
+    return state.serving().failure() == null ? null : state.serving().reason();
   }
 
   private void proposeNoOp() {

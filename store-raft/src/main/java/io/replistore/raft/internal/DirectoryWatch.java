@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,9 @@ final class DirectoryWatch implements AutoCloseable {
   /** Guarded by lock. */
   private boolean isEnded;
 
+  /** Guarded by lock. */
+  private @Nullable StorageException loss;
+
   DirectoryWatch(RaftStoreConfig config, MemberDisk disk, LocalState state, StallDetector stalls) {
     this.config = config;
     this.disk = disk;
@@ -66,9 +70,43 @@ final class DirectoryWatch implements AutoCloseable {
     }
   }
 
+  /**
+   * Throws if files have disappeared. Blocks until the backup is saved, which is impossible after
+   * {@link #close}.
+   */
+  void requireFiles() {
+    lock.lock();
+    try {
+      if (!isEnded) {
+        checkDisk();
+      } else if (loss == null) {
+        loss = missingFile().map(missing -> lossOf(missing, "")).orElse(null);
+      }
+      if (loss != null) {
+        throw loss;
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Looks twice, because a listing can miss a file while it is being replaced. */
+  private Optional<Path> missingFile() {
+    return disk.missingFile().flatMap(first -> disk.missingFile());
+  }
+
+  private static StorageException lossOf(Path missing, String rescue) {
+    return new StorageException(
+        missing
+            + " was deleted or replaced while this member was running. "
+            + rescue
+            + "Keep cleaners away from the data directory, or mount its volume again. Then restart"
+            + " this member, or restore a backup if no other member has the data",
+        null);
+  }
+
   private void checkDisk() {
-    // A listing can miss a file while it is being replaced.
-    Optional<Path> missing = disk.missingFile().flatMap(first -> disk.missingFile());
+    Optional<Path> missing = missingFile();
     if (missing.isPresent()) {
       isEnded = true;
       onLost(missing.get());
@@ -82,17 +120,16 @@ final class DirectoryWatch implements AutoCloseable {
     long revision = state.store().revision();
     Path entry = new KeptData(config.dataDirectory()).next(revision);
     Path file = entry.resolve(BACKUP);
-    state.fail(
-        new StorageException(
-            missing
-                + " was deleted or replaced while this member was running. Its data, at revision "
+    StorageException failure =
+        lossOf(
+            missing,
+            "Its data, at revision "
                 + revision
                 + " or later, is being saved to "
                 + file
-                + "; the log reports the result. Keep cleaners away from the data directory, or"
-                + " mount its volume again. Then restart this member, or restore that backup if no"
-                + " other member has the data",
-            null));
+                + "; the log reports the result. ");
+    loss = failure;
+    state.fail(failure);
     for (int attempt = 1; ; attempt++) {
       try {
         save(missing, entry);

@@ -315,6 +315,11 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     restart(whileClosed);
   }
 
+  @Override
+  public void requireFiles() {
+    assembly().control().directory().requireFiles();
+  }
+
   private void stopAssembly() {
     assembly().close();
     raftThreads.close();
@@ -327,17 +332,28 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
           whileClosed.run();
           damage = null;
           disk = openDisk();
-          try {
-            return disk.openState();
-          } catch (CorruptionException e) {
-            return standIn(e);
-          }
+          OrderedStorage storage = reopenState();
+          // Before the state accepts failures again, whose transitions must not be overwritten.
+          lifecycle.fire(Event.REOPEN);
+          return storage;
         });
-    lifecycle.fire(Event.REOPEN);
     raftThreads = newRaftThreads();
     assembly = newAssembly();
     cluster.switchTo(assembly().cluster());
-    assembly().start(damage);
+    try {
+      assembly().start(damage);
+    } catch (RuntimeException | Error e) {
+      assembly().close();
+      throw e;
+    }
+  }
+
+  private OrderedStorage reopenState() {
+    try {
+      return disk.openState();
+    } catch (CorruptionException e) {
+      return standIn(e);
+    }
   }
 
   @Override

@@ -106,6 +106,9 @@ public final class Supervisor implements AutoCloseable {
      */
     void reopen(Runnable whileClosed);
 
+    /** Throws if files of the data directory have disappeared since it was opened. Blocks. */
+    void requireFiles();
+
     /** Stops the member as removed, and keeps its directory from being opened again. Blocks. */
     void retire();
 
@@ -275,8 +278,14 @@ public final class Supervisor implements AutoCloseable {
         }
       }
     } catch (RuntimeException | Error e) {
-      log.error("repair failed store={} member={}", config.clusterName(), config.self(), e);
-      StoreException failure = StoreException.unexpected("the repair failed", e);
+      boolean isRepair = serving.isRepairing();
+      log.error(
+          isRepair ? "repair failed store={} member={}" : "store stopped store={} member={}",
+          config.clusterName(),
+          config.self(),
+          e);
+      StoreException failure =
+          StoreException.unexpected(isRepair ? "the repair failed" : "reopening failed", e);
       abort(failure instanceof CorruptionException damage ? withRemedy(damage, config) : failure);
     }
   }
@@ -286,7 +295,13 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void reopenIfSpace() {
-    if (!pause(spacePoll) || !DiskSpace.isAvailable(config.dataDirectory())) {
+    if (!pause(spacePoll)) {
+      return;
+    }
+    boolean hasSpace = DiskSpace.isAvailable(config.dataDirectory());
+    // The space may come from deleting the data, and the member would then start empty.
+    whileActive(member::requireFiles);
+    if (!hasSpace) {
       return;
     }
     spacePoll = Collections.min(List.of(spacePoll.multipliedBy(2), SPACE_POLL_MAX));
@@ -297,15 +312,16 @@ public final class Supervisor implements AutoCloseable {
         throw e;
       }
       onFailure(e);
+      lifecycle.fire(Event.FILL_DISK); // Also if the previous failure was not cleared yet.
     }
   }
 
-  /** Runs a restart, which closing must not interrupt. */
-  private void whileActive(Runnable restart) {
+  /** Runs a step that closing must not interrupt. */
+  private void whileActive(Runnable step) {
     restarting.lock();
     try {
       if (isActive()) {
-        restart.run();
+        step.run();
       }
     } finally {
       restarting.unlock();
@@ -314,6 +330,9 @@ public final class Supervisor implements AutoCloseable {
 
   /** Returns the reports that permit the repair; empty if it was cancelled. */
   private Optional<PeerReports> awaitTurn() {
+    if (!isEnabled && serving.failure() instanceof CorruptionException damage) {
+      throw damage; // It was kept open for a recovery, and found just as the start ended.
+    }
     long stopped = state.ticker().nanos();
     long yielding = stopped;
     String logged = "";
