@@ -7,6 +7,7 @@ import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
 import io.replistore.core.recipes.lock.LockContract;
 import io.replistore.core.recipes.lock.ReadWriteLockContract;
 import io.replistore.core.recipes.lock.SemaphoreContract;
+import io.replistore.core.recipes.partition.PartitionContract;
 import io.replistore.raft.testing.TestCluster;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -97,6 +98,21 @@ class RaftRecipesTest {
 
   @Nested
   class Elections extends ElectionContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+
+    @Override
+    protected void letPass(Duration duration) {
+      // Real time advances by itself.
+    }
+  }
+
+  @Nested
+  class Partitions extends PartitionContract {
     private final ReplicatedStore part = newPart();
 
     @Override

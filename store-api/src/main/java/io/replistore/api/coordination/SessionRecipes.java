@@ -40,6 +40,19 @@ public interface SessionRecipes {
   Election election(String name);
 
   /**
+   * The partition group with that name, whose participants take part as long as the session exists;
+   * see {@link PartitionGroup}.
+   *
+   * @param count the number of partitions; must be the same for all participants
+   * @throws InvalidArgumentException if {@code name} is empty, or {@code count} is not from 1 to
+   *     {@link PartitionGroup#COUNT_MAX}
+   * @since 0.4.0
+   */
+  default PartitionGroup partitions(String name, int count) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no partition groups");
+  }
+
+  /**
    * A new participant of the double barrier with that name, which counts as long as the session
    * exists; see {@link DoubleBarrier}.
    *

@@ -7,6 +7,7 @@ import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
 import io.replistore.core.recipes.lock.LockContract;
 import io.replistore.core.recipes.lock.ReadWriteLockContract;
 import io.replistore.core.recipes.lock.SemaphoreContract;
+import io.replistore.core.recipes.partition.PartitionContract;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +77,19 @@ class InMemoryRecipesTest {
 
   @Nested
   class Elections extends ElectionContract {
+    @Override
+    protected ReplicatedStore store() {
+      return store;
+    }
+
+    @Override
+    protected void letPass(Duration duration) {
+      ticker.advance(duration);
+    }
+  }
+
+  @Nested
+  class Partitions extends PartitionContract {
     @Override
     protected ReplicatedStore store() {
       return store;

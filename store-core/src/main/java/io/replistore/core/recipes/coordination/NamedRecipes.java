@@ -5,6 +5,7 @@ import io.replistore.api.coordination.Election;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.FencedReadWriteLock;
 import io.replistore.api.coordination.FencedSemaphore;
+import io.replistore.api.coordination.PartitionGroup;
 import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.coordination.SharedDelayQueue;
@@ -16,6 +17,7 @@ import io.replistore.core.recipes.election.QueueElection;
 import io.replistore.core.recipes.lock.Predecessors;
 import io.replistore.core.recipes.lock.QueueLock;
 import io.replistore.core.recipes.lock.QueueSemaphore;
+import io.replistore.core.recipes.partition.StorePartitionGroup;
 import io.replistore.core.recipes.queue.ItemOrder;
 import io.replistore.core.recipes.queue.QueueStorage;
 import io.replistore.core.recipes.queue.StoreQueue;
@@ -60,6 +62,11 @@ abstract class NamedRecipes implements SessionRecipes {
   @Override
   public Election election(String name) {
     return new QueueElection(name, sessions, RecipeKeys.of("election", name));
+  }
+
+  @Override
+  public PartitionGroup partitions(String name, int count) {
+    return new StorePartitionGroup(name, count, sessions);
   }
 
   @Override

@@ -15,7 +15,7 @@ public final class HeldKeys {
   private static final Pattern HELD =
       Pattern.compile(
           RecipeKeys.ROOT
-              + "(session|lock|rwlock|semaphore|election|double-barrier|registry"
+              + "(session|lock|rwlock|semaphore|election|partitions|double-barrier|registry"
               + "|queue|priority-queue|delay-queue)/");
 
   private HeldKeys() {}

@@ -77,6 +77,7 @@ abstract class RecipeWorkload {
             QueueWorkload::new,
             LockWorkload::new,
             ElectionWorkload::new,
+            PartitionWorkload::new,
             EphemeralWorkload::new,
             KeyTtlWorkload::new,
             NumberWorkload::new,

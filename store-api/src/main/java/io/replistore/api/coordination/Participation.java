@@ -1,0 +1,31 @@
+package io.replistore.api.coordination;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A participant of a {@link PartitionGroup}.
+ *
+ * @since 0.4.0
+ */
+public interface Participation extends AutoCloseable {
+  /**
+   * The partitions that are assigned to it and not being handed over, in ascending order. Never
+   * blocks.
+   */
+  List<HeldPartition> partitions();
+
+  /**
+   * Hands all partitions over and leaves the group. The future completes when that is done and the
+   * listener has returned, or else after the {@linkplain PartitionOptions#handOverTimeout hand-over
+   * timeout}. While the store cannot be reached it also waits until the session is lost. It never
+   * fails.
+   */
+  CompletableFuture<Void> withdraw();
+
+  /**
+   * As {@link #withdraw}, and waits for it, unless the caller is the listener or is interrupted.
+   */
+  @Override
+  void close();
+}

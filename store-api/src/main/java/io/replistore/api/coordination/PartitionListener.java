@@ -1,0 +1,54 @@
+package io.replistore.api.coordination;
+
+import io.replistore.api.error.StoreException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Is notified when a participant gains or loses a partition.
+ *
+ * <ul>
+ *   <li>Order: for one partition, each {@link #onAssigned} that returns normally is followed by
+ *       exactly one of {@link #onRevoked} and {@link #onLost}, one call at a time. Calls for
+ *       different partitions may run concurrently.
+ *   <li>Thread: one of the store's listener threads. (In an in-memory store with a manual clock:
+ *       the thread whose call caused the event.)
+ *   <li>Blocking: allowed, but do the partition's work on your own thread, because the next call
+ *       waits for this one.
+ *   <li>Exceptions: logged. See the methods for their effect.
+ * </ul>
+ *
+ * @since 0.4.0
+ */
+public interface PartitionListener {
+  /**
+   * The participant now owns {@code held}. If this throws, the partition is released and claimed
+   * again with backoff.
+   */
+  void onAssigned(HeldPartition held);
+
+  /**
+   * The partition is to move. It stays held until the returned stage completes, normally or not, or
+   * until the {@linkplain PartitionOptions#handOverTimeout timeout}. If this throws, it is released
+   * at once.
+   */
+  CompletionStage<?> onRevoked(HeldPartition held);
+
+  /**
+   * The partition was lost without a hand-over, and another participant may already own it.
+   *
+   * @param reason {@link LossReason#CLOSED} also if the hand-over timed out before {@link
+   *     #onRevoked} could be called
+   */
+  void onLost(HeldPartition held, LossReason reason);
+
+  /**
+   * The participant cannot join, or cannot claim its share. This is also logged, and called once
+   * for a series of equal rejections.
+   *
+   * @param cause the participant keeps retrying after {@link
+   *     io.replistore.api.error.PartitionCountMismatchException} and after an {@link
+   *     io.replistore.api.error.UnavailableException}, as for a full store or a full group. Any
+   *     other exception ends the participation
+   */
+  default void onJoinRejected(StoreException cause) {}
+}

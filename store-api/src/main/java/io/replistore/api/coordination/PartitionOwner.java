@@ -1,0 +1,12 @@
+package io.replistore.api.coordination;
+
+import io.replistore.api.Bytes;
+
+/**
+ * The owner of a partition.
+ *
+ * @param value the value with which it has joined
+ * @param token its fencing token for this partition
+ * @since 0.4.0
+ */
+public record PartitionOwner(Bytes value, FencingToken token) {}

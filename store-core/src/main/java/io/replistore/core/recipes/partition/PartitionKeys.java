@@ -1,0 +1,136 @@
+package io.replistore.core.recipes.partition;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.UnsafeBytes;
+import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.coordination.PartitionOwner;
+import io.replistore.api.kv.Compare;
+import io.replistore.core.recipes.session.RecipeKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of a group, and their values. Each value starts with a header, which lets one
+ * transaction compare the count of all keys.
+ *
+ * <pre>
+ * members/LEASE-NUMBER   header, the participant's value
+ * owners/00042           header, LEASE-NUMBER, '/', the participant's value
+ * header                 format (1), count (2), '/'
+ * </pre>
+ */
+final class PartitionKeys {
+  private static final byte FORMAT = 1;
+  private static final int HEADER_BYTES = 4;
+  private static final int DIGITS = 5;
+
+  private final String name;
+  private final int count;
+  private final RecipeKeys group;
+  private final RecipeKeys members;
+  private final RecipeKeys owners;
+
+  PartitionKeys(String name, int count) {
+    this.name = name;
+    this.count = count;
+    group = RecipeKeys.of("partitions", name);
+    members = group.inner("members");
+    owners = group.inner("owners");
+  }
+
+  String name() {
+    return name;
+  }
+
+  int count() {
+    return count;
+  }
+
+  KeyRange all() {
+    return group.all();
+  }
+
+  RecipeKeys members() {
+    return members;
+  }
+
+  KeyRange owners() {
+    return owners.all();
+  }
+
+  Bytes ownerKey(int partition) {
+    String digits = Integer.toString(partition);
+    return owners.key("0".repeat(DIGITS - digits.length()) + digits);
+  }
+
+  /** The name in a member key; null for any other key. */
+  @Nullable String memberIn(Bytes key) {
+    return nameIn(members, key);
+  }
+
+  /** The partition of an owner key; -1 for any other key. */
+  int partitionIn(Bytes key) {
+    String digits = nameIn(owners, key);
+    boolean isNumber =
+        digits != null
+            && digits.length() == DIGITS
+            && digits.chars().allMatch(c -> c >= '0' && c <= '9');
+    return isNumber && Integer.parseInt(digits) < count ? Integer.parseInt(digits) : -1;
+  }
+
+  private static @Nullable String nameIn(RecipeKeys directory, Bytes key) {
+    return key.startsWith(directory.directory())
+        ? key.slice(directory.directory().length(), key.length()).utf8()
+        : null;
+  }
+
+  private Bytes header(int last) {
+    return Bytes.of(FORMAT, (byte) (count >> 8), (byte) count, (byte) last);
+  }
+
+  Bytes memberValue(Bytes value) {
+    return header('/').concat(value);
+  }
+
+  Bytes ownerValue(String member, Bytes value) {
+    return header('/').concat(Bytes.utf8(member + "/")).concat(value);
+  }
+
+  /** True if the group has keys, and all of them have this count. */
+  Compare[] hasSameCount() {
+    return new Compare[] {
+      Compare.value(all()).isGreaterThan(header(0)), Compare.value(all()).isLessThan(header(0xff))
+    };
+  }
+
+  /** The count in a key's value; 0 if something else has written the key. */
+  static int countIn(KeyValue entry) {
+    byte[] value = UnsafeBytes.array(entry.value());
+    return value.length >= HEADER_BYTES && value[0] == FORMAT
+        ? (value[1] & 0xff) << 8 | (value[2] & 0xff)
+        : 0;
+  }
+
+  /** The member that an owner key names. */
+  static String ownerIn(KeyValue entry) {
+    int end = endOfName(entry);
+    return entry.value().slice(Math.min(HEADER_BYTES, end), end).utf8();
+  }
+
+  static PartitionOwner ownerOf(KeyValue entry) {
+    int length = entry.value().length();
+    return new PartitionOwner(
+        entry.value().slice(Math.min(endOfName(entry) + 1, length), length),
+        new FencingToken(entry.createRevision().value()));
+  }
+
+  private static int endOfName(KeyValue entry) {
+    byte[] value = UnsafeBytes.array(entry.value());
+    int end = Math.min(HEADER_BYTES, value.length);
+    while (end < value.length && value[end] != '/') {
+      end++;
+    }
+    return end;
+  }
+}

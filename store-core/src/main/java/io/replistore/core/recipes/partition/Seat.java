@@ -1,0 +1,221 @@
+package io.replistore.core.recipes.partition;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
+import io.replistore.api.coordination.HeldPartition;
+import io.replistore.api.coordination.LossReason;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.session.BoundSession;
+import io.replistore.core.recipes.session.FenceKey;
+import io.replistore.core.recipes.session.PendingDeletion;
+import io.replistore.core.time.Backoff;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * One member key of a participant, and the partitions that it owns under that key. The view decides
+ * what it owns, never a response, so a claim or a release with an unknown outcome needs no special
+ * case. Used by one thread at a time, except for {@link #partitions}.
+ */
+final class Seat {
+  /** The partitions in one transaction. */
+  private static final int BATCH_MAX = 32;
+
+  private final Ownership.Context context;
+  private final PartitionKeys keys;
+  private final BoundSession session;
+  private final Bytes key;
+  private final String name;
+  private final Bytes value;
+  private final int batchMax;
+  private final NavigableMap<Integer, Ownership> owned = new ConcurrentSkipListMap<>();
+
+  /** The partitions whose listener has thrown, which are claimed again after a backoff. */
+  private final Map<Integer, Backoff> backoffs = new HashMap<>();
+
+  private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
+  private boolean hasJoined;
+  private boolean isLeaving;
+  private boolean isJoinInDoubt;
+
+  enum Kind {
+    JOIN,
+    RELEASE,
+    CLAIM
+  }
+
+  record Request(Kind kind, TxnRequest txn) {}
+
+  Seat(Ownership.Context context, BoundSession session, Bytes value) {
+    this.context = context;
+    this.keys = context.keys();
+    this.session = session;
+    this.value = value;
+    key = keys.members().uniqueTicket(session.sessionLease());
+    name = Objects.requireNonNull(keys.memberIn(key));
+    batchMax = Math.max(1, Math.min(BATCH_MAX, session.context().limits().txnOpsMax() / 3));
+  }
+
+  BoundSession session() {
+    return session;
+  }
+
+  /** Whether it still has to create its member key. */
+  boolean isJoining() {
+    return !hasJoined && !isLeaving;
+  }
+
+  void leave() {
+    isLeaving = true;
+  }
+
+  List<HeldPartition> partitions() {
+    return owned.values().stream()
+        .filter(one -> one.isAssigned() && one.isWanted() && one.isHeld())
+        .<HeldPartition>map(one -> one)
+        .toList();
+  }
+
+  /** Brings the partitions in line with {@code group}, and revokes those above the quota. */
+  void follow(GroupState group) {
+    boolean isMember = group.joinedAt(name) != null;
+    isLeaving |= hasJoined && !isMember;
+    hasJoined |= isMember;
+    NavigableMap<Integer, Revision> stored = group.ownedBy(name);
+    for (Ownership one : List.copyOf(owned.values())) {
+      if (!Revision.of(one.token().value()).equals(stored.get(one.number()))) {
+        owned.remove(one.number());
+        one.lose(LossReason.DELETED);
+        pauseIfRejected(one);
+      }
+    }
+    List<Ownership> claimed = new ArrayList<>();
+    stored.forEach(
+        (partition, token) -> {
+          if (!owned.containsKey(partition)) {
+            claimed.add(new Ownership(context, session, partition, token));
+          }
+        });
+    claimed.forEach(one -> owned.put(one.number(), one));
+    int quota = isMember && !isLeaving ? group.quotaOf(name) : 0;
+    owned.values().stream()
+        .filter(Ownership::isWanted)
+        .skip(quota)
+        .toList()
+        .forEach(Ownership::revoke);
+    claimed.forEach(Ownership::assign);
+  }
+
+  private void pauseIfRejected(Ownership released) {
+    int partition = released.number();
+    if (!released.wasRejected()) {
+      backoffs.remove(partition);
+      return;
+    }
+    paused.add(partition);
+    session
+        .context()
+        .ticker()
+        .schedule(
+            backoffs.computeIfAbsent(partition, any -> new Backoff()).next(),
+            () -> {
+              paused.remove(partition);
+              context.wake().run();
+            });
+  }
+
+  /** The next step; empty if there is none at this revision. */
+  Optional<Request> next(GroupState group) {
+    if (isJoining()) {
+      return Optional.of(new Request(Kind.JOIN, join()));
+    }
+    Revision joinedAt = group.joinedAt(name);
+    List<Op> releases = new ArrayList<>();
+    if (isLeaving && joinedAt != null) {
+      releases.add(Op.delete(key));
+    }
+    owned.values().stream()
+        .filter(Ownership::isEnded)
+        .limit(batchMax)
+        .forEach(one -> releases.add(one.release()));
+    if (!releases.isEmpty()) {
+      return Optional.of(new Request(Kind.RELEASE, new TxnRequest(List.of(), releases, List.of())));
+    }
+    if (joinedAt == null) {
+      return Optional.empty();
+    }
+    Op[] claims =
+        group
+            .shareOf(name)
+            .filter(partition -> !paused.contains(partition))
+            .limit(batchMax)
+            .mapToObj(this::claim)
+            .toArray(Op[]::new);
+    Compare isMember = Compare.createRevision(key).isEqualTo(joinedAt);
+    Compare hasNoNewMember =
+        Compare.createRevision(keys.members().all()).isLessThan(group.revision().next());
+    return claims.length == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Request(Kind.CLAIM, TxnRequest.when(isMember, hasNoNewMember).then(claims)));
+  }
+
+  private TxnRequest join() {
+    FenceKey fence = session.fenceKey();
+    Op put = Op.put(key, keys.memberValue(value), o -> o.lease(session.lease()));
+    TxnRequest ifSameCount =
+        TxnRequest.when(Compare.notExists(keys.all()))
+            .then(put)
+            .orElse(Op.nested(TxnRequest.when(keys.hasSameCount()).then(put)));
+    return TxnRequest.when(fence.unmoved(fence.revision()), Compare.notExists(key))
+        .then(Op.nested(ifSameCount))
+        .orElse(fence.check());
+  }
+
+  private Op claim(int partition) {
+    Bytes owner = keys.ownerKey(partition);
+    return Op.nested(
+        TxnRequest.when(Compare.notExists(owner))
+            .then(Op.put(owner, keys.ownerValue(name, value), o -> o.lease(session.lease()))));
+  }
+
+  void onResponse(Request request, TxnResult result) {
+    if (request.kind() == Kind.JOIN && !result.succeeded()) {
+      session.fenceKey().isAt(FenceKey.of(result));
+    }
+  }
+
+  void onUnknownOutcome(Request request) {
+    isJoinInDoubt |= request.kind() == Kind.JOIN;
+  }
+
+  boolean hasLeft(GroupState group) {
+    return isLeaving && owned.isEmpty() && group.joinedAt(name) == null;
+  }
+
+  /**
+   * Ends this seat without a hand-over of what it still owns.
+   *
+   * @param mayHaveKeys whether its keys are not known to be gone
+   */
+  void close(LossReason reason, boolean mayHaveKeys) {
+    owned.values().forEach(one -> one.lose(reason));
+    // A join that arrived late would create a member that never claims its share.
+    if (session.isAlive() && (mayHaveKeys || isJoinInDoubt)) {
+      PendingDeletion.undo(session, Op.delete(key));
+      owned.values().forEach(one -> PendingDeletion.undo(session, one.release()));
+    }
+    owned.clear();
+  }
+}

@@ -1,0 +1,117 @@
+package io.replistore.core.recipes.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.coordination.HeldPartition;
+import io.replistore.api.coordination.Participation;
+import io.replistore.api.coordination.PartitionGroup;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.RecipeContract;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PartitionLimitsTest {
+  private final ManualTicker ticker = new ManualTicker();
+  private final RecordingParticipant a = new RecordingParticipant();
+  private final RecordingParticipant b = new RecordingParticipant();
+
+  private static void fill(ReplicatedStore store) {
+    for (int bytes : new int[] {50_000, 10}) {
+      assertThatThrownBy(
+              () ->
+                  IntStream.range(0, 10_000)
+                      .forEach(i -> store.kv().put("/fill/" + i, "v".repeat(bytes))))
+          .isInstanceOf(NoSpaceException.class);
+    }
+  }
+
+  @Test
+  void fullStore_rejectsJoinsButStillRebalances() {
+    try (ReplicatedStore store =
+        InMemoryStore.create(
+            o ->
+                o.ticker(ticker)
+                    .autoCompaction(AutoCompaction.off())
+                    .limits(StoreLimits.builder().quotaBytes(1 << 20).build()))) {
+      PartitionGroup group = store.coordination().partitions("g", 4);
+      Participation first = group.join("a", a);
+      var unused = group.join("b", b);
+      fill(store);
+
+      first.close();
+      assertThat(b.held).hasSize(4);
+      fill(store);
+      unused = group.join("a", a);
+      ticker.advance(Duration.ofSeconds(10));
+      assertThat(a.rejections).singleElement().isInstanceOf(NoSpaceException.class);
+
+      store.kv().compact(store.kv().delete(KeyRange.prefix("/fill/")).revision());
+      ticker.advance(Duration.ofSeconds(10));
+      assertThat(a.held).hasSize(2);
+    }
+  }
+
+  @Test
+  void fullGroup_admitsTheNextWhenOneLeaves() {
+    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker))) {
+      PartitionGroup group = store.coordination().partitions("g", 1);
+      Participation first = group.join("a", a);
+      for (int i = 1; i < PartitionGroup.PARTICIPANTS_MAX; i++) {
+        var unused = group.join("other", new RecordingParticipant());
+      }
+
+      var unused = group.join("b", b);
+      assertThat(b.rejections).singleElement().asString().contains("participants", "256");
+
+      first.close();
+      assertThat(store.kv().range(KeyRange.prefix("/coordination/partitions/g/members/")).count())
+          .isEqualTo(256);
+    }
+  }
+
+  @Test
+  void onAssignedBlocks_theHandOverTimesOutAndTheLossIsReportedLater() {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      CompletableFuture<Void> unblocked = new CompletableFuture<>();
+      RecordingParticipant blocked =
+          new RecordingParticipant() {
+            @Override
+            public void onAssigned(HeldPartition partition) {
+              super.onAssigned(partition);
+              unblocked.join();
+            }
+          };
+      PartitionGroup group = store.coordination().partitions("g", 2);
+      var unused = group.join("a", blocked, o -> o.handOverTimeout(Duration.ofMillis(100)));
+      RecipeContract.eventually(() -> blocked.held.size() == 2);
+
+      unused = group.join("b", b);
+      RecipeContract.eventually(() -> b.held.size() == 1);
+      unblocked.complete(null);
+
+      RecipeContract.eventually(() -> blocked.calls.contains("lost 1"));
+      assertThat(blocked.count("revoked")).isZero();
+    }
+  }
+
+  @Test
+  void storeCloses_partitionsAreLost() {
+    ReplicatedStore store = InMemoryStore.create();
+    Participation first = store.coordination().partitions("g", 2).join("a", a);
+    RecipeContract.eventually(() -> a.held.size() == 2);
+
+    store.close();
+    first.close();
+
+    assertThat(a.count("lost")).isEqualTo(2);
+  }
+}

@@ -1,0 +1,192 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.HeldPartition;
+import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.Participation;
+import io.replistore.api.coordination.PartitionListener;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Under faults, each partition has one owner at a time, and its listener calls alternate.
+ * Afterwards the group is balanced, and a join and a leave move the minimum.
+ */
+final class PartitionWorkload extends RecipeWorkload {
+  private static final String NAME = "work";
+
+  private final int count;
+  private final List<Holders> partitions = new ArrayList<>();
+  private final Map<ReplicatedStore, Worker> workers = new IdentityHashMap<>();
+  private boolean areFaultsOver;
+  private int assignments;
+
+  PartitionWorkload(Simulation simulation) {
+    super(simulation);
+    count = new Dice(simulation).oneOf(1, 2, 7, 7, 12, 40);
+    for (int i = 0; i < count; i++) {
+      partitions.add(new Holders(simulation, "partition " + i, 1));
+    }
+  }
+
+  private final class Worker implements PartitionListener {
+    final ReplicatedStore store;
+    final Map<Integer, Holders.Holder> held = new TreeMap<>();
+    @Nullable SessionRecipes session;
+    @Nullable Participation participation;
+
+    Worker(ReplicatedStore store) {
+      this.store = store;
+    }
+
+    @Override
+    public void onAssigned(HeldPartition partition) {
+      if (!areFaultsOver && oneIn(40)) {
+        throw new IllegalStateException("the work cannot start");
+      }
+      Holders.Holder holder = partitions.get(partition.number()).add(partition, 1);
+      check(held.put(partition.number(), holder) == null, "onAssigned was called twice in a row");
+      assignments++;
+      holder.observe();
+    }
+
+    @Override
+    public CompletionStage<?> onRevoked(HeldPartition partition) {
+      Holders.Holder holder = end(partition);
+      if (!areFaultsOver && oneIn(20)) {
+        return new CompletableFuture<>();
+      }
+      if (oneIn(4)) {
+        attempt(() -> holder.write(store));
+      }
+      holder.observe();
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void onLost(HeldPartition partition, LossReason reason) {
+      check(!end(partition).observe(), "onLost was called for a partition that is held");
+    }
+
+    private Holders.Holder end(HeldPartition partition) {
+      check(held.containsKey(partition.number()), "a partition has ended that was not assigned");
+      return held.remove(partition.number());
+    }
+
+    void act(SessionRecipes current) {
+      if (participation == null || !current.equals(session) || (!areFaultsOver && oneIn(15))) {
+        Participation last = participation;
+        participation = null;
+        if (last != null) {
+          last.close();
+          eventually("the listener has returned", held::isEmpty);
+        }
+        participation = join(current);
+        session = current;
+      }
+      if (!held.isEmpty()) {
+        Holders.Holder holder = List.copyOf(held.values()).get(random.nextInt(held.size()));
+        work();
+        holder.observe();
+        holder.write(store);
+      }
+    }
+
+    Participation join(SessionRecipes recipes) {
+      return recipes
+          .partitions(NAME, count)
+          .join(store.cluster().self().name(), this, o -> o.handOverTimeout(TTL));
+    }
+
+    int share() {
+      return participation == null ? -1 : held.size();
+    }
+  }
+
+  @Override
+  void start(ReplicatedStore store) {
+    Worker worker = new Worker(store);
+    workers.put(store, worker);
+    Supplier<SessionRecipes> sessions = sessions(store);
+    repeat(1_000, () -> worker.act(sessions.get()));
+  }
+
+  @Override
+  void verify(SimulatedCluster cluster) {
+    areFaultsOver = true;
+    List<Worker> all =
+        new ArrayList<>(cluster.members().stream().map(member -> ownOf(member, workers)).toList());
+    List<LeaseId> sessions = awaitBalance(all);
+
+    SimulatedMember member = cluster.leader();
+    Worker extra = new Worker(storeOf(member));
+    int before = assignments;
+    extra.participation = member.call(() -> extra.join(extra.store.coordination()));
+    all.add(extra);
+    List<LeaseId> grown = awaitBalance(all);
+    // A full store or an overload can still cost a session, which moves more.
+    check(
+        !grown.containsAll(sessions) || assignments - before == count / all.size(),
+        "a join has moved "
+            + (assignments - before)
+            + " of "
+            + count
+            + " partitions among "
+            + all.size());
+
+    int share = extra.share();
+    before = assignments;
+    all.remove(extra);
+    member.call(
+        () -> {
+          extra.participation.close();
+          return null;
+        });
+    check(
+        !grown.containsAll(awaitBalance(all)) || assignments - before == share,
+        "the leave of an owner of "
+            + share
+            + " has moved "
+            + (assignments - before)
+            + " partitions");
+    stop();
+  }
+
+  /** Returns the sessions of the members. */
+  private List<LeaseId> awaitBalance(List<Worker> all) {
+    KeyRange members = KeyRange.prefix("/coordination/partitions/" + NAME + "/members/");
+    List<LeaseId> sessions = new ArrayList<>();
+    eventually(
+        "the partitions are balanced",
+        () -> {
+          sessions.clear();
+          attempt(
+              () ->
+                  all.get(0)
+                      .store
+                      .kv()
+                      .range(members)
+                      .keyValues()
+                      .forEach(key -> sessions.add(key.lease())));
+          IntSummaryStatistics shares = all.stream().mapToInt(Worker::share).summaryStatistics();
+          return sessions.size() == all.size()
+              && shares.getSum() == count
+              && shares.getMin() >= Math.max(0, shares.getMax() - 1);
+        });
+    return sessions;
+  }
+}
