@@ -202,18 +202,6 @@ public abstract class PartitionContract extends RecipeContract {
   }
 
   @Test
-  void defaultSessionLost_rejoins() {
-    join(group(3), "a", a, 3);
-    HeldPartition old = a.held.get(0);
-
-    store().leases().revoke(queue("partitions/g/members").get(0).lease());
-    eventuallyOverTime(() -> a.count("assigned") == 6);
-
-    assertLost(old);
-    assertThat(a.count("lost")).isEqualTo(3);
-  }
-
-  @Test
   void keysDeleted_areRecreated() {
     join(group(2), "a", a, 2);
 

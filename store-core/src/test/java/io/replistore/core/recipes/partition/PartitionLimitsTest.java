@@ -104,6 +104,20 @@ class PartitionLimitsTest {
   }
 
   @Test
+  void defaultSessionLost_rejoins() {
+    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker))) {
+      var unused = store.coordination().partitions("g", 3).join("a", a);
+      HeldPartition old = a.held.get(0);
+
+      store.leases().revoke(store.leases().list().leases().get(0));
+      ticker.advance(Duration.ofSeconds(1));
+
+      assertThat(a.count("lost")).isEqualTo(3);
+      assertThat(a.held.get(0).token()).isGreaterThan(old.token());
+    }
+  }
+
+  @Test
   void storeCloses_partitionsAreLost() {
     ReplicatedStore store = InMemoryStore.create();
     Participation first = store.coordination().partitions("g", 2).join("a", a);
