@@ -91,7 +91,7 @@ class OutcomeCodecTest {
         byte[] cut = Arrays.copyOf(bytes, length);
         if (length != bytes.length) {
           assertThatThrownBy(() -> OutcomeCodec.decode(cut))
-              .isInstanceOf(CorruptionException.class);
+              .isInstanceOf(MalformedMessageException.class);
         }
       }
     }
@@ -107,7 +107,7 @@ class OutcomeCodecTest {
       Mutations.mutate(bytes, random);
       try {
         assertThat(OutcomeCodec.decode(bytes)).isNotNull();
-      } catch (CorruptionException e) {
+      } catch (MalformedMessageException e) {
         assertThat(e).hasMessageStartingWith("malformed");
       } catch (RuntimeException | Error e) {
         throw new AssertionError(
