@@ -47,11 +47,7 @@ public final class SplitBrainGuard {
   private boolean isScheduled;
   private long discoveredNanos;
 
-  /**
-   * A guard that does nothing before its first round.
-   *
-   * @param isOnDuty whether this member probes; not all of a hundred learners need to
-   */
+  /** Probes only while {@code isOnDuty}; not all of a hundred learners need to. */
   public SplitBrainGuard(
       MemberContext context, KnownPeers peers, HeaderProbe probe, BooleanSupplier isOnDuty) {
     RaftStoreConfig config = context.config();

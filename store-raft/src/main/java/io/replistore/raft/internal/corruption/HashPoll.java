@@ -34,12 +34,7 @@ final class HashPoll {
   /** A member's last progress, and when it was first seen. */
   private record Seen(long progress, long nanos) {}
 
-  /**
-   * Creates a poll.
-   *
-   * @param query sends the round's request to a member; must not throw
-   * @param isWanted whether to continue
-   */
+  /** Asks members through {@code query}, which must not throw, for as long as {@code isWanted}. */
   HashPoll(
       Ticker ticker,
       Executor executor,

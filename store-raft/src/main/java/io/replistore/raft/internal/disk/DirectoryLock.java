@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * rejected caller must therefore never open the file that excludes other processes. A second file
  * is checked first: the JVM tracks its own file locks across all class loaders.
  */
-final class DirectoryLock implements AutoCloseable {
+record DirectoryLock(Path root, FileChannel processes, FileChannel jvm) implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DirectoryLock.class);
 
   /** Locked against other processes. */
@@ -24,16 +24,6 @@ final class DirectoryLock implements AutoCloseable {
 
   /** Locked against the rest of this JVM. */
   private static final String JVM = "LOCK.jvm";
-
-  private final Path root;
-  private final FileChannel processes;
-  private final FileChannel jvm;
-
-  private DirectoryLock(Path root, FileChannel processes, FileChannel jvm) {
-    this.root = root;
-    this.processes = processes;
-    this.jvm = jvm;
-  }
 
   /**
    * Locks {@code root}.

@@ -39,10 +39,8 @@ final class ReadIndex {
   private final NavigableMap<Long, List<ReadListener>> waiting = new TreeMap<>();
 
   /**
-   * Serves reads at a node that has started.
-   *
-   * @param completer calls listeners when the current thread must not
-   * @param blocking sends the request when another thread holds the node's lock
+   * Calls listeners on {@code completer} when the current thread must not, and sends requests on
+   * {@code blocking} when another thread holds the node's lock.
    */
   ReadIndex(GuardedNode node, NodeProgress progress, Executor completer, Executor blocking) {
     this.node = node;

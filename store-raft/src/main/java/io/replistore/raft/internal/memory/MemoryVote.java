@@ -12,11 +12,7 @@ final class MemoryVote {
   /** A node's vote in a term; an empty peer if it has not voted. Immutable. */
   private record Vote(long term, PeerId peer) {}
 
-  /**
-   * Creates the vote storage for a node.
-   *
-   * @param sync whether a new vote survives a crash
-   */
+  /** The storage for a node. A new vote survives a crash only if {@code sync} is set. */
   RaftMetaStorage storage(boolean sync) {
     return new Storage(sync);
   }

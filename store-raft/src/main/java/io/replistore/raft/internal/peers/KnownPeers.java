@@ -61,12 +61,7 @@ public final class KnownPeers {
     void onSilence(MemberId id);
   }
 
-  /**
-   * Starts with an empty table.
-   *
-   * @param own this member's header
-   * @param listener present until this member has a log entry
-   */
+  /** {@code own} is this member's header; {@code listener} is present until it has a log entry. */
   public KnownPeers(
       Members members,
       Supplier<MessageHeader> own,

@@ -47,12 +47,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
     this.transfer = transfer;
   }
 
-  /**
-   * Starts listening to {@code started}.
-   *
-   * @param reads reads the files
-   * @param transfer starts a leadership transfer; returns whether it started
-   */
+  /** Listens to {@code started}; {@code transfer} returns whether a leadership transfer started. */
   public static void follow(JRaftNode started, SnapshotReads reads, BooleanSupplier transfer) {
     NodeImpl node = started.node();
     node.addReplicatorStateListener(

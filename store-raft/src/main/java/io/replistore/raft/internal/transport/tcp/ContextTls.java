@@ -8,25 +8,17 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /** Mutual TLS, using the context that is current when each connection opens. */
-public final class ContextTls implements Tls {
+public record ContextTls(Supplier<SSLContext> accepting, Supplier<SSLContext> connecting)
+    implements Tls {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   /** Cipher suites with forward secrecy and authenticated encryption. */
   private static final Pattern CIPHER_SUITE =
       Pattern.compile("TLS_(ECDHE_(ECDSA|RSA)_WITH_)?(AES|CHACHA20)_\\w*(GCM|POLY1305)_SHA\\d+");
 
-  private final Supplier<SSLContext> accepting;
-  private final Supplier<SSLContext> connecting;
-
   /** Asks {@code contexts} for each connection. */
   public ContextTls(Supplier<SSLContext> contexts) {
     this(contexts, contexts);
-  }
-
-  /** Uses different contexts for incoming and outgoing connections. */
-  public ContextTls(Supplier<SSLContext> accepting, Supplier<SSLContext> connecting) {
-    this.accepting = accepting;
-    this.connecting = connecting;
   }
 
   @Override

@@ -42,10 +42,6 @@ final class LengthDecoder extends ByteToMessageDecoder {
     in.skipBytes(Integer.BYTES);
     ByteBuffer bytes = in.nioBuffer(in.readerIndex(), length);
     in.skipBytes(length);
-    out.add(greeted ? Frame.decode(bytes) : copyOf(bytes));
-  }
-
-  private static ByteBuffer copyOf(ByteBuffer bytes) {
-    return ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
+    out.add(greeted ? Frame.decode(bytes) : ByteBuffer.allocate(length).put(bytes).flip());
   }
 }
