@@ -34,10 +34,12 @@ public record Listening(Duration period, Duration shortest) {
     if (rule != Rule.ALONE && isOrchestrated && isInDns(host)) {
       period = period.plus(NEGATIVE_DNS_TTL);
     }
-    // Earlier releases served a first request with any timeout here, and programs may rely on it.
+    // Earlier releases did not listen here, so no timeout that a program has chosen may fail now.
     boolean isLocalTest =
         rule == Rule.MAJORITY && Set.of("localhost", "127.0.0.1", "[::1]").contains(host);
-    return new Listening(period, isLocalTest ? Duration.ZERO : BootstrapPolicy.LISTENING_MIN);
+    return isLocalTest
+        ? new Listening(min, Duration.ZERO)
+        : new Listening(period, BootstrapPolicy.LISTENING_MIN);
   }
 
   /** Whether no other machine can reach this member. */

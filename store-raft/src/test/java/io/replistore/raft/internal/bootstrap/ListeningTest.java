@@ -24,10 +24,18 @@ class ListeningTest {
   void of_anyAddress_hasTheSamePeriod(String host) {
     assertThat(Listening.of(at(host).build(), Rule.MAJORITY).period())
         .isEqualTo(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void of_longElectionTimeout_listensLongerExceptOnLocalhost() {
+    Duration timeout = Duration.ofSeconds(1);
+
     assertThat(
-            Listening.of(at(host).electionTimeout(Duration.ofSeconds(1)).build(), Rule.MAJORITY)
-                .period())
+            Listening.of(at("10.0.0.1").electionTimeout(timeout).build(), Rule.MAJORITY).period())
         .isEqualTo(Duration.ofSeconds(5));
+    assertThat(
+            Listening.of(at("127.0.0.1").electionTimeout(timeout).build(), Rule.MAJORITY).period())
+        .isEqualTo(Duration.ofSeconds(2));
   }
 
   @Test
