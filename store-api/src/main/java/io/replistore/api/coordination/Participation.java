@@ -17,14 +17,16 @@ public interface Participation extends AutoCloseable {
 
   /**
    * Hands all partitions over and leaves the group. The future completes when that is done and the
-   * listener has returned, or else after the {@linkplain PartitionOptions#handOverTimeout hand-over
-   * timeout}. While the store cannot be reached it also waits until the session is lost. It never
-   * fails.
+   * listener has returned. Each of these two waits is limited by the {@linkplain
+   * PartitionOptions#handOverTimeout hand-over timeout}. While the store cannot be reached it also
+   * waits until the session is lost. It never fails.
    */
   CompletableFuture<Void> withdraw();
 
   /**
-   * As {@link #withdraw}, and waits for it, unless the caller is the listener or is interrupted.
+   * As {@link #withdraw}, and waits for it, unless the caller is the listener or is interrupted. In
+   * an in-memory store with a manual clock, other listeners must use {@link #withdraw}, because the
+   * hand-over needs their thread.
    */
   @Override
   void close();

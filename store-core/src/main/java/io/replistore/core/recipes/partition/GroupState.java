@@ -18,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,12 +88,16 @@ final class GroupState {
     return snapshot == null ? Revision.ZERO : snapshot.revision();
   }
 
-  /** Why a new member cannot join now. */
+  /**
+   * Why a new member cannot join now. Checks all keys like the join, which would otherwise spin.
+   */
   Optional<StoreException> obstacle() {
     int stored =
-        Optional.ofNullable(snapshot)
-            .flatMap(ViewSnapshot::first)
+        Stream.ofNullable(snapshot)
+            .flatMap(ViewSnapshot::stream)
             .map(PartitionKeys::countIn)
+            .filter(count -> count != keys.count())
+            .findFirst()
             .orElse(keys.count());
     if (stored != keys.count()) {
       return Optional.of(new PartitionCountMismatchException(keys.name(), keys.count(), stored));

@@ -66,6 +66,9 @@ final class Participant implements Participation, SessionLease.Dependent {
   /** Whether a request, the view's progress after it, or a backoff is outstanding. */
   private boolean isWaiting;
 
+  /** The last backoff, which a withdrawal cuts short. */
+  private CompletableFuture<Boolean> paused = CompletableFuture.completedFuture(true);
+
   private boolean isEnded;
 
   /** The type of the last rejection that was reported, so that retries do not repeat it. */
@@ -142,8 +145,8 @@ final class Participant implements Participation, SessionLease.Dependent {
       closeSeat(lost.get(), false);
       return null;
     }
-    if (isWithdrawing) {
-      current.leave();
+    if (isWithdrawing && current.leave()) {
+      paused.complete(true);
     }
     current.follow(group);
     if (!isWaiting && current.hasLeft(group)) {
@@ -162,12 +165,13 @@ final class Participant implements Participation, SessionLease.Dependent {
   }
 
   private void step(@Nullable Seat current) {
-    Optional<StoreException> obstacle =
-        current == null || current.isJoining() ? group.obstacle() : Optional.empty();
+    if (current == null) {
+      await(Futures.of(sessions::next), this::takeSeat, this::onFailure);
+      return;
+    }
+    Optional<StoreException> obstacle = current.isJoining() ? group.obstacle() : Optional.empty();
     if (obstacle.isPresent()) {
       report(obstacle.get(), true);
-    } else if (current == null) {
-      await(sessions.next(), this::takeSeat, this::onFailure);
     } else {
       current
           .next(group)
@@ -189,7 +193,7 @@ final class Participant implements Participation, SessionLease.Dependent {
         result -> {
           backoff.reset();
           sender.onResponse(request, result);
-          awaitView(result.revision());
+          awaitView(sender, result.revision());
         },
         failure -> {
           if (failure instanceof LeaseNotFoundException) {
@@ -204,8 +208,11 @@ final class Participant implements Participation, SessionLease.Dependent {
   }
 
   /** The view must not show the state from before a request, or a join would look undone. */
-  private void awaitView(Revision revision) {
-    await(view.await(revision), reached -> {}, failure -> pause(() -> awaitView(revision)));
+  private void awaitView(Seat sender, Revision revision) {
+    if (sender == seat) {
+      await(
+          view.await(revision), reached -> {}, failure -> pause(() -> awaitView(sender, revision)));
+    }
   }
 
   private <T> void await(
@@ -233,6 +240,7 @@ final class Participant implements Participation, SessionLease.Dependent {
   private void pause(Runnable then) {
     CompletableFuture<Boolean> over = new CompletableFuture<>();
     sessions.context().ticker().schedule(backoff.next(), () -> over.complete(true));
+    paused = over;
     await(over, done -> then.run(), failure -> {});
   }
 
@@ -285,6 +293,12 @@ final class Participant implements Participation, SessionLease.Dependent {
 
   @Override
   public void onLeaseEnd(LossReason reason) {
+    turn.signal();
+  }
+
+  /** The view notifies on a listener thread, and the application may have blocked all of them. */
+  @Override
+  public void onLeaseRenewed() {
     turn.signal();
   }
 

@@ -13,6 +13,7 @@ import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
 import io.replistore.core.time.Backoff;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,10 @@ final class Seat {
   private final Map<Integer, Backoff> backoffs = new HashMap<>();
 
   private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
+
+  /** Every partition that it has tried to claim. A view that has failed may miss the last ones. */
+  private final BitSet attempted = new BitSet();
+
   private boolean hasJoined;
   private boolean isLeaving;
   private boolean isJoinInDoubt;
@@ -76,8 +81,11 @@ final class Seat {
     return !hasJoined && !isLeaving;
   }
 
-  void leave() {
+  /** Returns whether this call has started the leave. */
+  boolean leave() {
+    boolean wasLeaving = isLeaving;
     isLeaving = true;
+    return !wasLeaving;
   }
 
   List<HeldPartition> partitions() {
@@ -184,6 +192,7 @@ final class Seat {
   }
 
   private Op claim(int partition) {
+    attempted.set(partition);
     Bytes owner = keys.ownerKey(partition);
     return Op.nested(
         TxnRequest.when(Compare.notExists(owner))
@@ -214,8 +223,19 @@ final class Seat {
     // A join that arrived late would create a member that never claims its share.
     if (session.isAlive() && (mayHaveKeys || isJoinInDoubt)) {
       PendingDeletion.undo(session, Op.delete(key));
-      owned.values().forEach(one -> PendingDeletion.undo(session, one.release()));
+      if (mayHaveKeys) {
+        attempted.stream().forEach(partition -> PendingDeletion.undo(session, unclaim(partition)));
+      }
     }
     owned.clear();
+  }
+
+  /** Also deletes the member key, so that a claim that arrives later fails. */
+  private Op unclaim(int partition) {
+    Bytes owner = keys.ownerKey(partition);
+    return Op.nested(
+        TxnRequest.when(Compare.value(owner).isEqualTo(keys.ownerValue(name, value)))
+            .then(Op.delete(key), Op.delete(owner))
+            .orElse(Op.delete(key)));
   }
 }

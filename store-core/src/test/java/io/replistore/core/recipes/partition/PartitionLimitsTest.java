@@ -3,20 +3,28 @@ package io.replistore.core.recipes.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.PartitionGroup;
+import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.RecipeContract;
+import io.replistore.core.standalone.LocalStore;
+import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.threads.ElasticPool;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PartitionLimitsTest {
@@ -57,6 +65,39 @@ class PartitionLimitsTest {
       store.kv().compact(store.kv().delete(KeyRange.prefix("/fill/")).revision());
       ticker.advance(Duration.ofSeconds(10));
       assertThat(a.held).hasSize(2);
+    }
+  }
+
+  @Test
+  void close_duringABackoff_doesNotWaitForIt() {
+    try (ReplicatedStore store =
+        InMemoryStore.create(
+            o ->
+                o.ticker(ticker)
+                    .autoCompaction(AutoCompaction.off())
+                    .limits(StoreLimits.builder().quotaBytes(1 << 20).build()))) {
+      PartitionGroup group = store.coordination().openSession().partitions("g", 4);
+      fill(store);
+      Participation rejected = group.join("a", a);
+      assertThat(a.rejections).singleElement().isInstanceOf(NoSpaceException.class);
+
+      assertThat(rejected.withdraw()).isDone();
+    }
+  }
+
+  @Test
+  void foreignKeyBehindTheMembers_rejectsTheJoinUntilItIsDeleted() {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      PartitionGroup group = store.coordination().partitions("g", 2);
+      var unused = group.join("a", a);
+      RecipeContract.eventually(() -> a.held.size() == 2);
+      store.kv().put("/coordination/partitions/g/typo", "x");
+
+      unused = group.join("b", b);
+      RecipeContract.eventually(() -> b.rejections.size() == 1);
+
+      store.kv().delete("/coordination/partitions/g/typo");
+      RecipeContract.eventually(() -> b.held.size() == 1);
     }
   }
 
@@ -114,6 +155,58 @@ class PartitionLimitsTest {
 
       assertThat(a.count("lost")).isEqualTo(3);
       assertThat(a.held.get(0).token()).isGreaterThan(old.token());
+    }
+  }
+
+  @Test
+  @Tag("heavy")
+  void allListenerThreadsBlocked_theHandOverStillTimesOut() {
+    CompletableFuture<Void> unblocked = new CompletableFuture<>();
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      RecordingParticipant blocked =
+          new RecordingParticipant() {
+            @Override
+            public void onAssigned(HeldPartition partition) {
+              unblocked.join();
+            }
+          };
+      PartitionGroup group = store.coordination().partitions("g", 2 * ElasticPool.BLOCKED_MAX);
+      try {
+        var unused = group.join("a", blocked, o -> o.handOverTimeout(Duration.ofMillis(100)));
+        RecipeContract.eventually(() -> group.owners().size() == group.count());
+
+        store
+            .kv()
+            .put(keysOf(group).members().key("other"), keysOf(group).memberValue(Bytes.empty()));
+
+        RecipeContract.eventually(() -> group.owners().size() == group.count() / 2);
+      } finally {
+        unblocked.complete(null);
+      }
+    }
+  }
+
+  private static PartitionKeys keysOf(PartitionGroup group) {
+    return new PartitionKeys(group.name(), group.count());
+  }
+
+  @Test
+  void viewFails_claimsThatItMissedAreReleased() {
+    MemoryBudget small = new MemoryBudget(60_000, 1_000, 0, 0);
+    try (ReplicatedStore store =
+        LocalStore.open(
+            new InMemoryStorage(),
+            StoreLimits.builder().build(),
+            Optional.of(ticker),
+            AutoCompaction.off(),
+            small)) {
+      PartitionGroup group = store.coordination().partitions("g", PartitionGroup.COUNT_MAX);
+
+      var unused = group.join("a", a);
+
+      assertThat(a.rejections).singleElement().isInstanceOf(LimitExceededException.class);
+      assertThat(a.count("lost")).isPositive().isEqualTo(a.count("assigned"));
+      assertThat(store.kv().range(keysOf(group).all()).count()).isZero();
     }
   }
 
