@@ -10,7 +10,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** One process of the outbox example: a voter that drains its share of the outbox. */
+/** One process of {@link OutboxExample}: a voter that drains its share of the outbox. */
 public final class OutboxInstance {
   static final String[] PEERS = {"a=127.0.0.1:7440", "b=127.0.0.1:7441", "c=127.0.0.1:7442"};
 

@@ -1,6 +1,7 @@
 package io.replistore.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
@@ -204,6 +205,26 @@ class ExamplesTest {
           .containsExactly(
               "four instances: [orders-0, orders-1, orders-2] vote",
               "one is gone: [orders-0, orders-2, orders-3] vote");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void outboxExample_main_commitsEachItemOnce(@TempDir Path directory) {
+    try (DatagramSocket ports = NamedPorts.take(7440)) {
+      assertThat(
+              CapturedOutput.ofMain(
+                  args ->
+                      assertThatNoException()
+                          .isThrownBy(
+                              () -> OutboxExample.main(new String[] {directory.toString()}))))
+          .containsExactly(
+              "started: {a=4, b=4, c=4}",
+              "restarted a: {a=4, b=4, c=4}",
+              "restarted b: {a=4, b=4, c=4}",
+              "restarted c: {a=4, b=4, c=4}",
+              "killed c: {a=6, b=6}",
+              "400 items, lost: 0, committed twice: 0");
     }
   }
 
