@@ -1,13 +1,17 @@
 package io.replistore.bench.write;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.MemberEnvironment;
+import io.replistore.raft.internal.RaftMember;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,10 +22,10 @@ final class ThreeMembers implements AutoCloseable {
   private static final int COUNT = 3;
 
   private final Path directory = Files.createTempDirectory("replistore-bench-");
+  private final String[] peers = new String[COUNT];
   private final List<ReplicatedStore> stores = new ArrayList<>();
 
   ThreeMembers() throws IOException {
-    String[] peers = new String[COUNT];
     List<Integer> ports = freePorts();
     for (int i = 0; i < COUNT; i++) {
       peers[i] = name(i) + "=127.0.0.1:" + ports.get(i);
@@ -37,7 +41,7 @@ final class ThreeMembers implements AutoCloseable {
                   .build()));
     }
     // Waits for a leader.
-    stores.get(0).kv().put("ready", "yes");
+    stores.get(0).kv().put("ready", "yes", o -> o.timeout(Duration.ofMinutes(1)));
   }
 
   private static String name(int member) {
@@ -53,6 +57,27 @@ final class ThreeMembers implements AutoCloseable {
       socket.close();
     }
     return sockets.stream().map(ServerSocket::getLocalPort).toList();
+  }
+
+  /** Adds a fourth member without a vote, which the caller must kill. */
+  RaftMember addLearner(String name) throws IOException {
+    String address = "127.0.0.1:" + freePorts().get(0);
+    leader().cluster().membership().addLearner(new MemberId(name), address);
+    RaftStoreConfig config =
+        RaftStoreConfig.builder()
+            .clusterName("bench")
+            .self(name, address)
+            .join(peers)
+            .dataDirectory(directory.resolve(name))
+            .build();
+    RaftMember learner = RaftMember.open(config, MemberEnvironment.real(config));
+    learner.store().cluster().awaitReady(Duration.ofMinutes(1));
+    return learner;
+  }
+
+  /** The members in turn, for any {@code number}. */
+  ReplicatedStore store(int number) {
+    return stores.get(number % COUNT);
   }
 
   ReplicatedStore leader() {
