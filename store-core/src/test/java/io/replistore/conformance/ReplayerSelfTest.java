@@ -44,25 +44,25 @@ class ReplayerSelfTest {
   }
 
   @ParameterizedTest
-  @MethodSource("untrueErrors")
+  @MethodSource("wrongErrors")
   void replay_wrongErrorOfPut_differs(RuntimeException error) {
     assertDiffers("lease-1", "put", error);
   }
 
   @ParameterizedTest
-  @MethodSource("untrueErrors")
+  @MethodSource("wrongErrors")
   void replay_wrongErrorOfRange_differs(RuntimeException error) {
     assertDiffers("compact-1", "range", error);
   }
 
   @ParameterizedTest
-  @MethodSource("untrueErrors")
+  @MethodSource("wrongErrors")
   void replay_wrongErrorOfTxn_differs(RuntimeException error) {
     assertDiffers("txn-1", "txn", error);
   }
 
   @ParameterizedTest
-  @MethodSource("untrueErrors")
+  @MethodSource("wrongErrors")
   void replay_wrongErrorOfRevoke_differs(RuntimeException error) {
     assertDiffers("lease-1", "revoke", error);
   }
