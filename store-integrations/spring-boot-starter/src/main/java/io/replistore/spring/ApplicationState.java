@@ -7,6 +7,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.Sort;
 import io.replistore.core.recipes.config.RejectionText;
+import io.replistore.spring.internal.GroupStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +15,23 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Elections, locks and rejected configurations for the endpoint. Reads this member's data, so it
- * works without a quorum, and may then be stale.
+ * Elections, partitions, locks and rejected configurations for the endpoint. Reads this member's
+ * data, so it works without a quorum, and may then be stale.
  *
  * @param elections the names of the application's elections
  */
-record ApplicationState(ReplicatedStore store, Supplier<List<String>> elections) {
+record ApplicationState(
+    ReplicatedStore store,
+    Supplier<List<String>> elections,
+    Supplier<Map<String, GroupStatus>> groups) {
   /** Bounds the response. The oldest keys are read, so a holder is never missed for its waiters. */
   private static final int KEYS_MAX = 1_000;
 
   Map<String, Object> describe() {
     Map<String, Object> state = new LinkedHashMap<>();
+    Map<String, Object> partitions = new TreeMap<>();
+    groups.get().forEach((name, group) -> partitions.put(name, group.describe()));
+    state.put("partitions", partitions);
     try {
       Map<String, Object> leaders = holders("/coordination/election/", "leader", state);
       elections.get().forEach(name -> leaders.putIfAbsent(name, Map.of("leader", "")));

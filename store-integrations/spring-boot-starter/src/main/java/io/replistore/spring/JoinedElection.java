@@ -9,15 +9,16 @@ import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import java.lang.reflect.Method;
+import io.replistore.spring.internal.DecisionWait;
+import io.replistore.spring.internal.FencedRun;
+import io.replistore.spring.internal.Job;
+import io.replistore.spring.internal.Schedule;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,28 +32,10 @@ import org.springframework.context.ApplicationEventPublisher;
 final class JoinedElection implements CandidateListener {
   private static final Logger log = LoggerFactory.getLogger(JoinedElection.class);
 
-  /** The body of an {@link OnLeader} method. */
-  interface Job {
-    void run() throws Throwable;
-  }
-
-  /** A scheduled method of one bean, whatever that bean's {@code equals} is. */
-  record Schedule(@Nullable Object bean, Method method) {
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Schedule that && bean == that.bean && method.equals(that.method);
-    }
-
-    @Override
-    public int hashCode() {
-      return method.hashCode();
-    }
-  }
-
   private final Election election;
   private final String self;
   private final ApplicationEventPublisher events;
-  private final Duration waitMax;
+  private final DecisionWait decision;
 
   private final CompletableFuture<Candidacy> candidacy = new CompletableFuture<>();
 
@@ -66,18 +49,11 @@ final class JoinedElection implements CandidateListener {
   private volatile @Nullable Thread publisher;
 
   // Guarded by this.
-  private final Set<LeaderRun> runs = new HashSet<>();
-  private CountDownLatch changed = new CountDownLatch(1);
+  private final Set<FencedRun> runs = new HashSet<>();
+
   private boolean leaving;
   private boolean isPermanentlyRejected;
   private boolean hasOtherLeader;
-  private boolean hasWarned;
-
-  /** The schedules with a run that has had to wait for the election, until that run returns. */
-  private final Set<Schedule> delayed = new HashSet<>();
-
-  /** Shared by all runs until the election is decided, so an outage blocks a scheduler once. */
-  private @Nullable Long waitDeadline;
 
   /**
    * @param self the value of the candidate
@@ -88,7 +64,14 @@ final class JoinedElection implements CandidateListener {
     this.election = election;
     this.self = self;
     this.events = events;
-    this.waitMax = waitMax;
+    this.decision =
+        new DecisionWait(
+            waitMax,
+            () ->
+                log.warn(
+                    "skipping @OnLeader runs until a leader is elected election={} waited={}",
+                    election.name(),
+                    waitMax));
   }
 
   /** Joins the election. Does not block. */
@@ -106,108 +89,51 @@ final class JoinedElection implements CandidateListener {
 
   /** A run only sees the leadership that it began with: a later one must not unfence it. */
   Optional<Leadership> leadership() {
-    return LeaderRun.current(this)
-        .map(LeaderRun::leadership)
+    return FencedRun.current(this)
+        .map(run -> (Leadership) run.held())
         .or(() -> Optional.ofNullable(won))
         .filter(Leadership::isHeld);
   }
 
-  /**
-   * Runs {@code job} on this thread if this instance leads.
-   *
-   * @param schedule set if a scheduler calls. With virtual threads it starts each run on a new
-   *     thread, so runs are skipped while one is delayed; otherwise all would start at once.
-   */
+  /** Runs {@code job} on this thread if this instance leads. */
   void runIfLeader(@Nullable Schedule schedule, Job job) throws Throwable {
-    if (LeaderRun.current(this).isPresent()) {
+    if (FencedRun.current(this).isPresent()) {
       // A nested call is part of a run that has already begun, so shutdown does not skip it.
       if (leadership().isPresent()) {
         job.run();
       }
       return;
     }
-    LeaderRun run;
-    boolean isDelayed;
-    synchronized (this) {
-      if (delayed.contains(schedule)) {
-        return;
-      }
-      run = tryBegin();
-      isDelayed = run == null && schedule != null && isUndecided() && delayed.add(schedule);
-      if (run == null && !isUndecided()) {
-        return;
-      }
-    }
-    try {
-      run = run == null ? awaitBegin() : run;
-      if (run != null) {
-        job.run();
-      }
-    } finally {
-      if (isDelayed) {
-        synchronized (this) {
-          delayed.remove(schedule);
-        }
-      }
-      if (run != null) {
-        end(run);
-      }
-    }
+    decision.runWhenDecided(
+        schedule,
+        this::isUndecided,
+        () -> {
+          FencedRun run = tryBegin();
+          if (run != null) {
+            try {
+              job.run();
+            } finally {
+              end(run);
+            }
+          }
+        });
   }
 
-  private synchronized @Nullable LeaderRun tryBegin() {
+  private synchronized @Nullable FencedRun tryBegin() {
     Leadership held = leaving ? null : leadership().orElse(null);
     if (held == null) {
       return null;
     }
-    LeaderRun run = LeaderRun.begin(this, held);
+    FencedRun run = FencedRun.begin(this, held);
     runs.add(run);
     return run;
   }
 
   private synchronized boolean isUndecided() {
-    return !leaving && !hasOtherLeader && !isPermanentlyRejected;
+    return !leaving && !hasOtherLeader && !isPermanentlyRejected && leadership().isEmpty();
   }
 
-  /** Waits while the election is undecided. Returns null if the run is to be skipped. */
-  private @Nullable LeaderRun awaitBegin() {
-    while (true) {
-      CountDownLatch change;
-      long remaining;
-      synchronized (this) {
-        LeaderRun run = tryBegin();
-        if (run != null || !isUndecided() || hasWarned) {
-          return run;
-        }
-        if (waitDeadline == null) {
-          waitDeadline = System.nanoTime() + waitMax.toNanos();
-        }
-        change = changed;
-        remaining = waitDeadline - System.nanoTime();
-        hasWarned = remaining <= 0;
-      }
-      if (remaining <= 0) {
-        log.warn(
-            "skipping @OnLeader runs until a leader is elected election={} waited={}",
-            election.name(),
-            waitMax);
-        return null;
-      }
-      try {
-        change.await(remaining, TimeUnit.NANOSECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return null;
-      }
-    }
-  }
-
-  private synchronized void wakeWaiters() {
-    changed.countDown();
-    changed = new CountDownLatch(1);
-  }
-
-  private void end(LeaderRun run) {
+  private void end(FencedRun run) {
     run.end();
     synchronized (this) {
       runs.remove(run);
@@ -223,10 +149,10 @@ final class JoinedElection implements CandidateListener {
   CompletableFuture<Void> leave() {
     synchronized (this) {
       leaving = true;
-      wakeWaiters();
+      decision.wake();
     }
     withdrawIfDrained();
-    boolean isInside = publisher == Thread.currentThread() || LeaderRun.current(this).isPresent();
+    boolean isInside = publisher == Thread.currentThread() || FencedRun.current(this).isPresent();
     return isInside ? CompletableFuture.completedFuture(null) : left;
   }
 
@@ -241,21 +167,21 @@ final class JoinedElection implements CandidateListener {
 
   /** Interrupts all runs except the caller's own, because the shutdown cannot wait longer. */
   void interruptRuns() {
-    LeaderRun own = LeaderRun.current(this).orElse(null);
+    FencedRun own = FencedRun.current(this).orElse(null);
     running().stream().filter(run -> run != own).forEach(run -> interrupt(run, "shutdown"));
   }
 
-  private synchronized List<LeaderRun> running() {
+  private synchronized List<FencedRun> running() {
     return List.copyOf(runs);
   }
 
   private void interruptDeposedRuns(LossReason reason) {
     running().stream()
-        .filter(run -> !run.leadership().isHeld())
+        .filter(run -> !run.held().isHeld())
         .forEach(run -> interrupt(run, "leadership lost: " + reason));
   }
 
-  private void interrupt(LeaderRun run, String reason) {
+  private void interrupt(FencedRun run, String reason) {
     if (run.interrupt()) {
       log.warn("interrupted an @OnLeader run election={} reason=\"{}\"", election.name(), reason);
     }
@@ -268,20 +194,14 @@ final class JoinedElection implements CandidateListener {
   private synchronized void onLeader(Optional<Leader> leader) {
     hasOtherLeader = leader.filter(other -> !other.value().utf8().equals(self)).isPresent();
     if (hasOtherLeader) {
-      onDecided();
+      decision.onDecided();
     }
-  }
-
-  private synchronized void onDecided() {
-    waitDeadline = null;
-    hasWarned = false;
-    wakeWaiters();
   }
 
   @Override
   public void onElected(Leadership leadership) {
     won = leadership;
-    onDecided();
+    decision.onDecided();
     // Unlike onRevoked, this is not delayed by a slow listener of the event.
     leadership.onLost(this::interruptDeposedRuns);
     publish(new LeadershipGranted(election.name(), leadership));
@@ -297,7 +217,7 @@ final class JoinedElection implements CandidateListener {
   public void onJoinRejected(StoreException cause) {
     synchronized (this) {
       isPermanentlyRejected = !(cause instanceof UnavailableException);
-      wakeWaiters();
+      decision.wake();
     }
     publish(new ElectionJoinRejected(election.name(), cause));
   }

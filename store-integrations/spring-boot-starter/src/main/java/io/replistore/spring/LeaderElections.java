@@ -1,11 +1,15 @@
 package io.replistore.spring;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.kv.Compare;
+import io.replistore.spring.internal.Job;
+import io.replistore.spring.internal.JobShutdown;
+import io.replistore.spring.internal.Schedule;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,9 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -38,18 +39,6 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class LeaderElections implements SmartLifecycle, DisposableBean {
   private static final Logger log = LoggerFactory.getLogger(LeaderElections.class);
-
-  /**
-   * Below the web server's, which Spring Boot keeps within the last 2,048: a lower phase stops
-   * later.
-   */
-  static final int PHASE = DEFAULT_PHASE - 4096;
-
-  /** Spring's default timeout for a shutdown phase. */
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
-
-  /** How long an interrupted job gets to return before the store closes. */
-  private static final Duration DESTROY_TIMEOUT = Duration.ofSeconds(10);
 
   /** How long calls wait for an undecided election, unless the session TTL needs more. */
   private static final Duration UNDECIDED_WAIT = Duration.ofSeconds(30);
@@ -95,12 +84,24 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
       ApplicationEventPublisher events,
       Collection<String> names,
       Duration sessionTtl) {
-    Duration twice = sessionTtl.multipliedBy(2);
-    this.undecidedWait = twice.compareTo(UNDECIDED_WAIT) > 0 ? twice : UNDECIDED_WAIT;
+    this.undecidedWait = undecidedWait(sessionTtl);
     this.store = store;
     this.self = new CandidateName(store);
     this.events = events;
     this.names.addAll(names);
+  }
+
+  static Duration undecidedWait(Duration sessionTtl) {
+    Duration twice = sessionTtl.multipliedBy(2);
+    return twice.compareTo(UNDECIDED_WAIT) > 0 ? twice : UNDECIDED_WAIT;
+  }
+
+  Coordination coordination() {
+    return store.coordination();
+  }
+
+  String candidateName() {
+    return self.value();
   }
 
   /** Joins {@code election}, unless already joined. Does not block. */
@@ -168,9 +169,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   /** Runs {@code job} on this thread if this instance leads; see {@link OnLeader}. */
-  void runIfLeader(
-      String election, JoinedElection.@Nullable Schedule schedule, JoinedElection.Job job)
-      throws Throwable {
+  void runIfLeader(String election, @Nullable Schedule schedule, Job job) throws Throwable {
     names.add(election);
     JoinedElection candidate = running ? joined.get(election) : null;
     run(election, candidate == null ? enter(election, false) : candidate, schedule, job);
@@ -180,7 +179,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
    * The same for a method whose schedule is disabled here. This instance is a candidate only during
    * the call, so that it does not keep the leadership from instances that run the schedule.
    */
-  void joinForOneRun(String election, JoinedElection.Job job) throws Throwable {
+  void joinForOneRun(String election, Job job) throws Throwable {
     JoinedElection candidate = enter(election, true);
     try {
       run(election, candidate, null, job);
@@ -192,10 +191,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   private void run(
-      String election,
-      @Nullable JoinedElection entered,
-      JoinedElection.@Nullable Schedule schedule,
-      JoinedElection.Job job)
+      String election, @Nullable JoinedElection entered, @Nullable Schedule schedule, Job job)
       throws Throwable {
     // After a stop, the last candidacy still admits the nested calls of its runs.
     JoinedElection candidate = entered == null ? joined.get(election) : entered;
@@ -254,7 +250,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
    */
   @Override
   public void stop() {
-    await(leave(takeActive()), STOP_TIMEOUT);
+    await(leave(takeActive()), JobShutdown.STOP_TIMEOUT);
   }
 
   /** The same at shutdown, where Spring applies {@code timeout-per-shutdown-phase}. */
@@ -271,7 +267,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   public void destroy() {
     CompletableFuture<?> unused = leave(takeActive());
     interruptRuns();
-    await(leave(joined.values()), DESTROY_TIMEOUT);
+    await(leave(joined.values()), JobShutdown.DESTROY_TIMEOUT);
     self.release();
   }
 
@@ -300,17 +296,15 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   private void await(CompletableFuture<Void> left, Duration timeout) {
-    try {
-      left.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      log.warn(
-          "an @OnLeader method or a leadership listener has not returned, and may overlap with the"
-              + " next leader once the store closes elections={} waited={}",
-          names(),
-          timeout);
-    }
+    JobShutdown.await(
+        left,
+        timeout,
+        () ->
+            log.warn(
+                "an @OnLeader method or a leadership listener has not returned, and may overlap with the"
+                    + " next leader once the store closes elections={} waited={}",
+                names(),
+                timeout));
   }
 
   @Override
@@ -320,6 +314,6 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
 
   @Override
   public int getPhase() {
-    return PHASE;
+    return JobShutdown.PHASE;
   }
 }

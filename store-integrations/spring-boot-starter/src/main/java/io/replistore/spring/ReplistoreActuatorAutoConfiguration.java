@@ -6,6 +6,8 @@ import io.micrometer.observation.ObservationRegistry;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.micrometer.ReplistoreMetrics;
 import io.replistore.micrometer.ReplistoreObservations;
+import io.replistore.spring.internal.PartitionGroups;
+import io.replistore.spring.internal.PartitionMeters;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -35,6 +37,11 @@ public class ReplistoreActuatorAutoConfiguration {
     @ConditionalOnMissingBean
     ReplistoreMetrics replistoreMetrics(ReplicatedStore store, StoreFactory factory) {
       return new ReplistoreMetrics(store, Tags.of("cluster", factory.cluster()));
+    }
+
+    @Bean
+    PartitionMeters replistorePartitionMeters(PartitionGroups groups, StoreFactory factory) {
+      return new PartitionMeters(groups, Tags.of("cluster", factory.cluster()));
     }
   }
 
@@ -66,10 +73,12 @@ public class ReplistoreActuatorAutoConfiguration {
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
     ReplistoreEndpoint replistoreEndpoint(
-        ReplicatedStore store, ObjectProvider<LeaderElections> elections) {
+        ReplicatedStore store, ObjectProvider<LeaderElections> elections, PartitionGroups groups) {
       ApplicationState state =
           new ApplicationState(
-              store, () -> elections.stream().flatMap(all -> all.names().stream()).toList());
+              store,
+              () -> elections.stream().flatMap(all -> all.names().stream()).toList(),
+              groups::statuses);
       return new ReplistoreEndpoint(store.cluster(), state::describe);
     }
 
@@ -112,8 +121,8 @@ public class ReplistoreActuatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "replistoreHealthIndicator")
     org.springframework.boot.health.contributor.HealthIndicator replistoreHealthIndicator(
-        ReplicatedStore store) {
-      return () -> health(StoreHealth.overall(store));
+        ReplicatedStore store, PartitionGroups groups) {
+      return () -> health(StoreHealth.overall(store).with(groups.statuses()));
     }
 
     private static org.springframework.boot.health.contributor.Health health(StoreHealth health) {
@@ -145,8 +154,8 @@ public class ReplistoreActuatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "replistoreHealthIndicator")
     org.springframework.boot.actuate.health.HealthIndicator replistoreHealthIndicator(
-        ReplicatedStore store) {
-      return () -> health(StoreHealth.overall(store));
+        ReplicatedStore store, PartitionGroups groups) {
+      return () -> health(StoreHealth.overall(store).with(groups.statuses()));
     }
 
     private static org.springframework.boot.actuate.health.Health health(StoreHealth health) {

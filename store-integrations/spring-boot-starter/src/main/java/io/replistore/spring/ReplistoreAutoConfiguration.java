@@ -4,6 +4,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.registry.ServiceRegistry;
+import io.replistore.spring.internal.PartitionGroups;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -26,8 +28,9 @@ import org.springframework.util.ClassUtils;
  * Declares the store and the beans built on it. Each backs off if the application declares its own.
  *
  * <p><b>Shutdown order.</b> The instance deregisters, so that it receives no new requests. The web
- * server finishes its in-flight requests. The instance resigns its leaderships. Finally the store
- * closes, after all beans that depend on it, which releases the locks that are still held.
+ * server finishes its in-flight requests. The instance resigns its leaderships and hands over its
+ * partitions. Finally the store closes, after all beans that depend on it, which releases the locks
+ * that are still held.
  */
 @AutoConfiguration
 public class ReplistoreAutoConfiguration {
@@ -37,15 +40,17 @@ public class ReplistoreAutoConfiguration {
   /** Needed even without a store, or {@link OnLeader} methods would run on every instance. */
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static OnLeaderPostProcessor replistoreOnLeaderPostProcessor(
-      ObjectProvider<LeaderElections> elections, ConfigurableListableBeanFactory beans) {
-    return new OnLeaderPostProcessor(elections, beans);
+  static JobPostProcessor replistoreOnLeaderPostProcessor(
+      ObjectProvider<LeaderElections> elections,
+      ObjectProvider<PartitionGroups> groups,
+      ConfigurableListableBeanFactory beans) {
+    return new JobPostProcessor(elections, groups, beans);
   }
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static MergedBeanDefinitionPostProcessor replistoreOnLeaderCycleCompleter(
-      OnLeaderPostProcessor processor) {
+      JobPostProcessor processor) {
     return processor.cycleCompleter();
   }
 
@@ -105,10 +110,21 @@ public class ReplistoreAutoConfiguration {
       return new LeaderElections(store, events, properties.elections(), properties.sessionTtl());
     }
 
+    /** Joins on the same store, and under the same name, as the first bean of elections. */
+    @Bean
+    PartitionGroups replistorePartitionGroups(
+        List<LeaderElections> elections, ReplistoreProperties properties) {
+      LeaderElections first = elections.get(0);
+      return new PartitionGroups(
+          first::coordination,
+          first::candidateName,
+          LeaderElections.undecidedWait(properties.sessionTtl()));
+    }
+
     @Bean
     OverdueRunInterrupter replistoreOverdueRunInterrupter(
-        ObjectProvider<LeaderElections> elections) {
-      return new OverdueRunInterrupter(elections);
+        ObjectProvider<LeaderElections> elections, ObjectProvider<PartitionGroups> groups) {
+      return new OverdueRunInterrupter(elections, groups);
     }
 
     @Bean

@@ -17,9 +17,9 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
- * The members, their health and their leader, and the application's elections, locks and rejected
- * configurations, at {@code /actuator/replistore}. Like other endpoints it is available over HTTP
- * only if the application exposes it.
+ * The members, their health and their leader, and the application's elections, partitions, locks
+ * and rejected configurations, at {@code /actuator/replistore}. Like other endpoints it is
+ * available over HTTP only if the application exposes it.
  */
 @Endpoint(id = "replistore")
 public final class ReplistoreEndpoint {

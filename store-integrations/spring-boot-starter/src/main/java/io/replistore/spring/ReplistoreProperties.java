@@ -11,7 +11,8 @@ import org.springframework.util.unit.DataSize;
 /**
  * The properties of the starter.
  *
- * @param enabled Whether to open a store. Without one, methods with OnLeader do not run.
+ * @param enabled Whether to open a store. Without one, methods with OnLeader or OnPartitions do not
+ *     run.
  * @param mode Where the store keeps its data: "raft" replicates it, "memory" is for tests and
  *     development.
  * @param cluster Name of the cluster, the same for all instances. By default the name of the
@@ -40,8 +41,8 @@ import org.springframework.util.unit.DataSize;
  * @param plaintextAllowed Whether to listen beyond loopback without TLS. Anyone who reaches the
  *     port can then read and write all data.
  * @param requestTimeout Timeout for requests to the store.
- * @param sessionTtl How long the leaderships, locks and registration of a crashed or partitioned
- *     instance last.
+ * @param sessionTtl How long the leaderships, partitions, locks and registration of a crashed or
+ *     partitioned instance last.
  * @param electionTimeout Time without a heartbeat from the leader before an election starts.
  * @param corruptionCheckInterval How often the instances compare hashes of their data. Zero turns
  *     the check off.

@@ -6,6 +6,7 @@ import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
+import io.replistore.spring.internal.GroupStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,19 @@ record StoreHealth(String status, Map<String, Object> details) {
    */
   static StoreHealth overall(ReplicatedStore store) {
     return of(store, health -> health.healthy() ? "UP" : "DEGRADED");
+  }
+
+  /** Adds the application's partition groups. One that rejects this instance needs attention. */
+  StoreHealth with(Map<String, GroupStatus> groups) {
+    if (groups.isEmpty()) {
+      return this;
+    }
+    Map<String, Object> summaries = new LinkedHashMap<>();
+    groups.forEach((name, group) -> summaries.put(name, group.summary()));
+    Map<String, Object> all = new LinkedHashMap<>(details);
+    all.put("partitions", summaries);
+    boolean isRejected = groups.values().stream().anyMatch(group -> group.rejection() != null);
+    return new StoreHealth(isRejected && status.equals("UP") ? "DEGRADED" : status, all);
   }
 
   private static StoreHealth of(ReplicatedStore store, Function<LocalHealth, String> unlessFailed) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -12,6 +11,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.InMemoryStore;
+import io.replistore.micrometer.ReplistoreMetrics;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import java.util.List;
@@ -155,7 +155,7 @@ class LiveBindingTest {
     runner.run(
         context -> {
           SimpleMeterRegistry meters = new SimpleMeterRegistry();
-          context.getBean(MeterBinder.class).bindTo(meters);
+          context.getBean(ReplistoreMetrics.class).bindTo(meters);
           view(context, Settings.class);
           put(context, "max-rate", "0");
 

@@ -21,7 +21,9 @@ import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.jackson.JsonCodecs;
+import io.replistore.micrometer.ReplistoreMetrics;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.spring.internal.PartitionMeters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +66,8 @@ class ReplistoreAutoConfigurationTest {
               .hasSingleBean(ServiceRegistry.class)
               .hasSingleBean(LeaderElections.class)
               .hasSingleBean(LiveConfigurations.class)
-              .hasSingleBean(MeterBinder.class)
+              .hasSingleBean(ReplistoreMetrics.class)
+              .hasSingleBean(PartitionMeters.class)
               .hasBean("replistoreHealthIndicator")
               .hasBean("replistoreLivenessHealthIndicator")
               .hasBean("replistoreReadinessHealthIndicator");

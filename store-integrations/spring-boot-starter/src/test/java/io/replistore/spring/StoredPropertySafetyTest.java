@@ -322,7 +322,7 @@ class StoredPropertySafetyTest {
     store.kv().put("/raw/text", "1\nERROR forged" + "x".repeat(100_000));
     store.coordination().config("/raw/", values -> Integer.parseInt(values.text("text", "")));
 
-    assertThat(new ApplicationState(store, List::of).describe().toString())
+    assertThat(new ApplicationState(store, List::of, Map::of).describe().toString())
         .contains("ERROR forged")
         .doesNotContain("\n")
         .hasSizeLessThan(2_000);

@@ -12,23 +12,24 @@ import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * {@link OnLeader} methods that cannot be restricted to the leader. They fail the start of an
- * instance in a cluster. A single instance is its own leader, so it only logs a warning.
+ * {@link OnLeader} and {@link OnPartitions} methods that Spring calls without a proxy, or never.
+ * They fail the start of an instance in a cluster. A single instance is its own leader, so it only
+ * logs a warning.
  */
-final class OnLeaderMisuse {
-  private static final Logger log = LoggerFactory.getLogger(OnLeaderMisuse.class);
+final class JobMisuse {
+  private static final Logger log = LoggerFactory.getLogger(JobMisuse.class);
 
   private final ConfigurableListableBeanFactory beans;
   private final Set<String> unreported = ConcurrentHashMap.newKeySet();
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-  OnLeaderMisuse(ConfigurableListableBeanFactory beans) {
+  JobMisuse(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
   }
 
   /** Reports it at once if the store can be opened by now, so that the method has not run yet. */
   void add(Method method, String problemAndRemedy) {
-    unreported.add("@OnLeader on " + method + " " + problemAndRemedy);
+    unreported.add(JobMethods.label(method) + " on " + method + " " + problemAndRemedy);
     try {
       if (beans.isConfigurationFrozen()) {
         report();

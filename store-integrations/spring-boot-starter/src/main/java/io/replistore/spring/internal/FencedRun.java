@@ -1,49 +1,49 @@
-package io.replistore.spring;
+package io.replistore.spring.internal;
 
-import io.replistore.api.coordination.Leadership;
+import io.replistore.api.coordination.Fenced;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One call of an {@link OnLeader} method, bound to its thread and to one leadership. */
-final class LeaderRun {
-  private static final ThreadLocal<@Nullable LeaderRun> INNERMOST = new ThreadLocal<>();
+/** One call of an annotated method, bound to its thread and to one leadership or partition. */
+public final class FencedRun {
+  private static final ThreadLocal<@Nullable FencedRun> INNERMOST = new ThreadLocal<>();
 
-  private final JoinedElection election;
-  private final Leadership leadership;
+  private final Object owner;
+  private final Fenced held;
   private final Thread thread = Thread.currentThread();
-  private final @Nullable LeaderRun caller = INNERMOST.get();
+  private final @Nullable FencedRun caller = INNERMOST.get();
 
   // Guarded by this, so that no interrupt reaches the thread after the run has ended.
   private boolean interrupted;
   private boolean ended;
 
-  private LeaderRun(JoinedElection election, Leadership leadership) {
-    this.election = election;
-    this.leadership = leadership;
+  private FencedRun(Object owner, Fenced held) {
+    this.owner = owner;
+    this.held = held;
   }
 
   /** Begins a run on this thread, which must {@link #end} it. */
-  static LeaderRun begin(JoinedElection election, Leadership leadership) {
-    LeaderRun run = new LeaderRun(election, leadership);
+  public static FencedRun begin(Object owner, Fenced held) {
+    FencedRun run = new FencedRun(owner, held);
     INNERMOST.set(run);
     return run;
   }
 
-  /** The run that this thread is executing for {@code election}. */
-  static Optional<LeaderRun> current(JoinedElection election) {
-    LeaderRun run = INNERMOST.get();
-    while (run != null && run.election != election) {
+  /** The run that this thread is executing for {@code owner}, an election or a group. */
+  public static Optional<FencedRun> current(Object owner) {
+    FencedRun run = INNERMOST.get();
+    while (run != null && run.owner != owner) {
       run = run.caller;
     }
     return Optional.ofNullable(run);
   }
 
-  Leadership leadership() {
-    return leadership;
+  public Fenced held() {
+    return held;
   }
 
   /** Interrupts the thread, at most once. Returns whether this call did. */
-  synchronized boolean interrupt() {
+  public synchronized boolean interrupt() {
     if (ended || interrupted) {
       return false;
     }
@@ -53,7 +53,7 @@ final class LeaderRun {
   }
 
   /** Clears an interrupt that was meant for this run only: the thread belongs to the caller. */
-  void end() {
+  public void end() {
     if (caller == null) {
       INNERMOST.remove();
     } else {
@@ -64,7 +64,7 @@ final class LeaderRun {
       ended = true;
       cleared = interrupted && Thread.interrupted();
     }
-    for (LeaderRun outer = caller; cleared && outer != null; outer = outer.caller) {
+    for (FencedRun outer = caller; cleared && outer != null; outer = outer.caller) {
       outer.repeatInterrupt();
     }
   }

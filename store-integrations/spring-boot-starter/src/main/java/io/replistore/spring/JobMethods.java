@@ -1,7 +1,12 @@
 package io.replistore.spring;
 
+import io.replistore.api.coordination.HeldPartition;
+import io.replistore.api.coordination.PartitionGroup;
+import io.replistore.spring.internal.PartitionScheduling;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -19,8 +24,11 @@ import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ObjectUtils;
 
-/** Finds the {@link OnLeader} methods of a bean, and determines how Spring calls them. */
-final class OnLeaderMethods {
+/**
+ * Finds the {@link OnLeader} and {@link OnPartitions} methods of a bean, and determines how Spring
+ * calls them.
+ */
+final class JobMethods {
   private static final Set<String> LIFECYCLE_ANNOTATIONS =
       Set.of(
           "jakarta.annotation.PostConstruct",
@@ -29,21 +37,21 @@ final class OnLeaderMethods {
           "javax.annotation.PreDestroy");
 
   /** Each bean is examined several times, and a prototype for each of its instances. */
-  private static final Map<Class<?>, Map<Method, OnLeader>> BY_TYPE =
+  private static final Map<Class<?>, Map<Method, Annotation>> BY_TYPE =
       new ConcurrentReferenceHashMap<>();
 
-  private OnLeaderMethods() {}
+  private JobMethods() {}
 
-  static Map<Method, OnLeader> of(Object bean) {
-    return BY_TYPE.computeIfAbsent(AopUtils.getTargetClass(bean), OnLeaderMethods::find);
+  static Map<Method, Annotation> of(Object bean) {
+    return BY_TYPE.computeIfAbsent(AopUtils.getTargetClass(bean), JobMethods::find);
   }
 
-  private static Map<Method, OnLeader> find(Class<?> type) {
-    if (!AnnotationUtils.isCandidateClass(type, OnLeader.class)) {
+  private static Map<Method, Annotation> find(Class<?> type) {
+    if (!AnnotationUtils.isCandidateClass(type, List.of(OnLeader.class, OnPartitions.class))) {
       return Map.of(); // skips scanning JDK and Spring classes
     }
     return MethodIntrospector.selectMethods(
-        type, (MethodIntrospector.MetadataLookup<OnLeader>) OnLeaderMethods::annotationOf);
+        type, (MethodIntrospector.MetadataLookup<Annotation>) JobMethods::annotationOf);
   }
 
   /**
@@ -58,21 +66,48 @@ final class OnLeaderMethods {
     }
   }
 
-  static @Nullable OnLeader annotationOf(Method method) {
-    return AnnotatedElementUtils.findMergedAnnotation(method, OnLeader.class);
+  static @Nullable Annotation annotationOf(Method method) {
+    OnPartitions partitions =
+        AnnotatedElementUtils.findMergedAnnotation(method, OnPartitions.class);
+    return partitions != null
+        ? partitions
+        : AnnotatedElementUtils.findMergedAnnotation(method, OnLeader.class);
   }
 
-  /** Rejects a method that a proxy cannot skip. */
+  /** The method's annotation, for messages. */
+  static String label(Method method) {
+    return annotationOf(method) instanceof OnPartitions ? "@OnPartitions" : "@OnLeader";
+  }
+
+  /** Rejects a method that a proxy cannot skip, or cannot call for each partition. */
   static void check(Method method, Class<?> type) {
-    if (method.getReturnType() != void.class) {
-      throw new IllegalStateException(
-          "@OnLeader needs a method that returns void, because it may not run: " + method);
+    require(
+        method.getReturnType() == void.class,
+        method,
+        "a method that returns void, because it may not run");
+    require(
+        isOverridable(method, type),
+        method,
+        "a method that a proxy can override, so none that is private, static or final");
+    if (annotationOf(method) instanceof OnPartitions partitions) {
+      require(
+          !AnnotatedElementUtils.hasAnnotation(method, OnLeader.class),
+          method,
+          "a method without @OnLeader, because it runs on every instance that owns partitions");
+      require(
+          List.of(method.getParameterTypes()).equals(List.of(HeldPartition.class)),
+          method,
+          "a method whose only parameter is a HeldPartition");
+      require(
+          partitions.count() >= 1 && partitions.count() <= PartitionGroup.COUNT_MAX,
+          method,
+          "a count from 1 to " + PartitionGroup.COUNT_MAX + ", not " + partitions.count());
     }
-    if (!isOverridable(method, type)) {
-      throw new IllegalStateException(
-          "@OnLeader needs a method that a proxy can override, so none that is private, static or"
-              + " final: "
-              + method);
+  }
+
+  private static void require(boolean isMet, Method method, String need) {
+    if (!isMet) {
+      throw new IllegalStateException(label(method) + " needs " + need + ": " + method);
     }
   }
 
@@ -133,6 +168,7 @@ final class OnLeaderMethods {
                         .anyMatch(
                             name ->
                                 name.endsWith(".ScheduledMethodRunnable")
+                                    || name.equals(PartitionScheduling.class.getName())
                                     || name.endsWith(".AsyncExecutionInterceptor")));
   }
 }

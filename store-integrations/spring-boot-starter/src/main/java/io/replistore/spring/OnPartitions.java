@@ -1,0 +1,59 @@
+package io.replistore.spring;
+
+import io.replistore.api.coordination.HeldPartition;
+import io.replistore.api.coordination.PartitionGroup;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Spreads a scheduled method over the instances. Each instance joins a {@link PartitionGroup} at
+ * startup, and each run calls the method once for every partition that the instance owns, one after
+ * the other. The method must return {@code void}, take one {@link HeldPartition}, and must not be
+ * private, static or final.
+ *
+ * <pre>{@code
+ * @Scheduled(fixedDelay = 1_000)
+ * @OnPartitions(name = "outbox", count = 64)
+ * void drain(HeldPartition partition) {
+ *   store.txn().when(partition.guard()).then(Op.put("/sent/" + partition.number(), id)).commit();
+ * }
+ * }</pre>
+ *
+ * <ul>
+ *   <li>If a call throws, the run continues with the next partition, and throws the first exception
+ *       at its end.
+ *   <li>When a partition moves, and at shutdown, no new call starts for it, and it is handed over
+ *       when the running ones have returned. A call that outlasts Spring's shutdown timeout is
+ *       interrupted.
+ *   <li>If a partition is lost, its running calls are interrupted. A paused instance may briefly
+ *       continue, so fence writes with {@link HeldPartition#guard}.
+ *   <li>While the owners are undecided, as at startup, a run waits up to 30 s for them.
+ *   <li>An instance on which the method's schedule is disabled does not join for that method.
+ *   <li>A direct call with {@code null} is a run for all owned partitions. One with a partition, as
+ *       from another such method, runs only if this instance owns it.
+ * </ul>
+ *
+ * <p>With {@code replistore.enabled=false} the method never runs. It cannot also have {@link
+ * OnLeader}.
+ *
+ * @since 0.4.0
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+public @interface OnPartitions {
+  /**
+   * The name of the group, which may contain <code>${...}</code> placeholders. Methods with the
+   * same name share their partitions.
+   */
+  String name();
+
+  /**
+   * The number of partitions, from 1 to {@value PartitionGroup#COUNT_MAX}. It must be the same for
+   * all methods and instances that use the name.
+   */
+  int count();
+}
