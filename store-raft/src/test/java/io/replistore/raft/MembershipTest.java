@@ -301,7 +301,11 @@ class MembershipTest {
       assertThat(names(cluster.membership("a").list())).containsExactly("a", "c");
       cluster.get("c").kv().put("k", "v");
       // The configuration of b still lists it as an initial member.
-      awaitStopped(cluster.start("b"), "b");
+      try {
+        awaitStopped(cluster.start("b"), "b");
+      } catch (MemberRemovedException e) { // b learned of its removal before open returned
+        assertThat(e.member()).isEqualTo(id("b"));
+      }
     }
   }
 

@@ -18,7 +18,6 @@ import io.replistore.core.memory.MemoryBudget.Row;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -54,6 +53,9 @@ final class FullBudgetsProcess {
   private static final Bytes SMALL = incompressible(1_000);
   private static final Bytes LARGE = incompressible(400_000);
 
+  /** The gateway admits 8 requests of the maximum size, which by default is more than the row. */
+  private static final GatewayLimits LIMITS = GatewayLimits.DEFAULT.withRequestBytesMax(64 << 10);
+
   /** Together more than a cache holds. */
   private static final int SMALL_KEYS = (int) (BUDGET.cacheBytes() / SMALL.length());
 
@@ -87,7 +89,7 @@ final class FullBudgetsProcess {
     try (ReplicatedStore a = open("a", args[1], args);
         ReplicatedStore b = open("b", args[2], args);
         EtcdGateway gateway =
-            EtcdGateway.open(a, GatewayConfig.builder().listen(args[3]).build())) {
+            EtcdGateway.open(a, GatewayConfig.builder().listen(args[3]).limits(LIMITS).build())) {
       new FullBudgetsProcess(List.of(a, b), gateway.addresses().get(0)).run();
     }
   }
@@ -267,23 +269,21 @@ final class FullBudgetsProcess {
       attempt(() -> post("/v3/watch", watch, watch.length()));
     }
     String body = "{\"key\":\"AA==\"}" + " ".repeat(60_000);
-    for (long held = 0; held < BUDGET.bytes(Row.GATEWAY) / 8; held += body.length()) {
-      attempt(() -> post("/v3/kv/range", body, body.length() + 1)); // the part for requests
-    }
-    List<Socket> probes = new ArrayList<>(); // only a complete request gets its rejection
     repeat(
         () -> {
-          if (!full.contains(Row.GATEWAY)) {
-            // Enough to fill the row before the first of them times out, also on a busy machine.
-            for (int i = 0; i < 8; i++) {
-              post("/v3/kv/range", body, body.length() + 1);
-            }
-            probes.add(post("/v3/kv/range", body, body.length()));
+          if (full.contains(Row.GATEWAY)) {
+            return;
           }
-          for (Socket probe : probes) {
-            InputStream in = probe.getInputStream();
-            String response = new String(in.readNBytes(in.available()), US_ASCII);
-            note(Row.GATEWAY, response.contains("pendingBytesMax"));
+          for (long held = 0; held < BUDGET.bytes(Row.GATEWAY) / 8; held += body.length()) {
+            post("/v3/kv/range", body, body.length() + 1); // the part for requests
+          }
+          // Only a complete request gets its rejection. Left open, probes use up connectionsMax.
+          try (Socket probe = post("/v3/kv/range", body, body.length())) {
+            probe.setSoTimeout(5_000);
+            byte[] response = new byte[4_096];
+            int length = Math.max(0, probe.getInputStream().read(response));
+            note(
+                Row.GATEWAY, new String(response, 0, length, US_ASCII).contains("pendingBytesMax"));
           }
         });
   }
