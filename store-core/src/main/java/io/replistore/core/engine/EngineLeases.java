@@ -111,7 +111,9 @@ final class EngineLeases implements Leases {
     return queryAuthority(
         Operation.LEASE_KEEP_ALIVE,
         admissions.renewals,
-        () -> readYourWrites.renewal(authority.get().keepAlive(id, timeout), RENEWAL_TIMEOUT));
+        () ->
+            readYourWrites.renewal(
+                authority.get().keepAlive(id, timeout), RENEWAL_TIMEOUT, state.store()::revision));
   }
 
   private CompletableFuture<LeaseStatus> status(LeaseId id) {

@@ -13,6 +13,7 @@ import io.replistore.core.engine.state.RevisionGate;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
@@ -59,15 +60,23 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
   /**
    * Returns the renewed lease once this member has reached the response's revision, but after
    * {@code timeout} at the latest, because the caller must learn in time that its lease is still
-   * alive. The result carries this member's revision: a leader renews even while its apply lags.
+   * alive.
+   *
+   * <p>Another member's response gets this member's revision: a leader renews while its apply lags.
+   *
+   * @param readable the newest revision that reads return here; the gate reaches it a moment later
    */
-  public CompletableFuture<Lease> renewal(CompletableFuture<Lease> renewed, Duration timeout) {
+  public CompletableFuture<Lease> renewal(
+      CompletableFuture<Lease> renewed, Duration timeout, LongSupplier readable) {
     return renewed.thenCompose(
-        lease -> gate.await(needed(lease), timeout).handle((done, late) -> atLocalRevision(lease)));
+        lease ->
+            lease.header().member().equals(self)
+                ? renewed
+                : gate.await(revision(lease), timeout)
+                    .handle((done, late) -> atRevision(lease, readable.getAsLong())));
   }
 
-  private Lease atLocalRevision(Lease lease) {
-    long here = gate.current();
+  private static Lease atRevision(Lease lease, long here) {
     Header reported = lease.header();
     return new Lease(
         new Header(reported.member(), Revision.of(here), reported.term()), lease.id(), lease.ttl());

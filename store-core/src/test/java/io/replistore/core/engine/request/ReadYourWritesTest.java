@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a response from another member is returned to the caller. */
 class ReadYourWritesTest {
@@ -63,8 +65,26 @@ class ReadYourWritesTest {
             new Header(MemberId.of("leader"), Revision.of(1), new Term(1)), LeaseId.of(7), TIMEOUT);
 
     Lease returned =
-        readYourWrites.renewal(CompletableFuture.completedFuture(renewed), TIMEOUT).join();
+        readYourWrites
+            .renewal(CompletableFuture.completedFuture(renewed), TIMEOUT, state.store()::revision)
+            .join();
 
+    assertThat(returned.revision()).isEqualTo(Revision.of(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void renewal_readsAreAheadOfTheGate_doesNotGoBack(boolean isLeader) {
+    Header header =
+        isLeader
+            ? new Header(state.self(), Revision.of(2), new Term(1))
+            : new Header(MemberId.of("leader"), Revision.of(1), new Term(1));
+    Lease renewed = new Lease(header, LeaseId.of(7), TIMEOUT);
+
+    Lease returned =
+        readYourWrites.renewal(CompletableFuture.completedFuture(renewed), TIMEOUT, () -> 2).join();
+
+    assertThat(state.gate().current()).isEqualTo(1);
     assertThat(returned.revision()).isEqualTo(Revision.of(2));
   }
 
