@@ -35,7 +35,7 @@ final class HubWatcher implements Watcher {
     UNSYNCED,
     /** It receives each commit directly. */
     SYNCED,
-    /** The history is being replaced. It receives nothing more but its last signal. */
+    /** The history is being reopened or replaced, and it receives nothing meanwhile. */
     HELD
   }
 
@@ -165,7 +165,14 @@ final class HubWatcher implements Watcher {
       long needed = syncState == SyncState.SYNCED ? Math.max(next, head + 1) : next;
       next = Math.min(needed, backlog.firstRevision());
       syncState = SyncState.HELD;
-      backlog.clear();
+      backlog.abandon();
+    }
+  }
+
+  /** Ends the hold of a watcher that starts in the future. Called with the hub's lock held. */
+  void park() {
+    synchronized (lock) {
+      syncState = SyncState.PARKED;
     }
   }
 
@@ -336,12 +343,9 @@ final class HubWatcher implements Watcher {
    */
   void advanceTo(long revision) {
     synchronized (lock) {
-      if (syncState == SyncState.HELD) {
-        next = Math.max(next, revision);
-        return;
-      }
-      next = revision;
-      if (last == null && backlog.takeRequests(revision - 1)) {
+      // A page that was read while the storage was reopened may end before it began.
+      next = Math.max(next, revision);
+      if (syncState != SyncState.HELD && last == null && backlog.takeRequests(revision - 1)) {
         backlog.offerProgress(revision - 1);
       }
     }

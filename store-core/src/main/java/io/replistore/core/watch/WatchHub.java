@@ -130,7 +130,7 @@ public final class WatchHub implements AutoCloseable {
         throw new OverloadedException("watchersMax", watchersMax);
       }
       long current = Math.max(registry.newest(), readable);
-      long start = options.start().map(Revision::value).orElse(current + 1);
+      long start = options.start().map(Revision::value).orElse(registry.startAfter(current));
       watcher = new HubWatcher(this, range, options, listener, lane, start);
       registry.add(watcher, current);
       if (watcher.task().progressIntervalNanos() > 0) {
@@ -230,10 +230,9 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * The history cannot be trusted, so every watcher's owner must list again. The library's handlers
-   * get {@link WatchSignal.Compacted} now, because they retry. The application's watchers are
-   * silent until {@link #releaseHeld}, and so are those registered meanwhile. Any thread; does not
-   * block.
+   * The history is about to be reopened or replaced. The library's handlers get {@link
+   * WatchSignal.Compacted} now, because they retry. The application's watchers are silent until
+   * {@link #releaseHeld}, and so are those registered meanwhile. Any thread; does not block.
    */
   public void invalidate() {
     lock.runAsStore(
@@ -245,19 +244,19 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * Ends the invalidated watchers with {@link WatchSignal.Compacted} if {@code resume} succeeds,
-   * and returns its result.
+   * Releases the held watchers if {@code resume} succeeds, and returns its result.
    *
+   * @param isSameHistory whether they continue; otherwise they get {@link WatchSignal.Compacted}
    * @param resume lets reads succeed again. It runs under the hub's lock, so that a watcher that is
    *     registered after such a read is not held
    */
-  public boolean releaseHeld(BooleanSupplier resume) {
+  public boolean releaseHeld(boolean isSameHistory, BooleanSupplier resume) {
     AtomicBoolean isResumed = new AtomicBoolean();
     lock.runAsStore(
         () -> {
           if (resume.getAsBoolean()) {
             isResumed.set(true);
-            registry.release();
+            registry.release(isSameHistory);
           }
         });
     lanes.dispatch();

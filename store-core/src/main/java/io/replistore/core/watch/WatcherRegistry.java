@@ -35,8 +35,11 @@ final class WatcherRegistry {
   /** The watchers that get a progress signal once the head has moved. */
   private final Set<HubWatcher> toQuery = new LinkedHashSet<>();
 
-  /** Whether the history is being replaced, so that new watchers are held too. */
+  /** Whether the history is being reopened or replaced, so that new watchers are held too. */
   private boolean isHolding;
+
+  /** 0 unless watchers are held. */
+  private long newestBeforeHold;
 
   private int liveCount;
   private int previousCount;
@@ -77,6 +80,11 @@ final class WatcherRegistry {
    */
   long newest() {
     return Math.max(head, offered);
+  }
+
+  /** The start of a watcher that names none. It excludes what a reopened member replays. */
+  long startAfter(long current) {
+    return Math.max(current, newestBeforeHold) + 1;
   }
 
   /** How many watchers there are, including those that are ending. Any thread. */
@@ -257,6 +265,7 @@ final class WatcherRegistry {
   /** Cuts all watchers off from commits and from the history. */
   void holdAll() {
     isHolding = true;
+    newestBeforeHold = Math.max(newestBeforeHold, newest());
     for (HubWatcher watcher : List.copyOf(watchers)) {
       if (!watcher.isEnding()) {
         index.remove(watcher);
@@ -278,10 +287,26 @@ final class WatcherRegistry {
     }
   }
 
-  /** Ends all held watchers, and serves new ones again. */
-  void release() {
+  /** Serves new watchers again. Held ones continue if {@code isSameHistory}, and otherwise end. */
+  void release(boolean isSameHistory) {
     isHolding = false;
-    endHeld(watcher -> true);
+    newestBeforeHold = 0;
+    if (!isSameHistory) {
+      endHeld(watcher -> true);
+      return;
+    }
+    for (HubWatcher watcher : List.copyOf(watchers)) {
+      if (!watcher.isHeld() || watcher.isEnding()) {
+        continue;
+      }
+      if (watcher.next() > newest() + 1) {
+        watcher.park();
+        parked.add(watcher, watcher.next());
+      } else {
+        // Not synced directly, because its turn may still be reading a page.
+        watcher.fallBehind(watcher.next());
+      }
+    }
   }
 
   /** Holds all watchers and moves the head back to {@code revision}. */

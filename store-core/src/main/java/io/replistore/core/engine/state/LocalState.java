@@ -433,7 +433,7 @@ public final class LocalState implements AutoCloseable {
   public boolean resume() {
     long revision = store.revision();
     ages().limitTo(revision);
-    return hub.releaseHeld(() -> serving.resume(revision));
+    return hub.releaseHeld(!serving.isRepairing(), () -> serving.resume(revision));
   }
 
   /**
