@@ -22,6 +22,22 @@ class SimulatedClusterTest {
   }
 
   @Test
+  void heal_afterHeavyLoss_endsStalledConnectionAttempts(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster();
+    SimulatedMember leader = cluster.leader();
+    cluster.members().stream()
+        .filter(member -> !member.equals(leader))
+        .forEach(member -> simulation.network().drop(leader, member, 0.99));
+    simulation.sleep(Duration.ofSeconds(20));
+
+    cluster.heal();
+    Duration healed = simulation.elapsed();
+    cluster.awaitHealthy();
+
+    assertThat(simulation.elapsed().minus(healed)).isLessThan(Duration.ofSeconds(20));
+  }
+
+  @Test
   void isolate_leader_othersElectANewOne(Simulation simulation) {
     SimulatedCluster cluster = simulation.cluster();
     SimulatedMember old = cluster.leader();

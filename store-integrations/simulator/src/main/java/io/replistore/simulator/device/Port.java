@@ -79,7 +79,12 @@ final class Port implements NetworkPort {
   public void connect(RemoteMember to, ConnectionListener listener) {
     Endpoint client = new Endpoint(fabric, this, listener);
     long transit = fabric.transitNanos(machine, fabric.machineAt(to.address()), 0);
-    schedule(2 * transit, () -> connect(client, to, 1));
+    if (2 * transit > CONNECT_ATTEMPTS * SECOND) {
+      // The connect timeout ends the retransmissions, which could outlast the fault by minutes.
+      schedule(CONNECT_ATTEMPTS * SECOND, () -> connect(client, to, CONNECT_ATTEMPTS + 1));
+    } else {
+      schedule(2 * transit, () -> connect(client, to, 1));
+    }
   }
 
   private void connect(Endpoint client, RemoteMember to, int attempt) {
