@@ -1,5 +1,7 @@
 package io.replistore.simulator.campaign;
 
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.OverloadedException;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedNetwork;
@@ -69,10 +71,26 @@ enum LastingFault {
           while (served < ROUNDS) {
             operator.dice.sleepUpTo(1_500);
             boolean isServed =
-                healthy.stream().allMatch(member -> operator.attempt(member, ledger::writeAndRead));
+                healthy.stream()
+                    .allMatch(
+                        member ->
+                            operator.attempt(
+                                member, store -> writeAndRead(store, operator.dice, ledger)));
             served = isServed ? served + 1 : 0;
           }
         });
+  }
+
+  /** Under a slow leader, the load alone fills a small {@code pendingRequestsMax}. */
+  private static void writeAndRead(ReplicatedStore store, Dice dice, WriteLedger ledger) {
+    while (true) {
+      try {
+        ledger.writeAndRead(store);
+        return;
+      } catch (OverloadedException e) {
+        dice.sleepUpTo(100);
+      }
+    }
   }
 
   private void inject(
