@@ -20,6 +20,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntries
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import io.replistore.raft.shaded.protobuf.ByteString;
 import io.replistore.raft.shaded.protobuf.Message;
@@ -52,7 +53,7 @@ class FailedLogTest {
     RaftMember member = open();
     try {
       member.store().kv().put("k", "v");
-      AppendEntriesRequest request = entryOfAnotherLeader(member.node().get());
+      AppendEntriesRequest request = entryOfAnotherLeader(member);
       isHeld = true;
       append(member, request);
       writing.join();
@@ -74,7 +75,7 @@ class FailedLogTest {
     RaftMember member = open();
     try {
       member.store().kv().put("k", "v");
-      AppendEntriesRequest request = entryOfAnotherLeader(member.node().get());
+      AppendEntriesRequest request = entryOfAnotherLeader(member);
       isHeld = true;
       append(member, request);
       writing.join();
@@ -154,9 +155,14 @@ class FailedLogTest {
         });
   }
 
-  private static AppendEntriesRequest entryOfAnotherLeader(JRaftNode node) {
+  private static AppendEntriesRequest entryOfAnotherLeader(RaftMember member) {
+    JRaftNode node = member.node().get();
+    long term = node.node().currentTerm();
+    // As a leader, the member could append entries of its own at any time.
+    assertThat(vote(member, term + 1))
+        .isInstanceOfSatisfying(
+            RequestVoteResponse.class, vote -> assertThat(vote.getGranted()).isTrue());
     long last = node.progress().lastIndex();
-    long term = node.progress().termOf(last);
     ByteString data = ByteString.copyFromUtf8("entry");
     return AppendEntriesRequest.newBuilder()
         .setGroupId("failed-log")
@@ -164,7 +170,7 @@ class FailedLogTest {
         .setPeerId("a:1")
         .setTerm(term + 1)
         .setPrevLogIndex(last)
-        .setPrevLogTerm(term)
+        .setPrevLogTerm(node.progress().termOf(last))
         .setCommittedIndex(0)
         .addEntries(
             EntryMeta.newBuilder()
