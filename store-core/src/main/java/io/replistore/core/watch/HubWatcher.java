@@ -169,6 +169,13 @@ final class HubWatcher implements Watcher {
     }
   }
 
+  /** Ends the hold; the watcher reads what it has missed. Called with the hub's lock held. */
+  void catchUp() {
+    synchronized (lock) {
+      fallBehind(next);
+    }
+  }
+
   /** Ends the hold of a watcher that starts in the future. Called with the hub's lock held. */
   void park() {
     synchronized (lock) {

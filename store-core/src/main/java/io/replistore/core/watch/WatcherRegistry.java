@@ -304,7 +304,7 @@ final class WatcherRegistry {
         parked.add(watcher, watcher.next());
       } else {
         // Not synced directly, because its turn may still be reading a page.
-        watcher.fallBehind(watcher.next());
+        watcher.catchUp();
       }
     }
   }

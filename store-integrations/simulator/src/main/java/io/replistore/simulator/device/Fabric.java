@@ -122,6 +122,10 @@ public final class Fabric implements Network {
     return poweredOff.contains(from) || poweredOff.contains(to) || link(from, to).isCut;
   }
 
+  boolean isLossy(String from, String to) {
+    return link(from, to).loss > 0;
+  }
+
   /** How long a frame takes, at 1 GB/s and with retransmissions. */
   long transitNanos(String from, String to, int bytes) {
     Link link = link(from, to);

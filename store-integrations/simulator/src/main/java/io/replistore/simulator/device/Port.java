@@ -78,8 +78,9 @@ final class Port implements NetworkPort {
   @Override
   public void connect(RemoteMember to, ConnectionListener listener) {
     Endpoint client = new Endpoint(fabric, this, listener);
-    long transit = fabric.transitNanos(machine, fabric.machineAt(to.address()), 0);
-    if (2 * transit > CONNECT_ATTEMPTS * SECOND) {
+    String other = fabric.machineAt(to.address());
+    long transit = fabric.transitNanos(machine, other, 0);
+    if (fabric.isLossy(machine, other) && 2 * transit > CONNECT_ATTEMPTS * SECOND) {
       // The connect timeout ends the retransmissions, which could outlast the fault by minutes.
       schedule(CONNECT_ATTEMPTS * SECOND, () -> connect(client, to, CONNECT_ATTEMPTS + 1));
     } else {
