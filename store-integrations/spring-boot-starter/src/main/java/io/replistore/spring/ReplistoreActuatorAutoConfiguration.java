@@ -40,8 +40,10 @@ public class ReplistoreActuatorAutoConfiguration {
     }
 
     @Bean
-    PartitionMeters replistorePartitionMeters(PartitionGroups groups, StoreFactory factory) {
-      return new PartitionMeters(groups, Tags.of("cluster", factory.cluster()));
+    PartitionMeters replistorePartitionMeters(
+        PartitionGroups groups, ReplicatedStore store, StoreFactory factory) {
+      return new PartitionMeters(
+          groups, Tags.of("cluster", factory.cluster(), "member", store.cluster().self().name()));
     }
   }
 

@@ -392,7 +392,12 @@ class OnPartitionsTest {
     MeterRegistry meters = new SimpleMeterRegistry();
     context.getBean(PartitionMeters.class).bindTo(meters);
     return Stream.of("owned", "unowned", "rejected")
-        .map(name -> meters.get("replistore.partitions." + name).tag("group", "eu-outbox").gauge())
+        .map(
+            name ->
+                meters
+                    .get("replistore.partitions." + name)
+                    .tags("group", "eu-outbox", "member", "local")
+                    .gauge())
         .map(gauge -> (int) gauge.value())
         .toList();
   }

@@ -10,6 +10,7 @@ import io.replistore.api.coordination.PartitionOwner;
 import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.util.DaemonThreadFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,11 +40,15 @@ final class JoinedGroup implements PartitionListener {
   /** How long the first run waits for one more partition, once it has some. */
   private static final Duration NEXT_PARTITION_WAIT = Duration.ofSeconds(1);
 
+  /** As long as closing a store waits for the revocation of its sessions. */
+  private static final Duration RELEASE_WAIT = Duration.ofSeconds(2);
+
   /** Bounds the stack trace of a run in which thousands of partitions fail. */
   private static final int FAILURES_MAX = 10;
 
   private final PartitionGroup group;
   private final String self;
+
   private final DecisionWait decision;
   private final DecisionWait firstShare = new DecisionWait(NEXT_PARTITION_WAIT, () -> {});
   private final CompletableFuture<Participation> participation = new CompletableFuture<>();
@@ -68,6 +73,7 @@ final class JoinedGroup implements PartitionListener {
   JoinedGroup(PartitionGroup group, String self, Duration waitMax) {
     this.group = group;
     this.self = self;
+
     this.decision =
         new DecisionWait(
             waitMax,
@@ -224,9 +230,23 @@ final class JoinedGroup implements PartitionListener {
     }
     wake();
     releaseIdle();
+    CompletableFuture<Void> withdrawn = participation.thenCompose(Participation::withdraw);
     CompletableFuture<Void> left =
-        CompletableFuture.allOf(drained, participation.thenCompose(Participation::withdraw));
+        drained.thenRunAsync(
+            () -> awaitRelease(withdrawn),
+            task ->
+                DaemonThreadFactory.named("replistore-partitions-leave").newThread(task).start());
     return FencedRun.current(this).isPresent() ? CompletableFuture.completedFuture(null) : left;
+  }
+
+  /** No call is running any more, so without a quorum the partitions may as well expire. */
+  private void awaitRelease(CompletableFuture<Void> withdrawn) {
+    JobShutdown.await(
+        withdrawn,
+        RELEASE_WAIT,
+        () ->
+            log.info(
+                "left without releasing the partitions; they will expire group={}", group.name()));
   }
 
   private void wake() {
@@ -274,6 +294,11 @@ final class JoinedGroup implements PartitionListener {
 
   private synchronized void onOwners(Map<Integer, PartitionOwner> latest) {
     owners = latest;
+    if (rejection instanceof UnavailableException
+        && !owned.isEmpty()
+        && latest.size() == group.count()) {
+      rejection = null; // A retried release ends without an onAssigned here.
+    }
     if (!isUndecided()) {
       decision.onDecided();
     }
