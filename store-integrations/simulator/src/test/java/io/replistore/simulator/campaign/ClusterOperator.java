@@ -80,9 +80,9 @@ final class ClusterOperator {
     running.forEach(this::finish);
   }
 
-  /** Runs {@code work}, which must finish within the recovery time. */
-  void inTime(Runnable work) {
-    finish(start(work));
+  /** Runs all {@code work} concurrently. Each must finish within the recovery time. */
+  void inTime(Runnable... work) {
+    Stream.of(work).<FutureTask<?>>map(this::start).toList().forEach(this::finish);
   }
 
   /** A failure ends the seed at once, or a later timeout would hide it. */

@@ -63,22 +63,24 @@ enum LastingFault {
     cluster.awaitHealthy();
   }
 
+  /** The members are checked concurrently: under a slow leader, each request takes seconds. */
   private static void awaitService(
       ClusterOperator operator, List<SimulatedMember> healthy, WriteLedger ledger) {
     operator.inTime(
-        () -> {
-          int served = 0;
-          while (served < ROUNDS) {
-            operator.dice.sleepUpTo(1_500);
-            boolean isServed =
-                healthy.stream()
-                    .allMatch(
-                        member ->
-                            operator.attempt(
-                                member, store -> writeAndRead(store, operator.dice, ledger)));
-            served = isServed ? served + 1 : 0;
-          }
-        });
+        healthy.stream()
+            .<Runnable>map(member -> () -> awaitService(operator, member, ledger))
+            .toArray(Runnable[]::new));
+  }
+
+  private static void awaitService(
+      ClusterOperator operator, SimulatedMember member, WriteLedger ledger) {
+    int served = 0;
+    while (served < ROUNDS) {
+      operator.dice.sleepUpTo(1_500);
+      boolean isServed =
+          operator.attempt(member, store -> writeAndRead(store, operator.dice, ledger));
+      served = isServed ? served + 1 : 0;
+    }
   }
 
   /** Under a slow leader, the load alone fills a small {@code pendingRequestsMax}. */
