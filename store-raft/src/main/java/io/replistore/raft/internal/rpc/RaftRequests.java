@@ -300,10 +300,15 @@ public final class RaftRequests implements RequestHandler {
    */
   private static Message readFile(RpcRequests.GetFileRequest request, RpcRequestClosure done) {
     Message response = FileService.getInstance().handleGetFile(bounded(request), done);
-    return response instanceof RpcRequests.ErrorResponse error
-            && error.getErrorCode() == RaftError.ENOENT.getNumber()
-        ? error.toBuilder().setErrorCode(RaftError.ECANCELED.getNumber()).build()
-        : response;
+    if (!(response instanceof RpcRequests.ErrorResponse error)) {
+      return response;
+    }
+    return switch (RaftError.forNumber(error.getErrorCode())) {
+      case ENOENT -> error.toBuilder().setErrorCode(RaftError.ECANCELED.getNumber()).build();
+      // The requester would take this for a failure of its own disk, and stop.
+      case EIO -> error.toBuilder().setErrorCode(RaftError.EINTERNAL.getNumber()).build();
+      default -> error;
+    };
   }
 
   private static RpcRequests.GetFileRequest bounded(RpcRequests.GetFileRequest request) {

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests;
@@ -56,5 +57,25 @@ class RaftRequestsSnapshotFilesTest extends RaftRequestsFixture {
     assertThat(replies.replies).containsExactly("response 0");
     assertThat(RpcRequests.ErrorResponse.parseFrom(replies.lastBody).getErrorCode())
         .isEqualTo(RaftError.ECANCELED.getNumber());
+  }
+
+  /** The requester would take an I/O error for one of its own disk, and stop. */
+  @Test
+  void getFile_fileIsUnreadable_isNoIoError() throws Exception {
+    requests.connect(new FakeNode());
+    LocalSnapshotMetaTable files = new LocalSnapshotMetaTable(new RaftOptions());
+    files.addFile("deleted", LocalFileMeta.getDefaultInstance());
+    SnapshotFileReader reader = new SnapshotFileReader(directory.toString(), null);
+    reader.setMetaTable(files);
+    long id = FileService.getInstance().addReader(reader);
+    offers.onOffered(
+        snapshot(PEER).toBuilder().setUri("remote://127.0.0.1:7400/" + id).build(), () -> {});
+    Replies replies = new Replies();
+
+    requests.handle(6, getFile(id, "deleted", 100).toByteArray(), replies);
+
+    FileService.getInstance().removeReader(id);
+    assertThat(RpcRequests.ErrorResponse.parseFrom(replies.lastBody).getErrorCode())
+        .isEqualTo(RaftError.EINTERNAL.getNumber());
   }
 }
