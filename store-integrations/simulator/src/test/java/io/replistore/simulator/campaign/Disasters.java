@@ -71,6 +71,9 @@ final class Disasters {
   }
 
   private void loseMajority(List<SimulatedMember> voters) {
+    // A learner that has just joined may not have flushed that it is one, and then needs an
+    // operator.
+    simulation.sleep(Duration.ofMillis(1_500));
     Revision safe = replicateEverywhere();
     SimulatedMember survivor = dice.pick(voters);
     boolean isDamage = dice.oneIn(3);
@@ -84,6 +87,10 @@ final class Disasters {
       simulation.network().isolate(survivor);
     }
     dice.sleepUpTo(1_500);
+    if (deployment.plan.patience().isPresent()) {
+      // Or the autopilot could replace the first of them while the others are still closing.
+      lost.forEach(simulation.network()::isolate);
+    }
     // A learner reports its data as obsolete.
     operator.othersThan(voters).forEach(Internals::onDamaged);
     operator.shutDown(lost);
