@@ -82,6 +82,8 @@ class ArchitectureTest {
         .definedBy("io.replistore.core.backup..")
         .layer("health")
         .definedBy("io.replistore.core.health..")
+        .layer("tls")
+        .definedBy("io.replistore.core.tls..")
         .layer("engine")
         .definedBy("io.replistore.core.engine..")
         .layer("standalone")
@@ -98,8 +100,10 @@ class ArchitectureTest {
         .mayOnlyBeAccessedByLayers("core")
         .whereLayer("engine")
         .mayOnlyBeAccessedByLayers("standalone", "core")
+        .whereLayer("tls")
+        .mayNotBeAccessedByAnyLayer()
         .whereLayer("health")
-        .mayOnlyBeAccessedByLayers("engine", "standalone")
+        .mayOnlyBeAccessedByLayers("tls", "engine", "standalone")
         .whereLayer("backup")
         .mayOnlyBeAccessedByLayers("engine", "core")
         .whereLayer("apply")
@@ -140,7 +144,7 @@ class ArchitectureTest {
                 name.equals(CORE)
                     || name.matches(
                         "io\\.replistore\\.core\\.(util|memory|time|threads|storage|members|codec|mvcc|command|watch|lease"
-                            + "|recipes|apply|backup|health|engine|standalone)(\\..*)?"));
+                            + "|recipes|apply|backup|health|tls|engine|standalone)(\\..*)?"));
   }
 
   @Test

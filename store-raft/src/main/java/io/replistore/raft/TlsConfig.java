@@ -1,9 +1,9 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.raft.internal.tls.KeyStoreFiles;
-import io.replistore.raft.internal.tls.PemFiles;
-import io.replistore.raft.internal.tls.WatchedFiles;
+import io.replistore.core.tls.KeyStoreFiles;
+import io.replistore.core.tls.PemFiles;
+import io.replistore.core.tls.WatchedFiles;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Objects;

@@ -39,7 +39,6 @@ class ArchitectureTest {
   private static final Map<String, Set<String>> MAY_IMPORT =
       Map.ofEntries(
           entry("wire", Set.of()),
-          entry("tls", Set.of()),
           entry("transport", Set.of()),
           entry("context", Set.of("wire")),
           entry("lifecycle", Set.of()),

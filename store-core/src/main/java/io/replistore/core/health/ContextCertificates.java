@@ -26,7 +26,8 @@ final class ContextCertificates {
     } else {
       path.addAll(presentedChain(context));
     }
-    return path.stream().map(one -> status(use, !one.equals(path.get(0)), one)).toList();
+    boolean hasOwn = !(context instanceof InspectableContext known && known.chain().isEmpty());
+    return path.stream().map(one -> status(use, !hasOwn || !one.equals(path.get(0)), one)).toList();
   }
 
   /**

@@ -1,12 +1,12 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.core.tls.UsageCheck;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.jraft.MemberDisk;
-import io.replistore.raft.internal.tls.UsageCheck;
 import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.internal.transport.tcp.ContextTls;
 import io.replistore.raft.internal.transport.tcp.TcpLimits;

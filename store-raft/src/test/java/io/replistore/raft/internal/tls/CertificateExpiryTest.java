@@ -10,6 +10,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.core.health.CertificateMonitor;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.tls.PemFiles;
 import io.replistore.raft.TlsConfig;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.tls;
+package io.replistore.core.tls;
 
 import io.replistore.core.health.InspectableContext;
 import java.security.GeneralSecurityException;
@@ -39,6 +39,17 @@ final class Contexts {
       Predicate<X509Certificate> accepted)
       throws GeneralSecurityException {
     requireKey(keys, password);
+    return create(keys, password, trusted, revoked, accepted);
+  }
+
+  /** Like {@link #of}, but {@code keys} may be empty. */
+  static SSLContext create(
+      KeyStore keys,
+      char[] password,
+      KeyStore trusted,
+      List<CRL> revoked,
+      Predicate<X509Certificate> accepted)
+      throws GeneralSecurityException {
     if (trusted.size() == 0) {
       throw new GeneralSecurityException("there are no trusted CA certificates");
     }

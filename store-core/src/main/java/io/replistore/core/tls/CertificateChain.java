@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.tls;
+package io.replistore.core.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Orders certificates as a key store requires: each is followed by its issuer. */
-final class CertificateChain {
+public final class CertificateChain {
   private CertificateChain() {}
 
   /**
    * The certificate of {@code key} and its issuers. Other certificates, such as the rest of a CA
    * bundle, are left out.
    */
-  static List<X509Certificate> of(PrivateKey key, List<X509Certificate> certificates)
+  public static List<X509Certificate> of(PrivateKey key, List<X509Certificate> certificates)
       throws GeneralSecurityException {
     List<X509Certificate> chain = new ArrayList<>();
     Optional<X509Certificate> next = Optional.of(leaf(key, certificates));

@@ -1,5 +1,5 @@
 /** Loads keys and certificates from files, and reloads them when the files change. */
 @NullMarked
-package io.replistore.raft.internal.tls;
+package io.replistore.core.tls;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.tls;
+package io.replistore.core.tls;
 
 import io.replistore.core.health.InspectableContext;
 import java.security.cert.CertificateParsingException;

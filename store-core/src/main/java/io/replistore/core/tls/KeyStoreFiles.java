@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.tls;
+package io.replistore.core.tls;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.tls;
+package io.replistore.core.tls;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

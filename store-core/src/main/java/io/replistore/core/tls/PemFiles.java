@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.tls;
+package io.replistore.core.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -73,13 +73,36 @@ public final class PemFiles implements ContextFiles {
     PrivateKey key = keyIn(privateKey);
     keys.setKeyEntry(
         "member", key, none, CertificateChain.of(key, own).toArray(Certificate[]::new));
+    KeyStore trusted = trustStore(authorities);
+    List<CRL> lists = revoked.isEmpty() ? List.of() : listsIn(revoked.get());
+    return Contexts.of(keys, none, trusted, lists, accepted);
+  }
+
+  /** Only CA certificates, for a client that presents none of its own. */
+  public static ContextFiles trusting(Path authorities) {
+    List<Path> paths = List.of(authorities);
+    return new ContextFiles() {
+      @Override
+      public List<Path> paths() {
+        return paths;
+      }
+
+      @Override
+      public SSLContext read(Predicate<X509Certificate> accepted)
+          throws IOException, GeneralSecurityException {
+        return Contexts.create(empty(), new char[0], trustStore(authorities), List.of(), accepted);
+      }
+    };
+  }
+
+  private static KeyStore trustStore(Path authorities)
+      throws IOException, GeneralSecurityException {
     KeyStore trusted = empty();
     int number = 0;
     for (Certificate authority : certificatesIn(authorities)) {
       trusted.setCertificateEntry("authority-" + number++, authority);
     }
-    List<CRL> lists = revoked.isEmpty() ? List.of() : listsIn(revoked.get());
-    return Contexts.of(keys, none, trusted, lists, accepted);
+    return trusted;
   }
 
   private static List<CRL> listsIn(Path file) throws IOException, GeneralSecurityException {
@@ -99,7 +122,7 @@ public final class PemFiles implements ContextFiles {
   }
 
   /** Skips other PEM blocks, such as a private key, and the text between blocks. */
-  static List<X509Certificate> certificatesIn(Path file)
+  public static List<X509Certificate> certificatesIn(Path file)
       throws IOException, GeneralSecurityException {
     String text = new String(bytesOf(file), ISO_8859_1);
     List<String> parts =
@@ -123,7 +146,7 @@ public final class PemFiles implements ContextFiles {
     return found;
   }
 
-  static PrivateKey keyIn(Path file) throws IOException, GeneralSecurityException {
+  public static PrivateKey keyIn(Path file) throws IOException, GeneralSecurityException {
     Matcher pem = KEY.matcher(new String(bytesOf(file), ISO_8859_1));
     if (!pem.find()) {
       throw unusable(file, "no unencrypted private key; use openssl pkcs8 -topk8 -nocrypt");

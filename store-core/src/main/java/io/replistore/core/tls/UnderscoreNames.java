@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.tls;
+package io.replistore.core.tls;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
