@@ -20,7 +20,6 @@ import io.replistore.gateway.shaded.netty.buffer.Unpooled;
 import io.replistore.gateway.shaded.netty.handler.codec.http.FullHttpRequest;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpMethod;
 import io.replistore.gateway.translate.ErrorMapping;
-import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Outcomes;
 import java.io.IOException;
 import java.util.Iterator;
@@ -79,7 +78,8 @@ public final class JsonCalls {
 
   private <Q extends Message, A extends Message> void respond(
       Call.Single<Q, A> call, String body, Exchange exchange, Caller caller) {
-    CompletableFuture<A> response = limiter.respond(call, parse(call.method(), body), caller);
+    Q request = parse(call.method(), body);
+    CompletableFuture<A> response = limiter.respond(call, request, caller);
     PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
     exchange.whenDone(
@@ -99,7 +99,7 @@ public final class JsonCalls {
           } else if (share.take(result.getSerializedSize())) {
             exchange.attempt(() -> exchange.respond(200, TYPE, written(result)));
           } else {
-            exchange.fail(EtcdStatus.TOO_MANY_REQUESTS.status());
+            exchange.fail(ErrorMapping.unsent(request));
           }
         });
   }

@@ -7,6 +7,7 @@ import io.replistore.gateway.service.flow.PendingResponse;
 import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.shaded.google.protobuf.Message;
+import io.replistore.gateway.shaded.grpc.Metadata;
 import io.replistore.gateway.shaded.grpc.ServerCallHandler;
 import io.replistore.gateway.shaded.grpc.ServerServiceDefinition;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
@@ -14,7 +15,6 @@ import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 import io.replistore.gateway.shaded.grpc.stub.ServerCalls;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
 import io.replistore.gateway.translate.ErrorMapping;
-import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Outcomes;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +25,9 @@ import java.util.function.Supplier;
 
 /** Exposes the calls as gRPC services. */
 public final class GrpcServices {
+  private static final Metadata.Key<String> SERVER =
+      Metadata.Key.of("x-server", Metadata.ASCII_STRING_MARSHALLER);
+
   private final CallLimiter limiter;
   private final GrpcCallers callers;
   private final SendBudget budget;
@@ -93,14 +96,23 @@ public final class GrpcServices {
         (result, failure) -> {
           pending.forget();
           if (failure != null) {
-            client.onError(ErrorMapping.status(failure).asRuntimeException());
+            client.onError(ErrorMapping.status(failure).asRuntimeException(identity()));
           } else if (share.take(result.getSerializedSize())) {
             client.onNext(result);
             client.onCompleted();
           } else {
-            client.onError(EtcdStatus.TOO_MANY_REQUESTS.exception());
+            client.onError(ErrorMapping.unsent(request).asRuntimeException());
           }
         });
+  }
+
+  /**
+   * Tells clients that a write that was rejected for space was not applied, as it can be in etcd.
+   */
+  private static Metadata identity() {
+    Metadata trailers = new Metadata();
+    trailers.put(SERVER, "replistore");
+    return trailers;
   }
 
   private <Q extends Message, A extends Message> ServerCallHandler<Supplier<Q>, A> streamed(

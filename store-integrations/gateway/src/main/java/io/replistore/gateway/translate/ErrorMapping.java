@@ -29,6 +29,10 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.TxnRequest;
+import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import java.util.LinkedHashMap;
@@ -110,6 +114,18 @@ public final class ErrorMapping {
           Status.UNKNOWN.withDescription(status.getDescription()).asRuntimeException();
       default -> failure;
     };
+  }
+
+  /**
+   * The status of a request that was executed, but whose response exceeds the send budget. Clients
+   * retry after "too many requests", so a write must report an unknown outcome instead.
+   */
+  public static Status unsent(Message request) {
+    boolean mayHaveWritten =
+        request instanceof PutRequest
+            || request instanceof DeleteRangeRequest
+            || (request instanceof TxnRequest txn && !Transactions.onlyReads(txn));
+    return (mayHaveWritten ? EtcdStatus.TIMED_OUT : EtcdStatus.TOO_MANY_REQUESTS).status();
   }
 
   /** The cause, if a future has wrapped the failure. */

@@ -22,6 +22,7 @@ import io.replistore.gateway.shaded.etcd.KvPb.TxnResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Transactions, including nested ones. */
 public final class Transactions {
@@ -136,6 +137,12 @@ public final class Transactions {
     boolean isCompactedAway = revision < -1 || (revision == -1 && isCompacted.getAsBoolean());
     return new Op.Range(
         Reads.range(request), isCompactedAway ? options.atRevision(BELOW_ALL) : options);
+  }
+
+  static boolean onlyReads(KvPb.TxnRequest request) {
+    return Stream.concat(request.getSuccessList().stream(), request.getFailureList().stream())
+        .allMatch(
+            op -> op.hasRequestRange() || (op.hasRequestTxn() && onlyReads(op.getRequestTxn())));
   }
 
   /** Whether the response may be stale: there are operations, and all are serializable reads. */
