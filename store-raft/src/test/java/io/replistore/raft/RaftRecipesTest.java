@@ -44,11 +44,6 @@ class RaftRecipesTest {
     protected ReplicatedStore store() {
       return part;
     }
-
-    @Override
-    protected void letPass(Duration duration) {
-      // Real time advances by itself.
-    }
   }
 
   @Nested
@@ -58,11 +53,6 @@ class RaftRecipesTest {
     @Override
     protected ReplicatedStore store() {
       return part;
-    }
-
-    @Override
-    protected void letPass(Duration duration) {
-      // Real time advances by itself.
     }
   }
 
@@ -74,11 +64,6 @@ class RaftRecipesTest {
     protected ReplicatedStore store() {
       return part;
     }
-
-    @Override
-    protected void letPass(Duration duration) {
-      // Real time advances by itself.
-    }
   }
 
   @Nested
@@ -88,11 +73,6 @@ class RaftRecipesTest {
     @Override
     protected ReplicatedStore store() {
       return part;
-    }
-
-    @Override
-    protected void letPass(Duration duration) {
-      // Real time advances by itself.
     }
   }
 
@@ -104,11 +84,6 @@ class RaftRecipesTest {
     protected ReplicatedStore store() {
       return part;
     }
-
-    @Override
-    protected void letPass(Duration duration) {
-      // Real time advances by itself.
-    }
   }
 
   @Nested
@@ -119,11 +94,6 @@ class RaftRecipesTest {
     protected ReplicatedStore store() {
       return part;
     }
-
-    @Override
-    protected void letPass(Duration duration) {
-      // Real time advances by itself.
-    }
   }
 
   @Nested
@@ -133,11 +103,6 @@ class RaftRecipesTest {
     @Override
     protected ReplicatedStore store() {
       return part;
-    }
-
-    @Override
-    protected void letPass(Duration duration) {
-      // Real time advances by itself.
     }
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Closes something exactly once. Later calls also return only when the closing is complete, except
  * on a thread that the closing itself may be waiting for.
  */
-final class CloseOnce {
+public final class CloseOnce {
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private final Runnable action;
   private final BooleanSupplier isWaitedFor;
@@ -23,12 +23,12 @@ final class CloseOnce {
    * @param action called once
    * @param isWaitedFor whether the calling thread is one that {@code action} may wait for
    */
-  CloseOnce(Runnable action, BooleanSupplier isWaitedFor) {
+  public CloseOnce(Runnable action, BooleanSupplier isWaitedFor) {
     this.action = action;
     this.isWaitedFor = isWaitedFor;
   }
 
-  boolean hasBegun() {
+  public boolean hasBegun() {
     return closer.get() != null;
   }
 
@@ -36,7 +36,7 @@ final class CloseOnce {
    * Closes, or waits until another thread has done so. An interrupt does not end the wait, and its
    * flag stays set.
    */
-  void run() {
+  public void run() {
     if (closer.compareAndSet(null, Thread.currentThread())) {
       try {
         action.run();

@@ -5,7 +5,6 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.TimingListener.Operation;
-import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.CompactOptions;
 import io.replistore.api.kv.CompactResult;
@@ -23,17 +22,13 @@ import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.request.RangeStream;
 import io.replistore.core.engine.request.RequestProposer;
-import java.util.Objects;
+import io.replistore.core.engine.request.RequestValidator;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The key-value calls, blocking on the caller's thread. */
 final class EngineKeyValueStore implements KeyValueStore {
-  // Internally, a put without a value keeps the current one. Applications must use touch for that.
-  private static final String NO_VALUE =
-      "value must not be null; use touch to keep the current value";
-
   private final LocalReader reader;
   private final RequestProposer requests;
 
@@ -44,7 +39,7 @@ final class EngineKeyValueStore implements KeyValueStore {
 
   @Override
   public PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
-    Objects.requireNonNull(value, NO_VALUE);
+    RequestValidator.checkValueIsGiven(value);
     return BlockingCalls.forWrite(
         requests.put(key, value, options.apply(PutOptions.DEFAULT)), PutResult.class);
   }
@@ -57,7 +52,7 @@ final class EngineKeyValueStore implements KeyValueStore {
 
   @Override
   public GetResult get(Bytes key, UnaryOperator<GetOptions> options) {
-    checkKey(key);
+    requests.validator().checkGet(key);
     GetOptions chosen = options.apply(GetOptions.DEFAULT);
     return reader
         .timings()
@@ -108,13 +103,6 @@ final class EngineKeyValueStore implements KeyValueStore {
         requests.compact(revision, options.apply(CompactOptions.DEFAULT)), CompactResult.class);
   }
 
-  private void checkKey(Bytes key) {
-    if (key.isEmpty()) {
-      throw new EmptyKeyException();
-    }
-    requests.validator().checkKey(key);
-  }
-
   /** The same calls with futures, whose dependent actions run on {@code callbacks}. */
   AsyncKeyValueStore async(Callbacks callbacks) {
     return new Async(callbacks);
@@ -130,7 +118,7 @@ final class EngineKeyValueStore implements KeyValueStore {
     @Override
     public CompletableFuture<PutResult> put(
         Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
-      Objects.requireNonNull(value, NO_VALUE);
+      RequestValidator.checkValueIsGiven(value);
       return callbacks.afterWrite(
           () -> requests.put(key, value, options.apply(PutOptions.DEFAULT)), PutResult.class);
     }
@@ -143,7 +131,7 @@ final class EngineKeyValueStore implements KeyValueStore {
 
     @Override
     public CompletableFuture<GetResult> get(Bytes key, UnaryOperator<GetOptions> options) {
-      checkKey(key);
+      requests.validator().checkGet(key);
       GetOptions chosen = options.apply(GetOptions.DEFAULT);
       return reader
           .timings()

@@ -1,10 +1,6 @@
 package io.replistore.core.engine;
 
 import io.replistore.api.KeyRange;
-import io.replistore.api.error.InvalidRangeException;
-import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.kv.RangeOptions;
-import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.SnapshotAndWatch;
@@ -14,27 +10,15 @@ import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.recipes.view.RangeView;
+import io.replistore.core.recipes.view.OpenViews;
 import io.replistore.core.recipes.view.ViewContext;
 import io.replistore.core.threads.Dispatcher;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** Registers watchers with this member's hub, and tracks the live views. */
 final class EngineWatches implements Watches, AutoCloseable {
   private final LocalState state;
-  private final EngineKeyValueStore keyValues;
-  private final ViewContext ofViews;
-
-  /**
-   * All open views. They have to be closed here, because a view that has not read its range yet has
-   * no watcher whose end would close it.
-   */
-  private final Set<RangeView> views = ConcurrentHashMap.newKeySet();
-
-  private volatile boolean closed;
+  private final OpenViews views;
 
   /**
    * Creates the watches of {@code state}.
@@ -48,18 +32,18 @@ final class EngineWatches implements Watches, AutoCloseable {
       Callbacks callbacks,
       Callbacks ownCallbacks) {
     this.state = state;
-    this.keyValues = keyValues;
-    this.ofViews =
-        new ViewContext(
-            keyValues,
-            keyValues.async(ownCallbacks),
-            own(),
-            state.threads()::callListener,
-            callbacks,
-            state.threads().background(),
-            state.ticker(),
-            state.memory(),
-            state.serving()::epoch);
+    this.views =
+        new OpenViews(
+            new ViewContext(
+                keyValues,
+                keyValues.async(ownCallbacks),
+                own(),
+                state.threads()::callListener,
+                callbacks,
+                state.threads().background(),
+                state.ticker(),
+                state.memory(),
+                state.serving()::epoch));
   }
 
   @Override
@@ -90,7 +74,7 @@ final class EngineWatches implements Watches, AutoCloseable {
     @Override
     public SnapshotAndWatch snapshotAndWatch(
         KeyRange range, UnaryOperator<WatchOptions> options, WatchListener handler) {
-      return EngineWatches.this.snapshotAndWatch(this, range, options, handler);
+      return views.snapshotAndWatch(this, range, options, handler);
     }
 
     @Override
@@ -141,44 +125,17 @@ final class EngineWatches implements Watches, AutoCloseable {
   @Override
   public SnapshotAndWatch snapshotAndWatch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
-    return snapshotAndWatch(this, range, options, listener);
-  }
-
-  private SnapshotAndWatch snapshotAndWatch(
-      Watches watches,
-      KeyRange range,
-      UnaryOperator<WatchOptions> options,
-      WatchListener listener) {
-    if (range.isEmpty()) {
-      throw new InvalidRangeException(range.start(), range.start());
-    }
-    RangeResult snapshot = keyValues.range(range, UnaryOperator.<RangeOptions>identity());
-    Watcher watcher =
-        watches.watch(range, o -> options.apply(o).from(snapshot.revision().next()), listener);
-    return new SnapshotAndWatch(snapshot, watcher);
+    return views.snapshotAndWatch(this, range, options, listener);
   }
 
   @Override
   public LiveView view(KeyRange range, UnaryOperator<ViewOptions> options) {
     state.serving().checkNotStopped();
-    if (range.isEmpty()) {
-      throw new InvalidRangeException(range.start(), range.start());
-    }
-    ViewOptions chosen = Objects.requireNonNull(options.apply(ViewOptions.DEFAULT), "options");
-    RangeView view = new RangeView(ofViews, range, chosen, views::remove);
-    views.add(view);
-    if (closed) {
-      view.close();
-      throw new StoreClosedException();
-    }
-    view.start();
-    return view;
+    return views.open(range, options);
   }
 
-  /** Ends the views and rejects new ones. */
   @Override
   public void close() {
-    closed = true;
-    views.forEach(view -> view.end(new StoreClosedException()));
+    views.close();
   }
 }

@@ -13,6 +13,7 @@ import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.engine.request.TxnBuilder;
 import io.replistore.core.recipes.request.ReserveAccess;
 import java.util.concurrent.Executor;
 
@@ -27,11 +28,7 @@ import java.util.concurrent.Executor;
  * @param leases grants leases, with or without the reserve
  */
 record InternalStore(
-    StoreEngine store,
-    Watches watch,
-    AsyncStore async,
-    EngineTxn.Committer committer,
-    Leases leases)
+    StoreEngine store, Watches watch, AsyncStore async, TxnCommitter committer, Leases leases)
     implements ReplicatedStore, ReserveAccess {
   @Override
   public ReplicatedStore reserve() {
@@ -45,7 +42,7 @@ record InternalStore(
 
   @Override
   public Txn txn() {
-    return new EngineTxn(committer);
+    return new TxnBuilder(committer::commit);
   }
 
   @Override

@@ -35,6 +35,7 @@ import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.request.RequestProposer;
+import io.replistore.core.engine.request.TxnBuilder;
 import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.members.ClusterVersion;
@@ -66,7 +67,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
   private final LocalReader reader;
   private final RequestProposer requests;
   private final EngineKeyValueStore keyValues;
-  private final EngineTxn.Committer committer;
+  private final TxnCommitter committer;
   private final EngineLeases leases;
   private final EngineWatches watches;
   private final BackupJobs backups;
@@ -135,7 +136,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
         new RequestProposer(
             state, seams.proposer(), seams.barrier(), seams.cluster()::version, timeout);
     this.keyValues = new EngineKeyValueStore(reader, requests);
-    this.committer = new EngineTxn.Committer(reader, requests, timeout);
+    this.committer = new TxnCommitter(reader, requests, timeout);
     this.leases = new EngineLeases(state, reader, requests, seams.leases(), timeout);
     Callbacks callbacks = Callbacks.ofApplication(seams.callbacks());
     Callbacks ownCallbacks = Callbacks.ofLibrary(seams.ownCallbacks());
@@ -149,7 +150,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     this.reserve =
         newInner(
             ownCallbacks,
-            new EngineTxn.Committer(reader, reserved, timeout),
+            new TxnCommitter(reader, reserved, timeout),
             new EngineLeases(state, reader, reserved, seams.leases(), timeout));
     this.sessions =
         new SessionRegistry(
@@ -163,6 +164,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 state.limits(),
                 state.ages(),
                 state.memory(),
+                () -> state.serving().isSuspended() ? 0 : state.store().revision(),
                 state.serving()::epoch,
                 state.serving()::stalledFor),
             seams.sessionTtl());
@@ -186,8 +188,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     }
   }
 
-  private InternalStore newInner(
-      Callbacks callbacks, EngineTxn.Committer txns, EngineLeases grants) {
+  private InternalStore newInner(Callbacks callbacks, TxnCommitter txns, EngineLeases grants) {
     return new InternalStore(
         this, watches.own(), new Async(callbacks, keyValues, txns, grants), txns, grants);
   }
@@ -199,7 +200,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
 
   @Override
   public Txn txn() {
-    return new EngineTxn(committer);
+    return new TxnBuilder(committer::commit);
   }
 
   @Override
@@ -316,15 +317,11 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
 
   private final class Async implements AsyncStore {
     private final Callbacks callbacks;
-    private final EngineTxn.Committer txns;
+    private final TxnCommitter txns;
     private final AsyncKeyValueStore asyncKeyValues;
     private final AsyncLeases asyncLeases;
 
-    Async(
-        Callbacks callbacks,
-        EngineKeyValueStore keys,
-        EngineTxn.Committer txns,
-        EngineLeases grants) {
+    Async(Callbacks callbacks, EngineKeyValueStore keys, TxnCommitter txns, EngineLeases grants) {
       this.txns = txns;
       this.callbacks = callbacks;
       this.asyncKeyValues = keys.async(callbacks);
@@ -356,7 +353,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
           new Async(
               callbacks,
               new EngineKeyValueStore(reader, conditional),
-              new EngineTxn.Committer(reader, conditional, seams.requestTimeout()),
+              new TxnCommitter(reader, conditional, seams.requestTimeout()),
               leases.with(conditional)));
     }
   }

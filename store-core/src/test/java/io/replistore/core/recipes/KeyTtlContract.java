@@ -26,9 +26,18 @@ public abstract class KeyTtlContract extends RecipeContract {
     return store().kv().get(key).find().orElseThrow().lease();
   }
 
+  /** False for a client, whose puts use ordinary leases. */
+  protected boolean endsLeaseWithKey() {
+    return true;
+  }
+
   private void assertEnded(LeaseId lease) {
-    assertThatThrownBy(() -> store().leases().timeToLive(lease))
-        .isInstanceOf(LeaseNotFoundException.class);
+    if (endsLeaseWithKey()) {
+      assertThatThrownBy(() -> store().leases().timeToLive(lease))
+          .isInstanceOf(LeaseNotFoundException.class);
+    } else {
+      assertThat(store().leases().timeToLive(lease).keys()).isEmpty();
+    }
   }
 
   @Test

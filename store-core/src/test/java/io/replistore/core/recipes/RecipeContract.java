@@ -28,8 +28,8 @@ public abstract class RecipeContract {
   /** The store; the same one during a test. */
   protected abstract ReplicatedStore store();
 
-  /** Returns once that much time has passed on the store's clock. */
-  protected abstract void letPass(Duration duration);
+  /** Advances the store's clock, if that is manual. Real time advances by itself. */
+  protected void letPass(Duration duration) {}
 
   /** The recipes of the store. */
   protected final Coordination recipes() {

@@ -33,6 +33,7 @@ public final class TestContexts {
         ages,
         MemoryBudget.onHeap(),
         () -> 0,
+        () -> 0,
         () -> Duration.ZERO);
   }
 }

@@ -44,8 +44,13 @@ public final class BlockingCalls {
 
   /** Waits for the result of a write, or throws its rejection. */
   public static <T extends Result> T forWrite(CompletableFuture<Outcome> future, Class<T> type) {
+    return result(forWrite(future), type);
+  }
+
+  /** Waits for a write whose future ends by itself. */
+  public static <T> T forWrite(CompletableFuture<T> future) {
     try {
-      return result(future.get(), type);
+      return future.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IndeterminateException("interrupted while waiting for the outcome", e);

@@ -2,9 +2,7 @@ package io.replistore.core.engine.request;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
-import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
@@ -12,7 +10,6 @@ import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -101,28 +98,8 @@ final class KeyTtls implements Proposer {
       return put.op().options().ttl();
     }
     return command.unconditional() instanceof Command.Txn txn
-        ? firstTtl(txn.request())
+        ? TxnPuts.firstTtl(txn.request())
         : Optional.empty();
-  }
-
-  private static Optional<Duration> firstTtl(TxnRequest request) {
-    Optional<Duration> ttl = firstTtl(request.success());
-    return ttl.isPresent() ? ttl : firstTtl(request.failure());
-  }
-
-  private static Optional<Duration> firstTtl(List<Op> ops) {
-    for (Op op : ops) {
-      Optional<Duration> ttl = Optional.empty();
-      if (op instanceof Op.Put put) {
-        ttl = put.options().ttl();
-      } else if (op instanceof Op.Nested nested) {
-        ttl = firstTtl(nested.request());
-      }
-      if (ttl.isPresent()) {
-        return ttl;
-      }
-    }
-    return Optional.empty();
   }
 
   /** {@code command} with {@code change} applied to the options of all its puts. */
@@ -131,27 +108,10 @@ final class KeyTtls implements Proposer {
       return new Command.Conditional(conditional.condition(), map(conditional.write(), change));
     }
     if (command instanceof Command.Put put) {
-      return new Command.Put(map(put.op(), change), put.quotaBytes());
+      return new Command.Put(TxnPuts.map(put.op(), change), put.quotaBytes());
     }
     Command.Txn txn = (Command.Txn) command;
-    return new Command.Txn(map(txn.request(), change), txn.answerBytesMax(), txn.quotaBytes());
-  }
-
-  private static TxnRequest map(TxnRequest request, UnaryOperator<PutOptions> change) {
-    UnaryOperator<Op> ofOp =
-        op -> {
-          if (op instanceof Op.Nested nested) {
-            return new Op.Nested(map(nested.request(), change));
-          }
-          return op instanceof Op.Put put ? map(put, change) : op;
-        };
-    return new TxnRequest(
-        request.compares(),
-        request.success().stream().map(ofOp).toList(),
-        request.failure().stream().map(ofOp).toList());
-  }
-
-  private static Op.Put map(Op.Put put, UnaryOperator<PutOptions> change) {
-    return new Op.Put(put.key(), put.value(), change.apply(put.options()));
+    return new Command.Txn(
+        TxnPuts.map(txn.request(), change), txn.answerBytesMax(), txn.quotaBytes());
   }
 }

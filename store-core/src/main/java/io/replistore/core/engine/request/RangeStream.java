@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -22,20 +23,16 @@ import org.jspecify.annotations.Nullable;
  * be closed.
  */
 public final class RangeStream implements Iterator<KeyValue> {
-  private final LocalReader reader;
-  private final RangeOptions options;
-  private final long revision;
+  private final Function<KeyRange, RangePage> pages;
 
   /** The part of the range that was not read yet; null if there is none. */
   private @Nullable KeyRange rest;
 
   private Iterator<KeyValue> page = List.<KeyValue>of().iterator();
 
-  private RangeStream(LocalReader reader, KeyRange range, RangeOptions options, long revision) {
-    this.reader = reader;
+  private RangeStream(KeyRange range, Function<KeyRange, RangePage> pages) {
+    this.pages = pages;
     this.rest = range.isEmpty() ? null : range;
-    this.options = options;
-    this.revision = revision;
   }
 
   /** Checks that entries can be streamed in the order asked for. */
@@ -52,7 +49,15 @@ public final class RangeStream implements Iterator<KeyValue> {
 
   public static Stream<KeyValue> open(LocalReader reader, KeyRange range, RangeOptions options) {
     long revision = reader.pinnedRevision(options.read());
-    Iterator<KeyValue> entries = new RangeStream(reader, range, options, revision);
+    return open(range, options, rest -> reader.page(rest, options, revision));
+  }
+
+  /**
+   * Streams what {@code pages} returns: the first entries of a range, always at the same revision.
+   */
+  public static Stream<KeyValue> open(
+      KeyRange range, RangeOptions options, Function<KeyRange, RangePage> pages) {
+    Iterator<KeyValue> entries = new RangeStream(range, pages);
     int traits = Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL;
     Stream<KeyValue> stream =
         StreamSupport.stream(Spliterators.spliteratorUnknownSize(entries, traits), false);
@@ -68,7 +73,7 @@ public final class RangeStream implements Iterator<KeyValue> {
   }
 
   private List<KeyValue> readPage(KeyRange range) {
-    RangePage read = reader.page(range, options, revision);
+    RangePage read = pages.apply(range);
     List<KeyValue> entries = read.keyValues();
     rest = read.more() ? after(entries.get(entries.size() - 1).key(), range.endExclusive()) : null;
     return entries;

@@ -6,7 +6,6 @@ import io.replistore.api.Revision;
 import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.IndeterminateException;
-import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.CompactOptions;
@@ -165,9 +164,7 @@ public final class RequestProposer {
   }
 
   public CompletableFuture<Outcome> grant(LeaseId id, Duration ttl, Duration timeout) {
-    if (id.isNone()) {
-      throw new InvalidArgumentException("lease", id.toString(), "must not be LeaseId.NONE");
-    }
+    RequestValidator.checkLeaseId(id);
     long ttlMillis = validator.leaseTtlMillis(ttl);
     return propose(
         Operation.LEASE_GRANT,

@@ -4,13 +4,17 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.WriteCondition;
+import io.replistore.api.error.EmptyKeyException;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.lease.LeaseId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Checks everything about a request that does not depend on the state, before it is proposed. */
@@ -27,7 +31,7 @@ public final class RequestValidator {
   private final StoreLimits limits;
   private final long txnBytesMax;
 
-  RequestValidator(StoreLimits limits) {
+  public RequestValidator(StoreLimits limits) {
     this(limits, limits.requestBytesMax());
   }
 
@@ -44,15 +48,35 @@ public final class RequestValidator {
     return new RequestValidator(limits, (long) limits.requestBytesMax() + CONDITION_BYTES_MAX);
   }
 
-  void checkPut(Op.Put put) {
+  public void checkPut(Op.Put put) {
     checkLimit("requestBytesMax", opBytes(put), limits.requestBytesMax());
+  }
+
+  /** Internally, a put without a value keeps the current one. Applications must use touch. */
+  public static void checkValueIsGiven(Bytes value) {
+    Objects.requireNonNull(value, "value must not be null; use touch to keep the current value");
+  }
+
+  /** Checks the ID of a lease to grant. */
+  public static void checkLeaseId(LeaseId id) {
+    if (id.isNone()) {
+      throw new InvalidArgumentException("lease", id.toString(), "must not be LeaseId.NONE");
+    }
   }
 
   public void checkRange(KeyRange range) {
     rangeBytes(range);
   }
 
-  public void checkKey(Bytes key) {
+  /** Checks the key of a get. */
+  public void checkGet(Bytes key) {
+    if (key.isEmpty()) {
+      throw new EmptyKeyException();
+    }
+    checkKey(key);
+  }
+
+  private void checkKey(Bytes key) {
     checkLimit("keyBytesMax", key.length(), limits.keyBytesMax());
   }
 
@@ -151,7 +175,7 @@ public final class RequestValidator {
   }
 
   /** The TTL that is granted for {@code requested}, in milliseconds. */
-  long leaseTtlMillis(Duration requested) {
+  public long leaseTtlMillis(Duration requested) {
     if (requested.isNegative()
         || requested.isZero()
         || requested.compareTo(limits.leaseTtlMax()) > 0) {

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 final class ListenerCalls {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
+  private final String group;
   private final PartitionListener listener;
   private final Executor executor;
 
@@ -25,7 +26,8 @@ final class ListenerCalls {
 
   private final ThreadLocal<Boolean> isCalling = ThreadLocal.withInitial(() -> false);
 
-  ListenerCalls(PartitionListener listener, Executor executor) {
+  ListenerCalls(String group, PartitionListener listener, Executor executor) {
+    this.group = group;
     this.listener = listener;
     this.executor = executor;
   }
@@ -43,7 +45,11 @@ final class ListenerCalls {
                     () -> {
                       boolean wasCalling = isInsideListener();
                       isCalling.set(true);
-                      ListenerCall.run("a partition listener", () -> call.accept(listener));
+                      ListenerCall.run(
+                          "the listener of group "
+                              + group
+                              + (partition < 0 ? "" : ", partition " + partition + ","),
+                          () -> call.accept(listener));
                       isCalling.set(wasCalling);
                       last.remove(partition, returned);
                       returned.complete(null);

@@ -86,7 +86,7 @@ final class Participant implements Participation, SessionLease.Dependent {
     context =
         new Ownership.Context(
             keys,
-            new ListenerCalls(listener, sessions.context().listeners()),
+            new ListenerCalls(keys.name(), listener, sessions.context().listeners()),
             options.handOverTimeout(),
             turn::signal);
     group = new GroupState(keys);

@@ -145,7 +145,8 @@ public final class QueueStorage {
   /** Adds an item whose mark starts with {@code prefix}. */
   Revision add(String prefix, Bytes value) {
     sessions.checkPermitted("add");
-    String mark = prefix + RevisionStamps.next(store()) + Nonces.next();
+    String mark =
+        prefix + RevisionStamps.next(sessions.context().revision().getAsLong()) + Nonces.next();
     try {
       return options.sizeMax() == QueueOptions.UNLIMITED
           ? put(mark, value).commit().revision()

@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
  * @param scope the kind of scope, for the error message
  * @param isReadOnly whether all writes are rejected
  */
-record Restriction(String scope, boolean isReadOnly) {
+public record Restriction(String scope, boolean isReadOnly) {
   void checkChange(String operation) {
     if (isReadOnly) {
       throw rejection(operation);
@@ -47,7 +47,7 @@ record Restriction(String scope, boolean isReadOnly) {
     return isReadOnly ? rejected(operation) : call.get();
   }
 
-  NotPermittedException rejection(String operation) {
+  public NotPermittedException rejection(String operation) {
     return new NotPermittedException(operation, scope);
   }
 
@@ -60,8 +60,13 @@ record Restriction(String scope, boolean isReadOnly) {
     return new WatchedCluster(cluster, this);
   }
 
+  /** A membership that can only be read. */
+  public Membership listing(Supplier<List<Member>> members, Supplier<Arrangement> arranged) {
+    return new ListedMembership(members, arranged, this);
+  }
+
   /** Rejects all maintenance calls, because they concern the whole store. */
-  Maintenance noMaintenance() {
+  public Maintenance noMaintenance() {
     return new NoMaintenance(this);
   }
 
@@ -126,7 +131,8 @@ record Restriction(String scope, boolean isReadOnly) {
 
     @Override
     public Membership membership() {
-      return new ListedMembership(cluster.membership(), restriction);
+      Membership whole = cluster.membership();
+      return restriction.listing(whole::list, whole::arrangement);
     }
 
     @Override
@@ -165,11 +171,12 @@ record Restriction(String scope, boolean isReadOnly) {
     }
   }
 
-  private record ListedMembership(Membership membership, Restriction restriction)
+  private record ListedMembership(
+      Supplier<List<Member>> members, Supplier<Arrangement> arranged, Restriction restriction)
       implements Membership {
     @Override
     public List<Member> list() {
-      return membership.list();
+      return members.get();
     }
 
     @Override
@@ -209,7 +216,7 @@ record Restriction(String scope, boolean isReadOnly) {
 
     @Override
     public Arrangement arrangement() {
-      return membership.arrangement();
+      return arranged.get();
     }
 
     @Override

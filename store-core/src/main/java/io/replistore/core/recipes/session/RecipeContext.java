@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * @param limits the limits of the store
  * @param ages the ages of the store's revisions
  * @param memory the memory budget of the store
+ * @param revision a recent committed revision, or 0; sends no request
  * @param epoch increases when a repair begins; revisions of different epochs are not comparable
  * @param stall how long this member has been unable to apply writes; zero if it can
  */
@@ -32,6 +33,7 @@ public record RecipeContext(
     StoreLimits limits,
     RevisionAges ages,
     MemoryBudget memory,
+    LongSupplier revision,
     LongSupplier epoch,
     Supplier<Duration> stall) {
 

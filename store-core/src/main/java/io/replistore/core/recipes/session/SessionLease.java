@@ -5,6 +5,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
@@ -191,7 +192,8 @@ public final class SessionLease {
       onRenewed(sentNanos);
     } else if (cause instanceof LeaseNotFoundException) {
       end(LossReason.EXPIRED);
-    } else if (RequestFailures.isRetryable(cause)) {
+    } else if (RequestFailures.isRetryable(cause) || cause instanceof NotPermittedException) {
+      // A client may be between two passwords.
       renewIn(Backoff.jittered(ttl.dividedBy(RETRIES_PER_TTL)));
     } else {
       end(LossReason.STORE_CLOSED);

@@ -182,6 +182,11 @@ public final class SessionRegistry implements AutoCloseable {
     return lease;
   }
 
+  /** Ends all sessions, because their leases belong to a history that no longer exists. */
+  public void loseAll() {
+    kept.forEach(lease -> lease.end(LossReason.EXPIRED));
+  }
+
   /** Ends all sessions and revokes their leases, as far as the grace period allows. */
   @Override
   public void close() {

@@ -72,7 +72,7 @@ public final class StoreTopic<T> implements Topic<T> {
     List<Bytes> values = new ArrayList<>(messages.size());
     messages.forEach(message -> values.add(codec.encode(message)));
     long first = numbers.getAndAdd(values.size());
-    String stamp = RevisionStamps.next(store);
+    String stamp = RevisionStamps.next(context.revision().getAsLong());
     List<Op> puts = new ArrayList<>(values.size());
     for (int i = 0; i < values.size(); i++) {
       puts.add(Op.put(keys.message(stamp, publisher, first + i), values.get(i)));

@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.view;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
@@ -24,9 +23,6 @@ import java.util.function.Supplier;
  */
 record RangeLister(
     ViewContext context, KeyRange range, ViewOptions options, Supplier<TreeSnapshot> known) {
-  /** The key for a read that is only used to obtain the current revision. */
-  static final Bytes ANY_KEY = Bytes.of((byte) 0);
-
   /** The heap overhead per entry, beyond its key and value. */
   private static final long ENTRY_OVERHEAD_BYTES = 250;
 
@@ -35,9 +31,10 @@ record RangeLister(
    * with {@link LimitExceededException} if it is too large.
    */
   CompletableFuture<TreeSnapshot> read() {
+    // Any key would do, but a client may only be permitted to read this range.
     return context
         .fresh()
-        .get(ANY_KEY, o -> o)
+        .get(range.start(), o -> o)
         .thenCompose(now -> readInBackground(now.revision()));
   }
 

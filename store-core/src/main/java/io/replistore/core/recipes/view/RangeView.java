@@ -172,7 +172,7 @@ public final class RangeView implements LiveView {
     CompletableFuture<?> unused =
         context
             .fresh()
-            .get(RangeLister.ANY_KEY, o -> o.serializable().notOlderThan(revision))
+            .get(range.start(), o -> o.serializable().notOlderThan(revision))
             .whenComplete((reached, failure) -> catchUp(revision, waiter, failure));
     return waiter;
   }

@@ -19,7 +19,7 @@ public final class MixedNames {
   }
 
   public String next() {
-    stamps.add(RevisionStamps.next(store));
+    stamps.add(RevisionStamps.next(store.status().revision().value()));
     String unique = "%016x-%016x".formatted(random.nextLong(), stamps.size());
     if (random.nextInt(100) < unstampedPercent) {
       return unique;
