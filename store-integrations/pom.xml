@@ -24,6 +24,7 @@
     <module>spring-integration</module>
     <module>shedlock</module>
     <module>gateway</module>
+    <module>client</module>
   </modules>
 
   <properties>

@@ -91,6 +91,11 @@
       </dependency>
       <dependency>
         <groupId>io.replistore</groupId>
+        <artifactId>store-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.replistore</groupId>
         <artifactId>store-server</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -11,5 +11,11 @@ public enum Role {
   /** Receives all data, but does not vote; or has not been added to the cluster yet. */
   LEARNER,
   /** Has stopped itself after a failure, or is closed. */
-  STOPPED
+  STOPPED,
+  /**
+   * Is no member and holds no data, but sends its requests to one.
+   *
+   * @since 0.4.0
+   */
+  CLIENT
 }

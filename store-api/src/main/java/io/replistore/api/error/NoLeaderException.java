@@ -1,5 +1,7 @@
 package io.replistore.api.error;
 
+import org.jspecify.annotations.Nullable;
+
 /** No leader is known. Until there is one, writes and linearizable reads are unavailable. */
 public final class NoLeaderException extends UnavailableException {
   private static final long serialVersionUID = 1L;
@@ -12,5 +14,14 @@ public final class NoLeaderException extends UnavailableException {
   /** Reports that no leader is known, and why. */
   public NoLeaderException(String reason) {
     super("no leader is known: " + reason);
+  }
+
+  /**
+   * No leader is known, because of a failure such as that of a connection.
+   *
+   * @since 0.4.0
+   */
+  public NoLeaderException(String reason, @Nullable Throwable cause) {
+    super("no leader is known: " + reason, cause);
   }
 }

@@ -1,0 +1,68 @@
+package io.replistore.client;
+
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.tls.PemFiles;
+import io.replistore.core.tls.WatchedFiles;
+import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Whom a client trusts, and the certificate that it presents, if any. A server's certificate must
+ * contain the host of its endpoint. Files are checked for changes at each new connection, so they
+ * can be renewed without a restart. Immutable.
+ *
+ * @since 0.4.0
+ */
+public final class ClientTls {
+  private final Supplier<SSLContext> contexts;
+
+  private ClientTls(Supplier<SSLContext> contexts) {
+    this.contexts = contexts;
+  }
+
+  /** Trusts the CAs in a PEM file, and presents no certificate. */
+  public static ClientTls trusting(Path authorities) {
+    return new ClientTls(new WatchedFiles(PemFiles.trusting(authorities)));
+  }
+
+  /**
+   * Reads PEM files. The order is that of {@code TlsConfig.pemFiles}.
+   *
+   * @param certificates the client's certificate, and its intermediate certificates
+   * @param privateKey its private key, without a password
+   * @param authorities the CAs that issue the servers' certificates
+   */
+  public static ClientTls pemFiles(Path certificates, Path privateKey, Path authorities) {
+    return new ClientTls(
+        new WatchedFiles(new PemFiles(certificates, privateKey, authorities, Optional.empty())));
+  }
+
+  /**
+   * Uses the application's contexts. {@code contexts} is called for each connection, and may block.
+   */
+  public static ClientTls contexts(Supplier<SSLContext> contexts) {
+    return new ClientTls(Objects.requireNonNull(contexts, "contexts"));
+  }
+
+  /** Trusts the JVM's default CAs. */
+  static ClientTls ofJvm() {
+    return new ClientTls(
+        () -> {
+          try {
+            return SSLContext.getDefault();
+          } catch (NoSuchAlgorithmException e) {
+            throw new InvalidConfigException(
+                "tls", StoreException.describe(e), "has no default in this JVM");
+          }
+        });
+  }
+
+  Supplier<SSLContext> supplier() {
+    return contexts;
+  }
+}

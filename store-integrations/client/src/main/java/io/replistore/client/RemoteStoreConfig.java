@@ -1,0 +1,203 @@
+package io.replistore.client;
+
+import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.SessionOptions;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.client.internal.Client;
+import io.replistore.client.internal.route.Login;
+import io.replistore.core.engine.StoreEngine;
+import io.replistore.core.memory.MemoryBudget;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The options of a {@link RemoteStore}. Immutable.
+ *
+ * @since 0.4.0
+ */
+public final class RemoteStoreConfig {
+  private final Client.Settings settings;
+
+  private RemoteStoreConfig(Client.Settings settings) {
+    this.settings = settings;
+  }
+
+  /** A builder with the default options. Only the endpoints are required. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** The name under which the client holds locks and appears in logs and meters. */
+  public MemberId name() {
+    return settings.name();
+  }
+
+  Client.Settings settings() {
+    return settings;
+  }
+
+  /** Without the password. */
+  @Override
+  public String toString() {
+    return "RemoteStoreConfig[name="
+        + name()
+        + ", endpoints="
+        + settings.targets()
+        + ", tls="
+        + settings.tls().isPresent()
+        + settings.user().map(user -> ", user=" + user.name()).orElse("")
+        + "]";
+  }
+
+  /** Collects the options. Not thread-safe. */
+  public static final class Builder {
+    private static final int HOST_LENGTH_MAX = 55;
+
+    private List<EndpointUrl> endpoints = List.of();
+    private Optional<MemberId> name = Optional.empty();
+    private Optional<ClientTls> tls = Optional.empty();
+    private Optional<Login.User> user = Optional.empty();
+    private Duration requestTimeout = Duration.ofSeconds(5);
+    private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
+    private StoreLimits limits = StoreLimits.DEFAULT;
+    private OptionalLong memoryBytes = OptionalLong.empty();
+    private boolean isPlaintextAllowed;
+
+    private Builder() {}
+
+    /**
+     * Sets the servers, all of one cluster, as {@code host:port} or as URLs. The default port is
+     * 2379. A name may have several addresses, each of which is an endpoint.
+     */
+    public Builder endpoints(String... urls) {
+      return endpoints(List.of(urls));
+    }
+
+    /** As {@link #endpoints(String...)}. */
+    public Builder endpoints(List<String> urls) {
+      endpoints = urls.stream().map(EndpointUrl::parse).toList();
+      return this;
+    }
+
+    /** Sets the client's name. The default is the host name with a random suffix. */
+    public Builder name(String chosen) {
+      name = Optional.of(MemberId.of(chosen));
+      return this;
+    }
+
+    /** Encrypts all connections. Without it, {@code https} endpoints use the JVM's default CAs. */
+    public Builder tls(ClientTls chosen) {
+      tls = Optional.of(chosen);
+      return this;
+    }
+
+    /**
+     * Logs in with a password, and again whenever the token is no longer valid. Without a user, the
+     * client's certificate is its identity.
+     *
+     * @param password called for each login, and may block. The array is overwritten with zeros
+     *     after use, so return a new one each time
+     */
+    public Builder user(String userName, Supplier<char[]> password) {
+      if (userName.isEmpty()) {
+        throw new InvalidConfigException("user", userName, "must not be empty");
+      }
+      user = Optional.of(new Login.User(userName, Objects.requireNonNull(password, "password")));
+      return this;
+    }
+
+    /** Sets the timeout of requests that have none of their own. The default is 5 s. */
+    public Builder requestTimeout(Duration timeout) {
+      if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(Duration.ofDays(1)) > 0) {
+        throw new InvalidConfigException(
+            "requestTimeout", timeout.toString(), "must be positive and at most a day");
+      }
+      requestTimeout = timeout;
+      return this;
+    }
+
+    /** Sets the TTL of the default session, and of sessions that set none. The default is 15 s. */
+    public Builder sessionTtl(Duration ttl) {
+      sessionTtl = Objects.requireNonNull(ttl, "ttl");
+      return this;
+    }
+
+    /** Sets the limits that requests are checked against. They should be those of the servers. */
+    public Builder limits(StoreLimits chosen) {
+      limits = Objects.requireNonNull(chosen, "limits");
+      return this;
+    }
+
+    /** Limits the heap for views, pending writes and undelivered events. */
+    public Builder memoryBytes(long bytes) {
+      memoryBytes = OptionalLong.of(bytes);
+      return this;
+    }
+
+    /** Allows unencrypted connections to other hosts, which exposes data and passwords. */
+    public Builder allowPlaintextOutsideLoopback() {
+      isPlaintextAllowed = true;
+      return this;
+    }
+
+    /**
+     * Validates the options.
+     *
+     * @throws InvalidConfigException if they are incomplete or contradict each other
+     */
+    public RemoteStoreConfig build() {
+      if (endpoints.isEmpty()) {
+        throw new InvalidConfigException("endpoints", "[]", "must name at least one server");
+      }
+      boolean isEncrypted =
+          tls.isPresent() || endpoints.stream().anyMatch(url -> url.scheme().equals("https"));
+      for (EndpointUrl url : endpoints) {
+        if (isEncrypted && url.scheme().equals("http")) {
+          throw new InvalidConfigException(
+              "endpoints", url.text(), "must not use http together with https or tls");
+        }
+        if (!isEncrypted && !isPlaintextAllowed && !url.isLoopback()) {
+          throw new InvalidConfigException(
+              "endpoints",
+              url.text(),
+              "outside loopback need https or tls, or allowPlaintextOutsideLoopback");
+        }
+      }
+      StoreEngine.checkSessionTtl(sessionTtl, limits);
+      return new RemoteStoreConfig(
+          new Client.Settings(
+              name.orElseGet(Builder::defaultName),
+              endpoints.stream().map(EndpointUrl::target).toList(),
+              isEncrypted
+                  ? Optional.of(tls.orElseGet(ClientTls::ofJvm).supplier())
+                  : Optional.empty(),
+              user,
+              requestTimeout,
+              sessionTtl,
+              limits,
+              MemoryBudget.onHeap(memoryBytes)));
+    }
+
+    /** From the environment, because a lookup of the local host can block for seconds. */
+    private static MemberId defaultName() {
+      String host =
+          Stream.of("HOSTNAME", "COMPUTERNAME")
+              .map(System::getenv)
+              .filter(Objects::nonNull)
+              .findFirst()
+              .orElse("client")
+              .replaceAll("[^A-Za-z0-9._-]", "-");
+      String suffix = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+      return MemberId.of(
+          host.substring(0, Math.min(host.length(), HOST_LENGTH_MAX)) + "-" + suffix);
+    }
+  }
+}

@@ -1,0 +1,295 @@
+package io.replistore.client.internal;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.CertificateStatus;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Monitoring;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.api.cluster.StoreStatus;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.api.cluster.TimingListener;
+import io.replistore.api.config.ConfigRejection;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.watch.Watches;
+import io.replistore.client.internal.request.KeyValueRequests;
+import io.replistore.client.internal.request.LeaseRequests;
+import io.replistore.client.internal.route.Calls;
+import io.replistore.client.internal.route.Login;
+import io.replistore.client.internal.route.Position;
+import io.replistore.client.internal.route.Router;
+import io.replistore.client.internal.transport.GrpcTransport;
+import io.replistore.client.internal.transport.Loop;
+import io.replistore.client.internal.transport.Target;
+import io.replistore.client.internal.transport.Transport;
+import io.replistore.client.internal.watch.Watchers;
+import io.replistore.core.engine.CloseOnce;
+import io.replistore.core.engine.request.Callbacks;
+import io.replistore.core.engine.state.LatencyRecorder;
+import io.replistore.core.engine.state.StateThreads;
+import io.replistore.core.engine.state.StoreThreads;
+import io.replistore.core.health.CertificateMonitor;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.config.RejectedConfigs;
+import io.replistore.core.recipes.coordination.Recipes;
+import io.replistore.core.recipes.request.AsyncCalls;
+import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.recipes.session.SessionRegistry;
+import io.replistore.core.recipes.view.OpenViews;
+import io.replistore.core.recipes.view.ViewContext;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.RevisionAges;
+import io.replistore.core.tls.WatchedFiles;
+import io.replistore.core.util.Closer;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/** Wires the parts of a client together, and closes them. */
+public final class Client {
+
+  private final Settings settings;
+  private final StoreThreads threads;
+  private final Transport transport;
+  private final Position position;
+  private final Router router;
+  private final Calls calls;
+  private final Watchers watchers;
+  private final LatencyRecorder timings;
+  private final CertificateMonitor certificates;
+  private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
+  private final RemoteCluster cluster;
+  private final OpenViews views;
+  private final SessionRegistry sessions;
+  private final CloseOnce closing;
+  private final ClientStore store;
+
+  /** The validated options. */
+  public record Settings(
+      MemberId name,
+      List<Target> targets,
+      Optional<Supplier<SSLContext>> tls,
+      Optional<Login.User> user,
+      Duration requestTimeout,
+      Duration sessionTtl,
+      StoreLimits limits,
+      MemoryBudget memory) {}
+
+  /** Opens a client, which connects in the background. */
+  public static ReplicatedStore open(Settings settings) {
+    return new Client(settings).store;
+  }
+
+  private Client(Settings settings) {
+    this.settings = settings;
+    StoreLimits limits = settings.limits();
+    MemoryBudget memory = settings.memory();
+    String prefix = "replistore-" + settings.name() + "-";
+    threads = new StoreThreads(prefix, 2, () -> {});
+    StateThreads pools = threads.ofState();
+    // Not the listener pool, which the application could keep busy just when it must reconnect.
+    Executor blocking = pools.listenersBehind();
+    transport =
+        new GrpcTransport(prefix + "network", settings.tls(), blocking, limits.answerBytesMax());
+    Loop loop = transport.loop();
+    RevisionAges ages = new RevisionAges(threads.ticker(), () -> {});
+    position = new Position(ages);
+    Login login = new Login(settings.user(), loop, blocking);
+    router = new Router(settings.targets(), transport, login, position);
+    // Before the calls, so that a watch starts at a revision that no waiting write has raised.
+    watchers = new Watchers(loop, router, login, position, limits, memory);
+    calls = new Calls(loop, router, login, position, limits, memory);
+    timings = new LatencyRecorder(loop);
+    certificates = new CertificateMonitor(settings.name(), threads.ticker(), blocking);
+    cluster = new RemoteCluster(settings.name(), position, threads.events(), this::alarms);
+    var unused =
+        new ClusterFollower(
+            settings.name(), loop, router, login, calls, position, cluster::publish);
+
+    Waits waits = new Waits(loop, timings, settings.requestTimeout());
+    LeaseRequests leaseRequests = new LeaseRequests(calls, position, limits);
+    RemoteKeyValues keyValues =
+        new RemoteKeyValues(
+            new KeyValueRequests(calls, position, leaseRequests, watchers, limits), waits, limits);
+    RemoteLeases leases = new RemoteLeases(leaseRequests, waits);
+    Callbacks callbacks = Callbacks.ofApplication(threads.callbacks());
+    Callbacks ownCallbacks = Callbacks.ofLibrary(threads.dispatch());
+    Watches ownWatches = new RemoteWatches(watchers, threads.dispatch(), this::views);
+    views =
+        new OpenViews(
+            new ViewContext(
+                keyValues,
+                keyValues.async(ownCallbacks),
+                ownWatches,
+                pools::callListener,
+                callbacks,
+                pools.background(),
+                threads.ticker(),
+                memory,
+                position::epoch));
+    ClientStore inner = new ClientStore(this, keyValues, leases, ownWatches, ownCallbacks, null);
+    store =
+        new ClientStore(
+            this,
+            keyValues,
+            leases,
+            new RemoteWatches(watchers, pools.listeners(), this::views),
+            callbacks,
+            inner);
+    sessions =
+        new SessionRegistry(
+            inner,
+            new RecipeContext(
+                pools::callListener,
+                pools::dispatch,
+                new AsyncCalls(callbacks, callbacks::admit, false),
+                threads.ticker(),
+                limits,
+                ages,
+                memory,
+                position::revision,
+                position::epoch,
+                () -> Duration.ZERO),
+            settings.sessionTtl());
+    sessions.common(RejectedConfigs.class, () -> rejectedConfigs);
+    position.onReset(() -> Tasks.executeOrRun(threads.dispatch(), sessions::loseAll));
+    closing = new CloseOnce(this::end, threads::isInside);
+    loop.execute(router::start);
+    settings
+        .tls()
+        .filter(WatchedFiles.class::isInstance)
+        .ifPresent(files -> certificates.monitor("client", files));
+  }
+
+  private OpenViews views() {
+    return views;
+  }
+
+  Cluster cluster() {
+    return cluster;
+  }
+
+  Recipes recipes() {
+    return new Recipes(sessions);
+  }
+
+  /** Uses the application's {@code executor} for the dependent actions of futures. */
+  Callbacks callbacksOn(Executor executor) {
+    // An executor may run tasks on the calling thread, which must not be the event loop.
+    Callbacks chosen = Callbacks.ofApplication(executor, threads.callbacks());
+    return Callbacks.ofApplication(task -> threads.callbacks().execute(() -> chosen.execute(task)));
+  }
+
+  private Set<Alarm> alarms() {
+    Set<Alarm> alarms = new HashSet<>(certificates.alarms());
+    if (!rejectedConfigs.byPrefix().isEmpty()) {
+      alarms.add(Alarm.CONFIG_REJECTED);
+    }
+    return alarms;
+  }
+
+  /** An outage is no failure here, or liveness probes would restart all clients. */
+  StoreStatus status() {
+    checkOpen();
+    return new StoreStatus(
+        settings.name(),
+        Role.CLIENT,
+        cluster.leader(),
+        position.term(),
+        Revision.of(position.revision()),
+        Optional.empty(),
+        0,
+        0,
+        0,
+        OptionalLong.empty(),
+        alarms(),
+        Optional.empty());
+  }
+
+  StoreMetrics metrics() {
+    checkOpen();
+    return new StoreMetrics(
+        settings.name(),
+        0,
+        0,
+        0,
+        cluster.leaderChanges(),
+        calls.pendingWrites(),
+        calls.pendingReads(),
+        watchers.count(),
+        Map.of(),
+        StoreMetrics.Log.NONE,
+        StoreMetrics.Snapshots.NONE);
+  }
+
+  private void checkOpen() {
+    if (closing.hasBegun()) {
+      throw new StoreClosedException();
+    }
+  }
+
+  Monitoring monitoring() {
+    return new Monitoring() {
+      @Override
+      public Subscription addTimingListener(TimingListener listener) {
+        return timings.add(listener);
+      }
+
+      @Override
+      public List<CertificateStatus> certificates() {
+        return certificates.certificates();
+      }
+
+      @Override
+      public Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
+        return certificates.monitor(use, contexts);
+      }
+
+      @Override
+      public Map<Bytes, ConfigRejection> rejectedConfigurations() {
+        return rejectedConfigs.byPrefix();
+      }
+    };
+  }
+
+  void close() {
+    closing.run();
+  }
+
+  private void end() {
+    threads.beginClosing();
+    Closer closer = new Closer(); // runs in reverse order
+    closer.add(threads::close);
+    closer.add(transport::close);
+    closer.add(this::disconnect);
+    closer.add(certificates::close);
+    closer.add(cluster::close);
+    closer.add(watchers::close);
+    closer.add(views::close);
+    closer.add(sessions::close);
+    closer.run();
+  }
+
+  private void disconnect() {
+    CompletableFuture.runAsync(
+            () -> {
+              calls.close();
+              router.close();
+            },
+            transport.loop())
+        .join();
+  }
+}

@@ -1,0 +1,263 @@
+package io.replistore.client.internal;
+
+import io.replistore.api.Term;
+import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.api.cluster.LeaderAbsence;
+import io.replistore.api.cluster.LocalHealth;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberHealth;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.client.internal.route.Call;
+import io.replistore.client.internal.route.Calls;
+import io.replistore.client.internal.route.Endpoint;
+import io.replistore.client.internal.route.Login;
+import io.replistore.client.internal.route.Position;
+import io.replistore.client.internal.route.Router;
+import io.replistore.client.internal.transport.Loop;
+import io.replistore.client.internal.wire.Responses;
+import io.replistore.core.time.Deadline;
+import io.replistore.gateway.shaded.etcd.ClusterGrpc;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListRequest;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListResponse;
+import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusResponse;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Derives the state of the cluster from probes and member lists. Only used on the loop. */
+final class ClusterFollower {
+  private static final Logger log = LoggerFactory.getLogger(ClusterFollower.class);
+  private static final MemberId UNKNOWN = MemberId.of("unknown");
+  private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
+
+  /** A change of leader is no reason for a warning. */
+  private static final Duration OUTAGE_LOGGED_AFTER = Duration.ofSeconds(3);
+
+  private final MemberId self;
+  private final Loop loop;
+  private final Router router;
+  private final Login login;
+  private final Calls calls;
+  private final Position position;
+  private final Consumer<State> listener;
+
+  private List<Member> members = List.of();
+  private MemberId leader = UNKNOWN;
+  private Term leaderTerm = new Term(0);
+  private boolean isLookingUp;
+  private boolean hasLookedUp;
+  private long lookedUpNanos;
+  private long servedNanos;
+  private String logged = "";
+
+  /** What a client knows of its cluster. */
+  record State(LocalHealth local, List<Member> members, ClusterHealth health) {
+    static State initial(MemberId self) {
+      return new State(
+          new LocalHealth(
+              Endpoint.State.UNREACHABLE.name(), false, false, "no endpoint has responded yet"),
+          List.of(),
+          new ClusterHealth(
+              self,
+              Optional.empty(),
+              new Term(0),
+              Optional.of(new LeaderAbsence.Electing()),
+              List.of()));
+    }
+  }
+
+  ClusterFollower(
+      MemberId self,
+      Loop loop,
+      Router router,
+      Login login,
+      Calls calls,
+      Position position,
+      Consumer<State> listener) {
+    this.self = self;
+    this.loop = loop;
+    this.router = router;
+    this.login = login;
+    this.calls = calls;
+    this.position = position;
+    this.listener = listener;
+    this.servedNanos = loop.nanos();
+    router.addListener(this::update);
+  }
+
+  private void update() {
+    boolean isServing = router.current() != null;
+    boolean isNewTerm = !leaderTerm.equals(position.term());
+    if (isServing
+        && !isLookingUp
+        && (!hasLookedUp
+            || isNewTerm
+            || loop.nanos() - lookedUpNanos > LOOKUP_INTERVAL.toNanos())) {
+      lookUp(isNewTerm || !hasLookedUp);
+      return;
+    }
+    LocalHealth local = local(isServing);
+    log(local);
+    List<MemberHealth> endpoints =
+        router.endpoints().stream()
+            .map(this::healthOf)
+            .sorted(Comparator.comparing(one -> one.member().address()))
+            .toList();
+    listener.accept(
+        new State(
+            local,
+            members,
+            new ClusterHealth(
+                self,
+                isServing ? Optional.of(isNewTerm ? UNKNOWN : leader) : Optional.empty(),
+                position.term(),
+                isServing ? Optional.empty() : Optional.of(absence(endpoints)),
+                endpoints)));
+  }
+
+  /** Failures are ignored: etcd gives the status to its root user only, and names are optional. */
+  private void lookUp(boolean withLeader) {
+    isLookingUp = true;
+    Term term = position.term();
+    Deadline deadline = Deadline.after(LOOKUP_TIMEOUT, loop);
+    CompletableFuture<?> unused =
+        calls
+            .send(
+                new Call<>(
+                    "listing members",
+                    Call.Kind.SERIALIZABLE,
+                    ClusterGrpc.getMemberListMethod(),
+                    MemberListRequest.getDefaultInstance(),
+                    MemberListResponse::getHeader),
+                deadline)
+            .thenAccept(this::onMembers)
+            .exceptionally(failure -> null)
+            .thenCompose(
+                listed ->
+                    withLeader ? leaderId(deadline) : CompletableFuture.completedFuture(leader))
+            .thenAccept(
+                found -> {
+                  leader = found;
+                  leaderTerm = term;
+                  isLookingUp = false;
+                  hasLookedUp = true;
+                  lookedUpNanos = loop.nanos();
+                  update();
+                });
+    update();
+  }
+
+  private void onMembers(MemberListResponse response) {
+    Map<Long, MemberId> names = new HashMap<>();
+    response
+        .getMembersList()
+        .forEach(member -> names.put(member.getID(), Responses.member(member).id()));
+    position.name(names);
+    members =
+        response.getMembersList().stream()
+            .map(Responses::member)
+            .sorted(Comparator.comparing(Member::id))
+            .toList();
+  }
+
+  private CompletableFuture<MemberId> leaderId(Deadline deadline) {
+    return calls
+        .send(
+            new Call<>(
+                "status",
+                Call.Kind.SERIALIZABLE,
+                MaintenanceGrpc.getStatusMethod(),
+                StatusRequest.getDefaultInstance(),
+                StatusResponse::getHeader),
+            deadline)
+        .handle(
+            (status, failure) ->
+                failure != null || status.getLeader() == 0
+                    ? UNKNOWN
+                    : position.nameOf(status.getLeader()));
+  }
+
+  private LocalHealth local(boolean isServing) {
+    NotPermittedException rejection = login.rejection();
+    if (rejection != null) {
+      return unready(Endpoint.State.REJECTED, String.valueOf(rejection.getMessage()));
+    }
+    if (isServing) {
+      return hasLookedUp
+          ? new LocalHealth(Endpoint.State.SERVING.name(), true, true, "")
+          : unready(Endpoint.State.UNREACHABLE, "the members have not been listed yet");
+    }
+    Endpoint.State best =
+        router.endpoints().stream()
+            .map(Endpoint::state)
+            .filter(state -> state != Endpoint.State.SERVING)
+            .min(Comparator.naturalOrder())
+            .orElse(Endpoint.State.UNREACHABLE);
+    return unready(best, String.valueOf(router.outage().getMessage()));
+  }
+
+  private static LocalHealth unready(Endpoint.State state, String reason) {
+    return new LocalHealth(state.name(), false, false, reason);
+  }
+
+  private void log(LocalHealth local) {
+    if (local.ready()) {
+      if (!logged.isEmpty()) {
+        log.info("client is ready again client={}", self);
+      }
+      logged = "";
+      servedNanos = loop.nanos();
+    } else if (!logged.equals(local.state())
+        && (local.state().equals(Endpoint.State.REJECTED.name())
+            || loop.nanos() - servedNanos > OUTAGE_LOGGED_AFTER.toNanos())) {
+      logged = local.state();
+      log.warn(
+          "client is not ready client={} state={} reason={}", self, local.state(), local.reason());
+    }
+  }
+
+  private MemberHealth healthOf(Endpoint endpoint) {
+    long id = endpoint.lastHeader().getMemberId();
+    MemberId name = id == 0 ? UNKNOWN : position.nameOf(id);
+    boolean isVoter =
+        members.stream().noneMatch(member -> member.id().equals(name) && !member.voter());
+    MemberHealth.Condition condition =
+        switch (endpoint.state()) {
+          case SERVING -> MemberHealth.Condition.HEALTHY;
+          case NO_QUORUM -> MemberHealth.Condition.STALLED;
+          case REJECTED, UNREACHABLE -> MemberHealth.Condition.UNREACHABLE;
+        };
+    return new MemberHealth(
+        new Member(name, endpoint.address().toString(), isVoter),
+        condition,
+        0,
+        Optional.empty(),
+        Optional.ofNullable(endpoint.failure()).map(Throwable::getMessage),
+        Optional.empty());
+  }
+
+  private LeaderAbsence absence(List<MemberHealth> endpoints) {
+    Set<MemberId> unreachable =
+        endpoints.stream()
+            .filter(one -> one.condition() == MemberHealth.Condition.UNREACHABLE)
+            .map(one -> one.member().id())
+            .collect(Collectors.toSet());
+    int voters = (int) members.stream().filter(Member::voter).count();
+    return unreachable.isEmpty()
+        ? new LeaderAbsence.Electing()
+        : new LeaderAbsence.NoQuorum(unreachable, voters / 2 + 1);
+  }
+}

@@ -1,0 +1,254 @@
+package io.replistore.client.internal.request;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.Result;
+import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.CompactResult;
+import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.GetOptions;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.api.kv.ReadConsistency;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.client.internal.route.Call;
+import io.replistore.client.internal.route.Call.Kind;
+import io.replistore.client.internal.route.Calls;
+import io.replistore.client.internal.route.Position;
+import io.replistore.client.internal.transport.CallFailure;
+import io.replistore.client.internal.transport.Rejection;
+import io.replistore.client.internal.watch.Watchers;
+import io.replistore.client.internal.wire.Requests;
+import io.replistore.client.internal.wire.Responses;
+import io.replistore.core.engine.request.RequestValidator;
+import io.replistore.core.engine.request.TxnPuts;
+import io.replistore.core.time.Deadline;
+import io.replistore.gateway.shaded.etcd.KVGrpc;
+import io.replistore.gateway.shaded.etcd.KvPb;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The key-value requests. Invalid arguments are thrown, and everything else fails the future. */
+public final class KeyValueRequests {
+  private static final Duration POLL = Duration.ofMillis(50);
+
+  private final Calls calls;
+  private final Position position;
+  private final LeaseRequests leases;
+  private final RequestValidator validator;
+  private final Explanations explanations;
+
+  public KeyValueRequests(
+      Calls calls, Position position, LeaseRequests leases, Watchers watchers, StoreLimits limits) {
+    this.calls = calls;
+    this.position = position;
+    this.leases = leases;
+    this.validator = new RequestValidator(limits);
+    this.explanations = new Explanations(calls, position, this::exists, leases, watchers, limits);
+  }
+
+  public RequestValidator validator() {
+    return validator;
+  }
+
+  public CompletableFuture<PutResult> put(Op.Put put, Deadline deadline) {
+    validator.checkPut(put);
+    if (put.options().ttl().isPresent()) {
+      return withLeases(TxnRequest.when().then(put), deadline)
+          .thenCompose(leased -> put((Op.Put) leased.success().get(0), deadline));
+    }
+    return explained(
+            calls.send(
+                new Call<>(
+                    "put",
+                    Kind.WRITE,
+                    KVGrpc.getPutMethod(),
+                    Requests.put(put),
+                    KvPb.PutResponse::getHeader),
+                deadline),
+            put,
+            deadline)
+        .thenApply(response -> Responses.put(position.header(response.getHeader()), response));
+  }
+
+  public CompletableFuture<DeleteResult> delete(Op.Delete delete, Deadline deadline) {
+    validator.checkRange(delete.range());
+    return explained(
+            calls.send(
+                new Call<>(
+                    "delete",
+                    Kind.WRITE,
+                    KVGrpc.getDeleteRangeMethod(),
+                    Requests.delete(delete),
+                    KvPb.DeleteRangeResponse::getHeader),
+                deadline),
+            delete,
+            deadline)
+        .thenApply(response -> Responses.delete(position.header(response.getHeader()), response));
+  }
+
+  public CompletableFuture<RangeResult> range(Op.Range read, Deadline deadline) {
+    validator.checkRange(read.range());
+    GetOptions options = read.options().read();
+    CompletableFuture<RangeResult> result =
+        read(
+            options.consistency(),
+            options.notOlderThan().orElse(Revision.ZERO),
+            deadline,
+            kind ->
+                calls
+                    .send(
+                        new Call<>(
+                            "this read",
+                            kind,
+                            KVGrpc.getRangeMethod(),
+                            Requests.range(read, kind == Kind.SERIALIZABLE),
+                            KvPb.RangeResponse::getHeader),
+                        deadline)
+                    .thenApply(
+                        response ->
+                            Responses.range(position.header(response.getHeader()), response)));
+    return explained(result, read, deadline);
+  }
+
+  private CompletableFuture<Boolean> exists(Bytes key, Deadline deadline) {
+    return range(new Op.Range(KeyRange.single(key), RangeOptions.DEFAULT.countOnly()), deadline)
+        .thenApply(found -> found.count() > 0);
+  }
+
+  public CompletableFuture<TxnResult> txn(
+      TxnRequest request, ReadConsistency consistency, Deadline deadline) {
+    validator.checkTxn(request);
+    CompletableFuture<TxnResult> result =
+        request.onlyReads()
+            ? read(consistency, Revision.ZERO, deadline, kind -> send(request, kind, deadline))
+            : withLeases(request, deadline)
+                .thenCompose(leased -> send(leased, Kind.WRITE, deadline));
+    return explained(result, new Op.Nested(request), deadline);
+  }
+
+  private CompletableFuture<TxnResult> send(TxnRequest request, Kind kind, Deadline deadline) {
+    return calls
+        .send(
+            new Call<>(
+                "this transaction",
+                kind,
+                KVGrpc.getTxnMethod(),
+                Requests.txn(request, kind == Kind.SERIALIZABLE),
+                KvPb.TxnResponse::getHeader),
+            deadline)
+        .thenApply(
+            response -> Responses.txn(position.header(response.getHeader()), request, response));
+  }
+
+  public CompletableFuture<CompactResult> compact(
+      Revision revision, boolean isPhysical, Deadline deadline) {
+    long known = position.revision();
+    KvPb.CompactionRequest request =
+        KvPb.CompactionRequest.newBuilder()
+            .setRevision(revision.value())
+            .setPhysical(isPhysical)
+            .build();
+    return calls
+        .send(
+            new Call<>(
+                "compact",
+                Kind.OTHER_WRITE,
+                KVGrpc.getCompactMethod(),
+                request,
+                KvPb.CompactionResponse::getHeader),
+            deadline)
+        .exceptionallyCompose(
+            failure ->
+                explanations
+                    .ofCompaction(failure, revision)
+                    .thenCompose(CompletableFuture::failedFuture))
+        .thenApply(response -> new CompactResult(position.header(response.getHeader(), known)));
+  }
+
+  /**
+   * A serializable read that is older than an earlier response is repeated as a linearizable one.
+   */
+  private <R extends Result> CompletableFuture<R> read(
+      ReadConsistency consistency,
+      Revision notOlderThan,
+      Deadline deadline,
+      Function<Kind, CompletableFuture<R>> attempt) {
+    if (consistency == ReadConsistency.LINEARIZABLE) {
+      return readLinearizably(notOlderThan, deadline, attempt);
+    }
+    long floor = Math.max(position.revision(), notOlderThan.value());
+    return attempt
+        .apply(Kind.SERIALIZABLE)
+        .handle(
+            (result, failure) -> {
+              boolean isBehind =
+                  failure == null
+                      ? result.revision().value() < floor
+                      : CallFailure.rejectionOf(failure) == Rejection.FUTURE_REVISION;
+              if (isBehind) {
+                return readLinearizably(notOlderThan, deadline, attempt);
+              }
+              return failure == null
+                  ? CompletableFuture.completedFuture(result)
+                  : CompletableFuture.<R>failedFuture(failure);
+            })
+        .thenCompose(Function.identity());
+  }
+
+  /** Polls if {@code notOlderThan} is still in the future. */
+  private <R extends Result> CompletableFuture<R> readLinearizably(
+      Revision notOlderThan, Deadline deadline, Function<Kind, CompletableFuture<R>> attempt) {
+    CompletableFuture<R> read = attempt.apply(Kind.READ);
+    return notOlderThan.value() == 0
+        ? read
+        : read.thenCompose(
+            result ->
+                result.revision().isBefore(notOlderThan)
+                    ? calls
+                        .pause(POLL)
+                        .thenCompose(done -> readLinearizably(notOlderThan, deadline, attempt))
+                    : CompletableFuture.completedFuture(result));
+  }
+
+  /** Replaces one TTL after the other by a lease, which the puts with that TTL share. */
+  private CompletableFuture<TxnRequest> withLeases(TxnRequest request, Deadline deadline) {
+    Optional<Duration> ttl = TxnPuts.firstTtl(request);
+    if (ttl.isEmpty()) {
+      return CompletableFuture.completedFuture(request);
+    }
+    return leases
+        .grant(LeaseId.NONE, ttl.get(), deadline)
+        .exceptionally(
+            failure -> {
+              StoreException cause = Explanations.unexplained(failure);
+              throw cause instanceof IndeterminateException
+                  ? new UnavailableException(
+                      "the write was not sent, because its TTL got no lease", cause)
+                  : cause;
+            })
+        .thenCompose(
+            lease ->
+                withLeases(
+                    TxnPuts.map(
+                        request, put -> put.ttl().equals(ttl) ? put.lease(lease.id()) : put),
+                    deadline));
+  }
+
+  private <T> CompletableFuture<T> explained(
+      CompletableFuture<T> result, Op op, Deadline deadline) {
+    return result.exceptionallyCompose(
+        failure ->
+            explanations.of(failure, op, deadline).thenCompose(CompletableFuture::failedFuture));
+  }
+}

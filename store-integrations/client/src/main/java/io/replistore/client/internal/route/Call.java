@@ -1,0 +1,42 @@
+package io.replistore.client.internal.route;
+
+import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
+import io.replistore.gateway.shaded.google.protobuf.Message;
+import io.replistore.gateway.shaded.grpc.MethodDescriptor;
+import java.util.function.Function;
+
+/**
+ * A request with one response.
+ *
+ * @param name the operation, for error messages
+ */
+public record Call<Q extends Message, A>(
+    String name,
+    Kind kind,
+    MethodDescriptor<Q, A> method,
+    Q request,
+    Function<A, ResponseHeader> header) {
+  /** What may be done with a call, and what its revision proves. */
+  public enum Kind {
+    /** Never sent again once it may have been applied. Its revision is linearizable. */
+    WRITE,
+    /** The same, but it may create no revision, and the server may return an older one. */
+    OTHER_WRITE,
+    /** A linearizable read. */
+    READ,
+    /** A read that needs no leader. */
+    SERIALIZABLE,
+    /** Any other call that can be repeated. */
+    QUERY,
+    /** Like a query, with a limit of its own, so that reads cannot starve sessions. */
+    RENEWAL;
+
+    boolean isWrite() {
+      return this == WRITE || this == OTHER_WRITE;
+    }
+
+    boolean isLinearizable() {
+      return this == WRITE || this == READ;
+    }
+  }
+}

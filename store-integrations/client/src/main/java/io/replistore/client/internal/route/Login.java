@@ -1,0 +1,147 @@
+package io.replistore.client.internal.route;
+
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.client.internal.transport.CallFailure;
+import io.replistore.client.internal.transport.Connection;
+import io.replistore.client.internal.transport.Loop;
+import io.replistore.client.internal.transport.Rejection;
+import io.replistore.core.time.Backoff;
+import io.replistore.core.util.Futures;
+import io.replistore.gateway.shaded.etcd.AuthGrpc;
+import io.replistore.gateway.shaded.etcd.AuthPb.AuthenticateRequest;
+import io.replistore.gateway.shaded.etcd.AuthPb.AuthenticateResponse;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The token of this client. One login at a time serves all who wait. Only used on the loop. */
+public final class Login {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final Optional<User> user;
+  private final Loop loop;
+  private final Executor blocking;
+
+  /** Each attempt costs the server a password hash. */
+  private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
+
+  private String token = "";
+  private boolean isNeeded;
+  private @Nullable CompletableFuture<Void> running;
+  private @Nullable NotPermittedException rejection;
+  private long rejectedUntilNanos;
+
+  /** The credentials. {@code password} is the application's, and may block. */
+  public record User(String name, Supplier<char[]> password) {}
+
+  public Login(Optional<User> user, Loop loop, Executor blocking) {
+    this.user = user;
+    this.loop = loop;
+    this.blocking = blocking;
+    this.isNeeded = user.isPresent();
+  }
+
+  /** Empty if there is none. */
+  public String token() {
+    return token;
+  }
+
+  /** Whether {@link #run} must succeed before a request is sent. */
+  public boolean isNeeded() {
+    return isNeeded;
+  }
+
+  /** The server has rejected {@code sent}. Returns false if a login cannot help. */
+  public boolean invalidate(String sent) {
+    if (user.isEmpty()) {
+      reject(new NotPermittedException("a request without a user", "cluster; set the option user"));
+    } else if (sent.equals(token)) {
+      token = "";
+      isNeeded = true;
+    }
+    return user.isPresent();
+  }
+
+  private void reject(NotPermittedException reason) {
+    rejection = reason;
+    rejectedUntilNanos = loop.nanos() + backoff.next().toNanos();
+  }
+
+  /** Why the credentials do not work; null unless they were rejected. */
+  public @Nullable NotPermittedException rejection() {
+    // Without a user there is no login whose success could end it.
+    return user.isEmpty() && loop.nanos() - rejectedUntilNanos > 0 ? null : rejection;
+  }
+
+  /** The exception for an operation that the server has denied. */
+  public NotPermittedException denied(String operation) {
+    return new NotPermittedException(
+        operation,
+        user.map(one -> "roles of the user " + one.name())
+            .orElse("roles of this client's certificate"));
+  }
+
+  /** Completes when there is a token, or fails with the rejection or the failure of the call. */
+  public CompletableFuture<Void> run(Connection connection) {
+    if (running != null) {
+      return running;
+    }
+    if (rejection != null && loop.nanos() - rejectedUntilNanos < 0) {
+      return CompletableFuture.failedFuture(rejection);
+    }
+    User credentials = user.orElseThrow();
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    running = done;
+    CompletableFuture<?> unused =
+        Futures.of(() -> CompletableFuture.supplyAsync(() -> request(credentials), blocking))
+            .whenCompleteAsync((request, failure) -> {}, loop)
+            .thenCompose(
+                request ->
+                    connection.call(
+                        AuthGrpc.getAuthenticateMethod(),
+                        request,
+                        new Connection.Headers(true, "", TIMEOUT)))
+            .whenComplete((response, failure) -> finish(credentials, response, failure, done));
+    return done;
+  }
+
+  private static AuthenticateRequest request(User credentials) {
+    char[] password = credentials.password().get();
+    try {
+      return AuthenticateRequest.newBuilder()
+          .setName(credentials.name())
+          .setPassword(new String(password))
+          .build();
+    } finally {
+      Arrays.fill(password, '\0');
+    }
+  }
+
+  private void finish(
+      User credentials,
+      @Nullable AuthenticateResponse response,
+      @Nullable Throwable failure,
+      CompletableFuture<Void> done) {
+    running = null;
+    Rejection reason = failure == null ? null : CallFailure.rejectionOf(failure);
+    if (failure == null || reason == Rejection.AUTH_DISABLED) {
+      token = response == null ? "" : response.getToken();
+      isNeeded = false;
+      rejection = null;
+      backoff.reset();
+      done.complete(null);
+    } else if (reason == Rejection.WRONG_PASSWORD) {
+      NotPermittedException wrong =
+          new NotPermittedException(
+              "the user " + credentials.name() + " with this password", "cluster");
+      reject(wrong);
+      done.completeExceptionally(wrong);
+    } else {
+      done.completeExceptionally(Futures.cause(failure));
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.replistore.client.internal.route;
+
+import io.replistore.api.Header;
+import io.replistore.api.Revision;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.time.RevisionAges;
+import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How far this client has seen the cluster's history. Written on the loop, and read by any thread.
+ */
+public final class Position {
+  private static final Logger log = LoggerFactory.getLogger(Position.class);
+
+  private final RevisionAges ages;
+  private final List<Runnable> resetListeners = new CopyOnWriteArrayList<>();
+  private final Map<Long, MemberId> names = new ConcurrentHashMap<>();
+  private volatile long clusterId;
+  private volatile long revision;
+  private volatile long term;
+  private volatile long epoch;
+
+  /** The position at which a request was sent. */
+  record Floor(long epoch, long revision) {}
+
+  public Position(RevisionAges ages) {
+    this.ages = ages;
+  }
+
+  /** The highest revision seen; 0 before the first response. */
+  public long revision() {
+    return revision;
+  }
+
+  public Term term() {
+    return new Term(term);
+  }
+
+  /** 0 before the first response. */
+  public long clusterId() {
+    return clusterId;
+  }
+
+  /** Increases when the history is replaced. Revisions of different epochs are not comparable. */
+  public long epoch() {
+    return epoch;
+  }
+
+  /** Calls {@code listener} on the loop after each change of the epoch. */
+  public void onReset(Runnable listener) {
+    resetListeners.add(listener);
+  }
+
+  Floor floor() {
+    return new Floor(epoch, revision);
+  }
+
+  /** Records a committed revision of the current epoch. */
+  public void advance(long seen) {
+    revision = Math.max(revision, seen);
+  }
+
+  /** Records the header of a response to a request that was sent at {@code floor}. */
+  void observe(ResponseHeader header, Floor floor, boolean isLinearizable) {
+    if (floor.epoch() != epoch) {
+      return;
+    }
+    if (isLinearizable && header.getRevision() < floor.revision()) {
+      reset(
+          header,
+          "its revision has gone back from " + floor.revision() + " to " + header.getRevision());
+    } else {
+      advance(header.getRevision());
+      term = Math.max(term, header.getRaftTerm());
+    }
+  }
+
+  /** Records the probe of an endpoint that gets the traffic. */
+  void observeProbe(ResponseHeader header, Floor floor, boolean isLinearizable) {
+    if (clusterId != 0 && clusterId != header.getClusterId()) {
+      reset(header, "its cluster ID has changed from " + Long.toHexString(clusterId));
+    }
+    clusterId = header.getClusterId();
+    observe(header, floor, isLinearizable);
+    ages.record(revision);
+  }
+
+  private void reset(ResponseHeader header, String evidence) {
+    log.warn(
+        "the cluster was restored or replaced; sessions end and watchers must list again reason=\"{}\"",
+        evidence);
+    epoch = epoch + 1;
+    revision = header.getRevision();
+    term = header.getRaftTerm();
+    ages.limitTo(revision);
+    resetListeners.forEach(Runnable::run);
+  }
+
+  /** The name of a member, or its hexadecimal ID until that is known. */
+  public MemberId nameOf(long member) {
+    return names.computeIfAbsent(member, id -> MemberId.of(Long.toHexString(id)));
+  }
+
+  /** Sets the names of all members. */
+  public void name(Map<Long, MemberId> members) {
+    names.putAll(members);
+    names.keySet().retainAll(members.keySet());
+  }
+
+  public Header header(ResponseHeader header) {
+    return header(header, 0);
+  }
+
+  /** The header of a result, with a revision of at least {@code atLeast}. */
+  public Header header(ResponseHeader header, long atLeast) {
+    return new Header(
+        nameOf(header.getMemberId()),
+        Revision.of(Math.max(atLeast, header.getRevision())),
+        new Term(header.getRaftTerm()));
+  }
+}

@@ -1,0 +1,47 @@
+package io.replistore.client.internal.transport;
+
+import io.replistore.api.error.StoreException;
+import io.replistore.core.util.Futures;
+import io.replistore.gateway.shaded.grpc.Status;
+import java.util.Objects;
+
+/** A call has ended without a response. */
+public final class CallFailure extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final Rejection rejection;
+  private final boolean isFromGateway;
+
+  /** {@code isFromGateway} is whether the server has identified itself as Replistore. */
+  public CallFailure(Status status, boolean isFromGateway) {
+    super(describe(status), status.getCause(), false, false);
+    this.rejection = Rejection.of(status);
+    this.isFromGateway = isFromGateway;
+  }
+
+  static CallFailure ended() {
+    return new CallFailure(Status.UNAVAILABLE.withDescription("the server ended the call"), false);
+  }
+
+  private static String describe(Status status) {
+    String text = Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
+    // gRPC appends a dump of the channel's pipeline to some errors.
+    String first = text.lines().findFirst().orElse("");
+    return status.getCause() == null
+        ? first
+        : first + ": " + StoreException.describe(status.getCause());
+  }
+
+  public Rejection rejection() {
+    return rejection;
+  }
+
+  public boolean isFromGateway() {
+    return isFromGateway;
+  }
+
+  /** What {@code failure} of a future means; {@link Rejection#UNKNOWN} unless it is of a call. */
+  public static Rejection rejectionOf(Throwable failure) {
+    return Futures.cause(failure) instanceof CallFailure call ? call.rejection : Rejection.UNKNOWN;
+  }
+}

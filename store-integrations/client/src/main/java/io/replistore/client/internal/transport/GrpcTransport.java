@@ -1,0 +1,174 @@
+package io.replistore.client.internal.transport;
+
+import io.replistore.core.threads.ListenerCall;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Nanos;
+import io.replistore.core.util.DaemonThreadFactory;
+import io.replistore.core.util.Futures;
+import io.replistore.gateway.shaded.grpc.netty.InternalNettyChannelBuilder;
+import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
+import io.replistore.gateway.shaded.netty.channel.EventLoop;
+import io.replistore.gateway.shaded.netty.channel.EventLoopGroup;
+import io.replistore.gateway.shaded.netty.channel.MultiThreadIoEventLoopGroup;
+import io.replistore.gateway.shaded.netty.channel.nio.NioIoHandler;
+import io.replistore.gateway.shaded.netty.channel.socket.nio.NioSocketChannel;
+import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2SecurityUtil;
+import io.replistore.gateway.shaded.netty.handler.ssl.ApplicationProtocolConfig;
+import io.replistore.gateway.shaded.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
+import io.replistore.gateway.shaded.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
+import io.replistore.gateway.shaded.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
+import io.replistore.gateway.shaded.netty.handler.ssl.ClientAuth;
+import io.replistore.gateway.shaded.netty.handler.ssl.JdkSslContext;
+import io.replistore.gateway.shaded.netty.handler.ssl.SslContext;
+import io.replistore.gateway.shaded.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Timer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/** gRPC over TCP, on one event loop. */
+public final class GrpcTransport implements Transport {
+  private static final ApplicationProtocolConfig HTTP_2 =
+      new ApplicationProtocolConfig(
+          Protocol.ALPN,
+          SelectorFailureBehavior.NO_ADVERTISE,
+          SelectedListenerFailureBehavior.ACCEPT,
+          "h2");
+
+  private final EventLoop events;
+  private final EventLoopGroup group;
+  private final Loop loop = new NettyLoop();
+  private final Optional<Supplier<SSLContext>> tls;
+  private final Executor blocking;
+  private final int responseBytesMax;
+
+  /**
+   * Starts no thread yet.
+   *
+   * @param tls called for each connection, so that renewed certificates are used
+   * @param blocking resolves names, reads certificates, and runs handshakes
+   */
+  public GrpcTransport(
+      String threadName,
+      Optional<Supplier<SSLContext>> tls,
+      Executor blocking,
+      long responseBytesMax) {
+    this.group =
+        new MultiThreadIoEventLoopGroup(
+            1, DaemonThreadFactory.named(threadName), NioIoHandler.newFactory());
+    this.events = group.next();
+    this.tls = tls;
+    this.blocking = blocking;
+    this.responseBytesMax = (int) Math.min(responseBytesMax, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public Loop loop() {
+    return loop;
+  }
+
+  @Override
+  public CompletableFuture<List<Address>> resolve(Target target) {
+    return offLoop(
+        () -> {
+          try {
+            return Stream.of(InetAddress.getAllByName(target.host()))
+                .map(ip -> new Address(target, ip))
+                .toList();
+          } catch (UnknownHostException e) {
+            throw new UncheckedIOException("cannot resolve " + target.host(), e);
+          }
+        });
+  }
+
+  @Override
+  public CompletableFuture<Connection> connect(Address address, Runnable onLost) {
+    return offLoop(() -> builder(address))
+        .thenApply(
+            builder -> new GrpcConnection(builder.build(), this::executeUnlessClosed, onLost));
+  }
+
+  private <T> CompletableFuture<T> offLoop(Supplier<T> work) {
+    return Futures.of(() -> CompletableFuture.supplyAsync(work, blocking))
+        .whenCompleteAsync((result, failure) -> {}, this::executeUnlessClosed);
+  }
+
+  private void executeUnlessClosed(Runnable task) {
+    boolean unused = Tasks.isTaken(events, task);
+  }
+
+  private NettyChannelBuilder builder(Address address) {
+    Target target = address.target();
+    NettyChannelBuilder builder =
+        NettyChannelBuilder.forAddress(new InetSocketAddress(address.ip(), target.port()))
+            .eventLoopGroup(group)
+            .channelFactory(NioSocketChannel::new)
+            .directExecutor()
+            .offloadExecutor(task -> Tasks.executeOrRun(blocking, task))
+            .proxyDetector(server -> null)
+            .disableRetry()
+            .maxInboundMessageSize(responseBytesMax);
+    // The check rejects underscores, which the names of containers often have.
+    InternalNettyChannelBuilder.disableCheckAuthority(builder);
+    builder.overrideAuthority(target.toString());
+    InternalNettyChannelBuilder.setStatsEnabled(builder, false);
+    InternalNettyChannelBuilder.setTracingEnabled(builder, false);
+    return tls.isEmpty() ? builder.usePlaintext() : builder.sslContext(context(tls.get().get()));
+  }
+
+  /** gRPC verifies the authority against the server's certificate. */
+  private static SslContext context(SSLContext source) {
+    return new JdkSslContext(
+        source,
+        true,
+        Http2SecurityUtil.CIPHERS,
+        SupportedCipherSuiteFilter.INSTANCE,
+        HTTP_2,
+        ClientAuth.NONE,
+        new String[] {"TLSv1.3", "TLSv1.2"},
+        false);
+  }
+
+  @Override
+  public void close() {
+    group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
+  }
+
+  private final class NettyLoop implements Loop {
+    @Override
+    public void execute(Runnable task) {
+      events.execute(task);
+    }
+
+    @Override
+    public long nanos() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public Timer schedule(Duration delay, Runnable task) {
+      try {
+        Future<?> due =
+            events.schedule(
+                () -> ListenerCall.run("a timer of the client", task),
+                Nanos.of(delay),
+                TimeUnit.NANOSECONDS);
+        return () -> due.cancel(false);
+      } catch (RejectedExecutionException e) {
+        return () -> {};
+      }
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.replistore.client.internal.watch;
+
+import io.replistore.api.watch.WatchListener;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.threads.CoalescingTask;
+import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The signals that wait for one listener, which is called on one thread at a time. Thread-safe. */
+final class Mailbox {
+  private static final Logger log = LoggerFactory.getLogger(Mailbox.class);
+
+  /** How many signals are delivered before other watchers get the thread. */
+  private static final int SIGNALS_PER_TURN = 64;
+
+  private final WatchListener listener;
+  private final Limits limits;
+  private final Runnable onDrained;
+  private final Runnable onEnded;
+  private final CoalescingTask turn;
+
+  // Guarded by this.
+  private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+  private int events;
+  private boolean isSuspended;
+  private boolean wasFull;
+  private @Nullable WatchSignal last;
+
+  private volatile boolean isEnded;
+
+  /**
+   * What may wait.
+   *
+   * @param eventsMax for each mailbox
+   * @param bytesMax for all of them, which have {@code bytes} now
+   */
+  record Limits(int eventsMax, long bytesMax, AtomicLong bytes) {}
+
+  private record Queued(WatchSignal signal, long bytes) {}
+
+  /**
+   * Calls {@code listener} on {@code threads}.
+   *
+   * @param onDrained called when it is empty again after {@link #isFull} returned true
+   * @param onEnded called after the last signal
+   */
+  Mailbox(
+      WatchListener listener,
+      Executor threads,
+      Limits limits,
+      Runnable onDrained,
+      Runnable onEnded) {
+    this.listener = listener;
+    this.limits = limits;
+    this.onDrained = onDrained;
+    this.onEnded = onEnded;
+    this.turn = new CoalescingTask(threads, this::deliver);
+  }
+
+  void add(WatchSignal signal, long bytes) {
+    synchronized (this) {
+      if (last != null) {
+        return;
+      }
+      if (!queue.isEmpty()
+          && queue.getLast().signal() instanceof WatchSignal.Progress
+          && signal instanceof WatchSignal.Progress) {
+        queue.removeLast();
+      }
+      queue.add(new Queued(signal, bytes));
+      events += signal.events().size();
+      limits.bytes().addAndGet(bytes);
+    }
+    turn.signal();
+  }
+
+  /** Whether the watch is to be paused until {@code onDrained} is called. */
+  synchronized boolean isFull() {
+    wasFull |=
+        isSuspended
+            || events >= limits.eventsMax()
+            || (events > 0 && limits.bytes().get() > limits.bytesMax());
+    return wasFull;
+  }
+
+  synchronized void suspend() {
+    isSuspended = true;
+  }
+
+  void resume() {
+    synchronized (this) {
+      isSuspended = false;
+    }
+    turn.signal();
+  }
+
+  /** Makes {@code signal} the last one, after those that wait. */
+  void endAfterQueued(WatchSignal signal) {
+    synchronized (this) {
+      last = last == null ? signal : last;
+    }
+    turn.signal();
+  }
+
+  /** Drops the signals that wait, and makes {@code signal} the last one unless there is one. */
+  void end(WatchSignal signal) {
+    synchronized (this) {
+      // A last signal that waits behind dropped events would misstate the position.
+      last = last == null || !queue.isEmpty() ? signal : last;
+      queue.forEach(dropped -> limits.bytes().addAndGet(-dropped.bytes()));
+      queue.clear();
+    }
+    turn.signal();
+  }
+
+  /** The revision of the first event that waits, or {@code otherwise}. */
+  synchronized long firstRevision(long otherwise) {
+    return queue.stream()
+        .flatMap(queued -> queued.signal().events().stream())
+        .findFirst()
+        .map(event -> event.revision().value())
+        .orElse(otherwise);
+  }
+
+  synchronized boolean isEnding() {
+    return last != null;
+  }
+
+  boolean isEnded() {
+    return isEnded;
+  }
+
+  private void deliver() {
+    for (int count = 0; count < SIGNALS_PER_TURN; count++) {
+      WatchSignal signal = isEnded ? null : take();
+      if (signal == null) {
+        if (takeDrained()) {
+          onDrained.run();
+        }
+        return;
+      }
+      try {
+        listener.onSignal(signal);
+      } catch (Throwable e) { // errors too, or a failed assertion would end no watcher
+        log.warn("a watch listener threw an exception; closing its watcher", e);
+        end(new WatchSignal.Closed(e));
+      }
+      if (signal instanceof WatchSignal.Closed || signal instanceof WatchSignal.Compacted) {
+        onEnded.run();
+        isEnded = true;
+      }
+    }
+    turn.signal();
+  }
+
+  private synchronized @Nullable WatchSignal take() {
+    if (queue.isEmpty()) {
+      return last;
+    }
+    if (isSuspended) {
+      return null;
+    }
+    Queued next = queue.remove();
+    events -= next.signal().events().size();
+    limits.bytes().addAndGet(-next.bytes());
+    return next.signal();
+  }
+
+  private synchronized boolean takeDrained() {
+    boolean isDrained = wasFull && !isSuspended && queue.isEmpty();
+    wasFull &= !isDrained;
+    return isDrained;
+  }
+}

@@ -1,0 +1,238 @@
+package io.replistore.client;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.core.recipes.KeyTtlContract;
+import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.barrier.BarrierContract;
+import io.replistore.core.recipes.config.ConfigContract;
+import io.replistore.core.recipes.election.ElectionContract;
+import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
+import io.replistore.core.recipes.keyspace.KeySpaceContract;
+import io.replistore.core.recipes.lock.LockContract;
+import io.replistore.core.recipes.lock.ReadWriteLockContract;
+import io.replistore.core.recipes.lock.SemaphoreContract;
+import io.replistore.core.recipes.number.CounterContract;
+import io.replistore.core.recipes.partition.PartitionContract;
+import io.replistore.core.recipes.queue.QueueContract;
+import io.replistore.core.recipes.registry.RegistryContract;
+import io.replistore.core.recipes.stm.StmContract;
+import io.replistore.core.recipes.topic.TopicContract;
+import io.replistore.core.util.Closer;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * The recipe contracts through a client, each test in a namespace of its own. The client's role is
+ * limited to the prefix of those namespaces.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class RecipesOnServer {
+  private final AtomicInteger parts = new AtomicInteger();
+  private final Server.Kind kind;
+  private final Closer closer = new Closer();
+  private Server server;
+  private ReplicatedStore client;
+  private ReplicatedStore secondClient;
+
+  RecipesOnServer(Server.Kind kind) {
+    this.kind = kind;
+  }
+
+  @BeforeAll
+  void open() {
+    server = kind.start();
+    closer.add(server::close);
+    try (Users users = new Users(server)) {
+      users.add("app", "/parts/");
+    }
+    client = newClient();
+    closer.add(client::close);
+    secondClient = newClient();
+    closer.add(secondClient::close);
+  }
+
+  private ReplicatedStore newClient() {
+    return Server.ready(
+        server
+            .config()
+            .user("app", Users.PASSWORD::toCharArray)
+            .requestTimeout(Duration.ofSeconds(30)));
+  }
+
+  @AfterAll
+  void close() {
+    closer.run();
+  }
+
+  private String newPrefix() {
+    return "/parts/" + parts.incrementAndGet() + "/";
+  }
+
+  private ReplicatedStore newPart() {
+    return client.namespace(newPrefix());
+  }
+
+  private ReplicatedStore partOf(int number, String prefix) {
+    return (number % 2 == 0 ? client : secondClient).namespace(prefix);
+  }
+
+  /** A namespace of a new client, which is closed with it. */
+  private ReplicatedStore openPart() {
+    ReplicatedStore own = newClient();
+    ReplicatedStore part = own.namespace(newPrefix());
+    return Proxies.of(
+        ReplicatedStore.class,
+        part,
+        (method, args) ->
+            Proxies.call(method.getName().equals("close") ? own : part, method, args));
+  }
+
+  @Nested
+  class Counters extends CounterContract {
+    private final String prefix = newPrefix();
+
+    @Override
+    protected ReplicatedStore store(int number) {
+      return partOf(number, prefix);
+    }
+  }
+
+  @Nested
+  class Barriers extends BarrierContract {
+    private final String prefix = newPrefix();
+
+    @Override
+    protected ReplicatedStore store(int number) {
+      return partOf(number, prefix);
+    }
+  }
+
+  @Nested
+  class Queues extends QueueContract {
+    private final String prefix = newPrefix();
+
+    @Override
+    protected ReplicatedStore store(int number) {
+      return partOf(number, prefix);
+    }
+  }
+
+  @Nested
+  class Configs extends ConfigContract {
+    @Override
+    protected ReplicatedStore open() {
+      return openPart();
+    }
+  }
+
+  @Nested
+  class KeySpaces extends KeySpaceContract {
+    @Override
+    protected ReplicatedStore open() {
+      return openPart();
+    }
+  }
+
+  @Nested
+  class Registries extends RegistryContract {
+    @Override
+    protected ReplicatedStore open() {
+      return openPart();
+    }
+  }
+
+  @Nested
+  class Topics extends TopicContract {
+    @Override
+    protected ReplicatedStore open() {
+      return openPart();
+    }
+  }
+
+  @Nested
+  class Stms extends StmContract {
+    @Override
+    protected ReplicatedStore open() {
+      return openPart();
+    }
+  }
+
+  @Nested
+  class KeyTtls extends KeyTtlContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected boolean endsLeaseWithKey() {
+      return false;
+    }
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class Locks extends LockContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class ReadWriteLocks extends ReadWriteLockContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class Semaphores extends SemaphoreContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class Elections extends ElectionContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class Partitions extends PartitionContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class EphemeralKeys extends EphemeralKeyContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+}
