@@ -8,6 +8,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.context.MemberAddresses;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -15,6 +16,7 @@ import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -137,6 +139,18 @@ final class Mishaps {
                 rejections.incrementAndGet();
               }
             });
+    // A restored table has no addresses at first. Its copy would never serve, but find no original.
+    operator.inTime(
+        () ->
+            operator.await(
+                List.of(original),
+                store ->
+                    Optional.of(store.cluster().membership().list())
+                        .filter(
+                            all ->
+                                all.stream()
+                                    .noneMatch(
+                                        member -> MemberAddresses.isNowhere(member.address())))));
     // A member flushes its table a second after the last change.
     simulation.sleep(Duration.ofSeconds(2));
     clone.kill();
