@@ -26,6 +26,13 @@
       <artifactId>store-raft</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only for tests that ask for an EtcdEndpoint. -->
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-gateway</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
+    </dependency>
     <!-- The application provides the version. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -46,6 +53,12 @@
       <scope>provided</scope>
     </dependency>
 
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-client</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

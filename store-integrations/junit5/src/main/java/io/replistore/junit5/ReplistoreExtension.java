@@ -70,6 +70,7 @@ public final class ReplistoreExtension
     boolean isOwnType =
         type == ReplicatedStore.class
             || type == ManualTicker.class
+            || type == EtcdEndpoint.class
             || type.getName().equals("io.replistore.raft.testing.TestCluster");
     return isOwnType && !SpringContext.resolves(parameter, context);
   }
@@ -79,6 +80,9 @@ public final class ReplistoreExtension
     Class<?> type = parameter.getParameter().getType();
     if (type == ReplicatedStore.class) {
       return storeOf(context).get();
+    }
+    if (type == EtcdEndpoint.class) {
+      return gatewayOf(context).get();
     }
     return type == ManualTicker.class ? storeOf(context).clock() : clusterOf(context).get();
   }
@@ -94,6 +98,11 @@ public final class ReplistoreExtension
                 StoreOfTest.ofBean(
                     owner, bean, SpringContext.bean(context, ManualTicker.class).orElse(null)))
         .orElseGet(() -> StoreOfTest.create(owner, options.store, ClockRequests.isAny(context)));
+  }
+
+  private GatewayOfTest gatewayOf(ExtensionContext context) {
+    ReplicatedStore store = storeOf(context).get();
+    return findOrCreate(context, GatewayOfTest.class, owner -> new GatewayOfTest(owner, store));
   }
 
   private ClusterOfTest clusterOf(ExtensionContext context) {
@@ -134,9 +143,9 @@ public final class ReplistoreExtension
     closeOwn(objectsOf(context), context);
   }
 
-  /** The objects of this test, and those that it shares with its class. */
+  /** The objects of this test, and those that it shares with its class, in closing order. */
   private static List<TestObject> objectsOf(ExtensionContext context) {
-    return Stream.of(StoreOfTest.class, ClusterOfTest.class)
+    return Stream.of(GatewayOfTest.class, StoreOfTest.class, ClusterOfTest.class)
         .map(type -> (TestObject) context.getStore(NAMESPACE).get(type))
         .filter(Objects::nonNull)
         .toList();

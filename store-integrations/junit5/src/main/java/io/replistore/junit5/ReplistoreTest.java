@@ -17,6 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *       this parameter the store uses the system clock
  *   <li>{@code TestCluster}: a new in-memory cluster of three members, which has its own stores;
  *       needs store-raft
+ *   <li>{@link EtcdEndpoint}: a URL on loopback at which etcd clients reach the store of the test;
+ *       needs store-gateway
  * </ul>
  *
  * <p>Everything is closed after the test. If the test has failed, the content of the store and the

@@ -110,27 +110,10 @@ class WithoutRaftTest {
   @Test
   void extension_withoutStoreRaft_canBeCreated() throws ReflectiveOperationException, IOException {
     URL own = ReplistoreExtension.class.getProtectionDomain().getCodeSource().getLocation();
-    try (URLClassLoader loader = new URLClassLoader(new URL[] {own}, new WithoutRaft())) {
+    try (URLClassLoader loader =
+        new URLClassLoader(new URL[] {own}, new Without("io.replistore.raft."))) {
       Class<?> extension = loader.loadClass(ReplistoreExtension.class.getName());
       assertThat(extension.getConstructor().newInstance()).isNotNull();
-    }
-  }
-
-  /**
-   * Hides store-raft and the extension's classes, so that a child loader defines the latter without
-   * store-raft.
-   */
-  private static final class WithoutRaft extends ClassLoader {
-    WithoutRaft() {
-      super(WithoutRaft.class.getClassLoader());
-    }
-
-    @Override
-    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      if (name.startsWith("io.replistore.raft.") || name.startsWith("io.replistore.junit5.")) {
-        throw new ClassNotFoundException(name);
-      }
-      return super.loadClass(name, resolve);
     }
   }
 }
