@@ -41,6 +41,11 @@
       <artifactId>store-gateway</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Nullness annotations, for the compiler only: provided keeps them out of a consumer's tree. -->
     <dependency>
       <groupId>org.jspecify</groupId>

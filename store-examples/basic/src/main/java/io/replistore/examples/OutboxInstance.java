@@ -1,12 +1,13 @@
 package io.replistore.examples;
 
+import static io.replistore.examples.Processes.awaitShutdown;
+
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.PartitionGroup;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -35,9 +36,5 @@ public final class OutboxInstance {
         .voters(3)
         .sessionTtl(Duration.ofSeconds(3)) // the default is 15 s
         .dataDirectory(Path.of(root, name));
-  }
-
-  private static void awaitShutdown() throws IOException {
-    System.in.transferTo(OutputStream.nullOutputStream());
   }
 }

@@ -230,6 +230,26 @@ class ExamplesTest {
 
   @Test
   @Tag("slow")
+  void clientExample_main_workersOutliveTheirMember(@TempDir Path directory) {
+    try (DatagramSocket ports = NamedPorts.take(7450)) {
+      assertThat(
+              CapturedOutput.ofMain(
+                  args ->
+                      assertThatNoException()
+                          .isThrownBy(
+                              () -> ClientExample.main(new String[] {directory.toString()}))))
+          .containsExactly(
+              "partitions: {w1=6, w2=6}",
+              "registered: [w1, w2]",
+              "killed a, the member that both workers use",
+              "registered: [w1, w2]",
+              "200 items, lost: 0, committed twice: 0",
+              "workers kept their partitions: true");
+    }
+  }
+
+  @Test
+  @Tag("slow")
   void membershipExample_main_movesTheClusterToAnotherMember(@TempDir Path directory) {
     try (DatagramSocket ports = NamedPorts.take(7410)) {
       assertThat(
