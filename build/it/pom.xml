@@ -28,6 +28,8 @@
     <!-- The class path of an embedded Nacos or a SOFA application. -->
     <stock-jraft.version>1.3.15.bugfix</stock-jraft.version>
     <stock-netty.version>4.1.42.Final</stock-netty.version>
+    <!-- The version that rpc-grpc-impl brings. -->
+    <stock-grpc.version>1.62.2</stock-grpc.version>
     <it.repository>${project.build.directory}/repository</it.repository>
     <it.projects>${project.build.directory}/outside/it</it.projects>
     <!-- Test tags: `reproducible` builds everything a second time; see the profile. -->
@@ -50,6 +52,11 @@
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-client</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.replistore</groupId>
@@ -105,6 +112,12 @@
     </dependency>
 
     <!-- Needed by the tests. -->
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-gateway</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-core</artifactId>

@@ -11,6 +11,7 @@
     <module>consumer</module>
     <module>coexistence</module>
     <module>inmemory</module>
+    <module>client</module>
   </modules>
 
   <properties>
@@ -19,6 +20,7 @@
     <build-helper-plugin.version>@build-helper-plugin.version@</build-helper-plugin.version>
     <stock-jraft.version>@stock-jraft.version@</stock-jraft.version>
     <stock-netty.version>@stock-netty.version@</stock-netty.version>
+    <stock-grpc.version>@stock-grpc.version@</stock-grpc.version>
   </properties>
 
   <dependencyManagement>

@@ -3,7 +3,11 @@ package io.replistore.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.api.ReplicatedStore;
+import io.replistore.core.InMemoryStore;
 import io.replistore.core.Jdk;
+import io.replistore.gateway.EtcdGateway;
+import io.replistore.gateway.GatewayConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +51,38 @@ class OutsideTheBuildIT {
             "org.slf4j:slf4j-api",
             "com.github.ben-manes.caffeine:caffeine",
             "org.slf4j:slf4j-nop");
+  }
+
+  @Test
+  void client_runtimeJars_areSevenAndAtMost20Megabytes() throws IOException {
+    List<Path> jars = Programs.jars("client", "target/runtime-classpath");
+
+    assertThat(jars)
+        .map(jar -> jar.getFileName().toString().replaceFirst("-\\d.*", ""))
+        .containsExactlyInAnyOrder(
+            "store-client",
+            "store-core",
+            "store-api",
+            "store-gateway-kernel",
+            "slf4j-api",
+            "caffeine",
+            "slf4j-nop");
+    assertThat(jars.stream().mapToLong(jar -> jar.toFile().length()).sum())
+        .isBetween(1L, 20_000_000L);
+  }
+
+  @Test
+  void client_nextToUnshadedGrpcAndNetty_works() throws Exception {
+    try (ReplicatedStore store = InMemoryStore.create();
+        EtcdGateway gateway =
+            EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build())) {
+      String port = Integer.toString(gateway.addresses().get(0).getPort());
+
+      String printed = Programs.run(jdk(BUILD), "client", "example.Worker", port);
+
+      assertThat(printed).endsWith("client: done\n");
+      assertThat(store.kv().get("/jobs/nightly").utf8()).isEqualTo("done");
+    }
   }
 
   private static List<String> tree(String project) throws IOException {

@@ -26,7 +26,12 @@ final class Programs {
 
   /** Paths of the jars that Maven has put on the class path of the project. */
   static List<Path> jars(String project) throws IOException {
-    String classPath = Files.readString(directory(project).resolve("target/classpath")).strip();
+    return jars(project, "target/classpath");
+  }
+
+  /** The paths in a class path file that the build of the project has written. */
+  static List<Path> jars(String project, String file) throws IOException {
+    String classPath = Files.readString(directory(project).resolve(file)).strip();
     return Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
   }
 
