@@ -83,6 +83,11 @@
       <artifactId>store-raft</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
  * ./mvnw -q -pl store-tools/bench -am compile exec:exec -Dcompare="WRITES READS rounds=3"
  * }</pre>
  *
- * <p>The tables are those of {@link Table}, {@code FOOTPRINT} and {@code OPEN_LOOP}; {@code ALL}
- * stands for all of them. {@code DOCS} writes the latest results into the documentation: {@code
- * -Dcompare="ALL DOCS"} regenerates everything.
+ * <p>The tables are those of {@link Table}, {@code FOOTPRINT}, {@code OPEN_LOOP} and {@code
+ * REMOTE_STORE}; {@code ALL} stands for all of them. {@code DOCS} writes the latest results into
+ * the documentation: {@code -Dcompare="ALL DOCS"} regenerates everything.
  *
  * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
  * turns, which repeat until throughput stops rising, at most {@code turns=24} times; then {@code
@@ -25,8 +25,10 @@ import java.util.stream.Collectors;
  * targets=}, a comma-separated subset of the table's targets. With a table's name as its prefix, as
  * in {@code READS.turns=3}, an option applies to that table only.
  *
- * <p>The other two tables take only options with their prefix: {@code FOOTPRINT.settle=35000} and
- * {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}.
+ * <p>The other three tables take only options with their prefix: {@code FOOTPRINT.settle=35000} and
+ * {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000};
+ * {@code REMOTE_STORE.settle=3000}, {@code REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5}
+ * and {@code REMOTE_STORE.members=1}.
  *
  * <p>On JDK 21 and later, {@code -Dbench.virtual=true} runs clients on virtual threads.
  */
@@ -66,6 +68,9 @@ public final class Compare {
         }
         run(FootprintTable.NAME);
         run(OpenLoopTable.NAME);
+        if (Target.ETCD.available()) {
+          run(RemoteStoreTable.NAME);
+        }
       }
       case FootprintTable.NAME -> {
         comparison.select(List.of());
@@ -74,6 +79,13 @@ public final class Compare {
       case OpenLoopTable.NAME -> {
         comparison.select(List.of());
         save(word, OpenLoopTable.measure(own(word, "settle", 6_000), own(word, "time", 15_000)));
+      }
+      case RemoteStoreTable.NAME -> {
+        comparison.select(List.of());
+        RemoteStoreTable table =
+            new RemoteStoreTable(
+                own(word, "settle", 3_000), own(word, "time", 1_000), own(word, "rounds", 5));
+        save(word, table.measure(Math.toIntExact(own(word, "members", 1))));
       }
       default -> measure(Table.valueOf(word));
     }

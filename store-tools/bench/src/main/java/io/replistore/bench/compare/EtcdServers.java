@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,9 +21,11 @@ import java.util.stream.Stream;
  */
 final class EtcdServers implements AutoCloseable {
   private static final String BINARY = System.getProperty("etcd", "etcd");
+  private static final String SHARED = "bench.endpoints";
   private static final int DEFAULT_SNAPSHOT_COUNT = 100_000;
 
   private final Map<String, ChildProcess> members = new LinkedHashMap<>();
+  private final List<String> endpoints = new ArrayList<>();
   private final Place place;
 
   private EtcdServers(Place place, int size, UnaryOperator<List<String>> command)
@@ -31,8 +34,25 @@ final class EtcdServers implements AutoCloseable {
     String peers = String.join(",", place.members(size)).replace("=", "=http://");
     for (int i = 0; i < size; i++) {
       String endpoint = "http://127.0.0.1:" + place.ports().get(size + i);
+      endpoints.add(endpoint);
       members.put(endpoint, start(place, i, peers, endpoint, command));
     }
+  }
+
+  private EtcdServers(Place place, List<String> running) {
+    this.place = place;
+    endpoints.addAll(running);
+  }
+
+  /** The cluster that the parent process has started, and keeps running; see {@link #sharing}. */
+  static EtcdServers shared(Place place) {
+    String running = Objects.requireNonNull(System.getProperty(SHARED), SHARED);
+    return new EtcdServers(place, List.of(running.split(",", -1)));
+  }
+
+  /** The JVM option that makes this cluster the {@link #shared} one of a child process. */
+  String sharing() {
+    return "-D" + SHARED + "=" + String.join(",", endpoints);
   }
 
   /** Starts etcd with default settings, except for the quota. */
@@ -85,7 +105,7 @@ final class EtcdServers implements AutoCloseable {
   }
 
   List<String> endpoints() {
-    return List.copyOf(members.keySet());
+    return List.copyOf(endpoints);
   }
 
   /** The index of the first member's latest snapshot; etcd names them {@code term-index.snap}. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 
 /**
  * The medians over all rounds of one table, in the order in which they were measured. There is a
@@ -35,7 +36,11 @@ record Medians(List<String> columns, Map<String, Map<String, Double>> rows) {
   }
 
   private static double median(List<Measurement> rounds, Figure metric) {
-    double[] sorted = rounds.stream().mapToDouble(metric::of).sorted().toArray();
+    return median(rounds.stream().mapToDouble(metric::of));
+  }
+
+  static double median(DoubleStream values) {
+    double[] sorted = values.sorted().toArray();
     return (sorted[sorted.length / 2] + sorted[(sorted.length - 1) / 2]) / 2;
   }
 }

@@ -9,13 +9,16 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.ReadConsistency;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.client.RemoteStore;
+import io.replistore.client.RemoteStoreConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** A member in this process, together with the rest of its cluster. */
+/** A member in this process, together with the rest of its cluster; or a client without data. */
 final class ReplistoreClient implements Client {
   private static final Duration LEASE_TTL = Duration.ofHours(1);
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
@@ -23,28 +26,38 @@ final class ReplistoreClient implements Client {
   private final ReplicatedStore store;
   private final List<? extends AutoCloseable> others;
   private final Map<MemberId, ChildProcess> children;
-  private final MemberId leader;
+  private final @Nullable MemberId leader;
 
   /**
    * Creates a client that closes {@code store}, and then the other members.
    *
    * @param children those of the other members that are separate processes
-   * @param leader the leader
+   * @param leader the leader, or null to leave that to the cluster
    */
   ReplistoreClient(
       ReplicatedStore store,
       List<? extends AutoCloseable> others,
       Map<MemberId, ChildProcess> children,
-      MemberId leader) {
+      @Nullable MemberId leader) {
     this.store = store;
     this.others = others;
     this.children = children;
     this.leader = leader;
   }
 
+  /** A {@link RemoteStore} for servers that are already running. */
+  static ReplistoreClient remote(List<String> endpoints) {
+    ReplicatedStore store =
+        RemoteStore.open(RemoteStoreConfig.builder().endpoints(endpoints).build());
+    store.cluster().awaitReady(Duration.ofMinutes(1));
+    return new ReplistoreClient(store, List.of(), Map.of(), null);
+  }
+
   @Override
   public void prepare() {
-    Replistore.lead(store, leader);
+    if (leader != null) {
+      Replistore.lead(store, leader);
+    }
   }
 
   @Override

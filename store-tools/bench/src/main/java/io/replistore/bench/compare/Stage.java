@@ -35,8 +35,13 @@ final class Stage implements AutoCloseable {
       load();
     }
     for (int i = 0; i < shape.watchers(); i++) {
-      client.watch(Dataset.keyBytes(WATCHED), () -> received.countDown());
+      client.watch(watchedKey(), () -> received.countDown());
     }
+  }
+
+  /** Differs by target, so that an idle target on the same servers receives no events. */
+  private byte[] watchedKey() {
+    return Dataset.keyBytes(WATCHED - List.of(Target.values()).indexOf(target));
   }
 
   private void load() throws Exception {
@@ -88,7 +93,7 @@ final class Stage implements AutoCloseable {
   /** Writes the watched key, and waits until all watchers have received the event. */
   void notifyWatchers() throws Exception {
     received = new CountDownLatch(shape.watchers());
-    client.put(Dataset.keyBytes(WATCHED), value);
+    client.put(watchedKey(), value);
     if (!received.await(RECEIVED_SECONDS_MAX, SECONDS)) {
       throw new TimeoutException(received.getCount() + " watchers did not receive the event");
     }

@@ -17,6 +17,9 @@ enum Target {
   ETCD_ONE("etcd + jetcd, 1 member", place -> new EtcdClient(EtcdServers.etcd(place, 1))),
   GATEWAY(
       "Replistore's gateway + jetcd", place -> new EtcdClient(EtcdServers.replistore(place, 3))),
+  SHARED_JETCD("jetcd", place -> new EtcdClient(EtcdServers.shared(place))),
+  SHARED_REMOTE_STORE(
+      "RemoteStore", place -> ReplistoreClient.remote(EtcdServers.shared(place).endpoints())),
   ZOOKEEPER("ZooKeeper + Curator", place -> new ZooKeeperClient(new ZooKeeperServers(place)));
 
   private interface Opener {
