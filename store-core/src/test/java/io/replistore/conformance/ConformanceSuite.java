@@ -33,6 +33,11 @@ public abstract class ConformanceSuite {
    */
   protected abstract ReplicatedStore open(StoreLimits limits);
 
+  /** False if entries with the same sort field come in any order, as they do from etcd itself. */
+  protected boolean breaksTiesByKey() {
+    return true;
+  }
+
   /** The recordings to replay: all by default. Override for stores that are slow to open. */
   protected List<String> transcripts() {
     return Transcript.names();
@@ -61,7 +66,7 @@ public abstract class ConformanceSuite {
 
   private Stream<DynamicTest> replays(
       List<String> names, Function<StoreLimits, StoreUnderTest> factory) {
-    TranscriptReplayer replayer = new TranscriptReplayer(factory);
+    TranscriptReplayer replayer = new TranscriptReplayer(factory, breaksTiesByKey());
     return names.stream()
         .map(name -> dynamicTest(name, () -> total.add(replayer.replay(Transcript.load(name)))));
   }

@@ -48,6 +48,11 @@ final class EntryOrder {
     return NODES.arrayNode().addAll(list);
   }
 
+  /** Whether the entries are in the requested order, apart from ties. */
+  boolean isInOrder(JsonNode entries) {
+    return sortKeys(entries).equals(sortKeys(sorted(entries)));
+  }
+
   /** The sort field of each entry, which is empty if the response omits it. */
   ArrayNode sortKeys(JsonNode entries) {
     ArrayNode keys = NODES.arrayNode();

@@ -88,9 +88,12 @@ class ReplayerSelfTest {
     String inOrder = "{'rev':3,'count':2,'kvs':[{'key':'a','version':1},{'key':'b','version':1}]}";
     String outOfOrder =
         "{'rev':3,'count':2,'kvs':[{'key':'b','version':1},{'key':'a','version':1}]}";
-    assertThat(ResponseComparison.difference(step, Transcript.json(inOrder.replace('\'', '"'))))
+    assertThat(
+            ResponseComparison.difference(step, Transcript.json(inOrder.replace('\'', '"')), true))
         .isEmpty();
-    assertThat(ResponseComparison.difference(step, Transcript.json(outOfOrder.replace('\'', '"'))))
+    assertThat(
+            ResponseComparison.difference(
+                step, Transcript.json(outOfOrder.replace('\'', '"')), true))
         .isPresent();
   }
 }

@@ -17,15 +17,19 @@ final class ResponseComparison {
 
   private final boolean limitBeforeSort;
 
-  private ResponseComparison(boolean limitBeforeSort) {
+  private final boolean breaksTiesByKey;
+
+  private ResponseComparison(boolean limitBeforeSort, boolean breaksTiesByKey) {
+    this.breaksTiesByKey = breaksTiesByKey;
     this.limitBeforeSort = limitBeforeSort;
   }
 
   /** Describes how {@code response} differs from the recorded one; empty if they are equal. */
-  static Optional<String> difference(Step step, ObjectNode response) {
+  static Optional<String> difference(Step step, ObjectNode response, boolean breaksTiesByKey) {
     ObjectNode expected = step.result().deepCopy();
     ObjectNode actual = response.deepCopy();
-    ResponseComparison comparison = new ResponseComparison(step.hangsOn(LIMIT_BEFORE_SORT));
+    ResponseComparison comparison =
+        new ResponseComparison(step.hangsOn(LIMIT_BEFORE_SORT), breaksTiesByKey);
     if (step.type().equals("range")) {
       comparison.normalizeRange(step.op(), expected, actual);
     } else if (step.type().equals("txn")) {
@@ -90,7 +94,7 @@ final class ResponseComparison {
       actual.set("kvs", order.sortKeys(actual.path("kvs")));
     } else if (hasTies) {
       expected.set("kvs", order.sorted(expected.path("kvs")));
-      if (order.isBlanked()) {
+      if (order.isBlanked() || (!breaksTiesByKey && order.isInOrder(actual.path("kvs")))) {
         actual.set("kvs", order.sorted(actual.path("kvs")));
       }
     }

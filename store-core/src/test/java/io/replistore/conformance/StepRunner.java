@@ -24,10 +24,13 @@ final class StepRunner {
   private final StoreLimits limits;
   private final ReplaySummary summary;
   private final OpenWatchers watchers;
+  private final boolean breaksTiesByKey;
   private long revision = 1;
   private long compactRevision = -1;
 
-  StepRunner(StoreUnderTest store, StoreLimits limits, ReplaySummary summary) {
+  StepRunner(
+      StoreUnderTest store, StoreLimits limits, ReplaySummary summary, boolean breaksTiesByKey) {
+    this.breaksTiesByKey = breaksTiesByKey;
     this.store = store;
     this.limits = limits;
     this.summary = summary;
@@ -52,7 +55,7 @@ final class StepRunner {
     if (rejection.isPresent()) {
       return Optional.of("expected " + rejection.get().getSimpleName() + ", but was " + response);
     }
-    Optional<String> difference = ResponseComparison.difference(step, response);
+    Optional<String> difference = ResponseComparison.difference(step, response, breaksTiesByKey);
     note(step);
     return difference.map(text -> text + "\nanswer: " + response);
   }
@@ -116,7 +119,7 @@ final class StepRunner {
     RangeOptions options = RequestReader.rangeOptions(op).notOlderThan(Revision.of(revision));
     RangeResult result = store.range(RequestReader.range(op), options);
     boolean limitCutsTies = step.json().path("tiesAtLimit").asBoolean();
-    if (limitCutsTies || step.hangsOn(ResponseComparison.LIMIT_BEFORE_SORT)) {
+    if (breaksTiesByKey && (limitCutsTies || step.hangsOn(ResponseComparison.LIMIT_BEFORE_SORT))) {
       requirePrefix(result, options, op);
     }
     return ResponseWriter.range(result);

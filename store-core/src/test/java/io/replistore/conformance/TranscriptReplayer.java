@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  */
 final class TranscriptReplayer {
   private final Function<StoreLimits, StoreUnderTest> factory;
+  private final boolean breaksTiesByKey;
 
   /**
    * Creates a replayer.
@@ -20,7 +21,12 @@ final class TranscriptReplayer {
    * @param factory opens an empty store, which is closed at the end of the transcript
    */
   TranscriptReplayer(Function<StoreLimits, StoreUnderTest> factory) {
+    this(factory, true);
+  }
+
+  TranscriptReplayer(Function<StoreLimits, StoreUnderTest> factory, boolean breaksTiesByKey) {
     this.factory = factory;
+    this.breaksTiesByKey = breaksTiesByKey;
   }
 
   /**
@@ -31,7 +37,7 @@ final class TranscriptReplayer {
   ReplaySummary replay(Transcript transcript) {
     ReplaySummary summary = new ReplaySummary();
     try (StoreUnderTest store = factory.apply(transcript.limits())) {
-      StepRunner runner = new StepRunner(store, transcript.limits(), summary);
+      StepRunner runner = new StepRunner(store, transcript.limits(), summary, breaksTiesByKey);
       for (int i = 0; i < transcript.steps().size(); i++) {
         Step step = transcript.steps().get(i);
         Optional<String> difference = difference(() -> runner.run(step));

@@ -1,6 +1,7 @@
 package io.replistore.client;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.kv.KeyValueStore;
 import io.replistore.core.recipes.KeyTtlContract;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.barrier.BarrierContract;
@@ -37,6 +38,7 @@ abstract class RecipesOnServer {
   private Server server;
   private ReplicatedStore client;
   private ReplicatedStore secondClient;
+  private ReplicatedStore root;
 
   RecipesOnServer(Server.Kind kind) {
     this.kind = kind;
@@ -53,6 +55,8 @@ abstract class RecipesOnServer {
     closer.add(client::close);
     secondClient = newClient();
     closer.add(secondClient::close);
+    root = Server.ready(server.config().user("root", Users.PASSWORD::toCharArray));
+    closer.add(root::close);
   }
 
   private ReplicatedStore newClient() {
@@ -80,15 +84,26 @@ abstract class RecipesOnServer {
     return (number % 2 == 0 ? client : secondClient).namespace(prefix);
   }
 
-  /** A namespace of a new client, which is closed with it. */
+  /** A namespace of a new client, which is closed with it. Only the root user can compact. */
   private ReplicatedStore openPart() {
     ReplicatedStore own = newClient();
     ReplicatedStore part = own.namespace(newPrefix());
+    KeyValueStore keys =
+        Proxies.of(
+            KeyValueStore.class,
+            part.kv(),
+            (method, args) ->
+                Proxies.call(
+                    method.getName().equals("compact") ? root.kv() : part.kv(), method, args));
     return Proxies.of(
         ReplicatedStore.class,
         part,
         (method, args) ->
-            Proxies.call(method.getName().equals("close") ? own : part, method, args));
+            switch (method.getName()) {
+              case "kv" -> keys;
+              case "close" -> Proxies.call(own, method, args);
+              default -> Proxies.call(part, method, args);
+            });
   }
 
   @Nested

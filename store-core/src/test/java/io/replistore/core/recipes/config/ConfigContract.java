@@ -391,7 +391,7 @@ public abstract class ConfigContract {
     assertThat(config.value().rate()).isEqualTo(5);
     assertThatThrownBy(() -> config.change(edit -> edit.put("rate", "6")))
         .isInstanceOf(StoreClosedException.class);
-    assertThatThrownBy(() -> config.await(Revision.of(1_000)).join())
+    assertThatThrownBy(() -> config.await(Revision.of(1L << 60)).join())
         .isInstanceOf(CompletionException.class)
         .hasCauseInstanceOf(StoreClosedException.class);
     assertThatThrownBy(() -> on(store)).isInstanceOf(StoreClosedException.class);

@@ -13,8 +13,12 @@ import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
+import io.replistore.api.kv.OpResult;
 import io.replistore.api.kv.PutOptions;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
@@ -22,17 +26,22 @@ import io.replistore.api.watch.Watcher;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Position;
 import io.replistore.client.internal.transport.CallFailure;
+import io.replistore.client.internal.transport.Rejection;
 import io.replistore.client.internal.watch.Watchers;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +51,7 @@ import java.util.stream.Stream;
 record Explanations(
     Calls calls,
     Position position,
-    BiFunction<Bytes, Deadline, CompletableFuture<Boolean>> keyExists,
+    BiFunction<TxnRequest, Deadline, CompletableFuture<TxnResult>> query,
     LeaseRequests leases,
     Watchers watchers,
     StoreLimits limits) {
@@ -58,53 +67,95 @@ record Explanations(
   }
 
   CompletableFuture<StoreException> of(Throwable failure, Op request, Deadline deadline) {
-    CompletableFuture<StoreException> otherwise = completedFuture(unexplained(failure));
-    return switch (CallFailure.rejectionOf(failure)) {
-      case COMPACTED ->
-          pinnedReads(request)
-              .min(Comparator.comparing(Explanations::pinnedAt))
-              .map(read -> compacted(read.range().start(), pinnedAt(read), pinnedAt(read).next()))
-              .orElse(otherwise);
-      case FUTURE_REVISION ->
-          pinnedReads(request)
-              .map(Explanations::pinnedAt)
-              .max(Comparator.naturalOrder())
-              .map(this::future)
-              .orElse(otherwise);
-      case LEASE_NOT_FOUND -> {
-        List<LeaseId> attached =
-            puts(request)
-                .map(put -> put.options().lease())
-                .filter(id -> !id.isNone())
-                .distinct()
-                .toList();
-        yield attached.isEmpty()
-            ? otherwise
-            : firstMissing(attached, id -> leaseExists(id, deadline))
-                .thenApply(LeaseNotFoundException::new);
-      }
-      case KEY_NOT_FOUND -> {
-        List<Bytes> needed =
-            puts(request)
-                .filter(
-                    put ->
-                        put.value() == null
-                            || put.options().leaseMode() == PutOptions.LeaseMode.KEEP)
-                .map(Op.Put::key)
-                .toList();
-        yield needed.isEmpty()
-            ? otherwise
-            : firstMissing(needed, key -> keyExists.apply(key, deadline))
-                .thenApply(KeyNotFoundException::new);
-      }
-      case TOO_MANY_OPERATIONS -> {
-        long count = ops(request).count();
-        yield completedFuture(
-            new LimitExceededException(
-                "the server's txnOpsMax", count, Math.min(limits.txnOpsMax(), count - 1)));
-      }
-      default -> otherwise;
+    Rejection rejection = CallFailure.rejectionOf(failure);
+    List<Op> all = ops(request).toList();
+    Predicate<Op> mayBeCause = op -> mayBeCause(rejection, op);
+    List<Op> candidates = all.stream().filter(mayBeCause).toList();
+    if (rejection == Rejection.TOO_MANY_OPERATIONS) {
+      return completedFuture(
+          new LimitExceededException(
+              "the server's txnOpsMax", all.size(), Math.min(limits.txnOpsMax(), all.size() - 1)));
+    }
+    if (candidates.isEmpty()) {
+      return completedFuture(unexplained(failure));
+    }
+    if (candidates.size() == 1) {
+      return explain(rejection, candidates, deadline);
+    }
+    // Only the operations of the branches that were taken can be at fault.
+    TxnRequest txn = ((Op.Nested) request).request();
+    return query
+        .apply(conditions(txn), deadline)
+        .handle(
+            (result, unknown) ->
+                result == null ? candidates : taken(txn, result).filter(mayBeCause).toList())
+        .thenCompose(taken -> explain(rejection, taken.isEmpty() ? candidates : taken, deadline));
+  }
+
+  private static boolean mayBeCause(Rejection rejection, Op op) {
+    return switch (rejection) {
+      case COMPACTED, FUTURE_REVISION ->
+          op instanceof Op.Range read && read.options().read().atRevision().isPresent();
+      case LEASE_NOT_FOUND -> op instanceof Op.Put put && !put.options().lease().isNone();
+      case KEY_NOT_FOUND ->
+          op instanceof Op.Put put
+              && (put.value() == null || put.options().leaseMode() == PutOptions.LeaseMode.KEEP);
+      default -> false;
     };
+  }
+
+  private CompletableFuture<StoreException> explain(
+      Rejection rejection, List<Op> candidates, Deadline deadline) {
+    Stream<Op.Put> puts = candidates.stream().map(Op.Put.class::cast);
+    if (rejection == Rejection.LEASE_NOT_FOUND) {
+      return firstMissing(
+              puts.map(put -> put.options().lease()).distinct().toList(),
+              id -> leaseExists(id, deadline))
+          .thenApply(LeaseNotFoundException::new);
+    }
+    if (rejection == Rejection.KEY_NOT_FOUND) {
+      return firstMissing(puts.map(Op.Put::key).toList(), key -> keyExists(key, deadline))
+          .thenApply(KeyNotFoundException::new);
+    }
+    List<Op.Range> reads =
+        candidates.stream()
+            .map(Op.Range.class::cast)
+            .sorted(Comparator.comparing(Explanations::pinnedAt))
+            .toList();
+    Op.Range oldest = reads.get(0);
+    return rejection == Rejection.COMPACTED
+        ? compacted(oldest.range().start(), pinnedAt(oldest), pinnedAt(oldest).next())
+        : future(pinnedAt(reads.get(reads.size() - 1)));
+  }
+
+  /** {@code txn} with nothing but its compares and those of its nested transactions. */
+  private static TxnRequest conditions(TxnRequest txn) {
+    UnaryOperator<List<Op>> nested =
+        ops ->
+            ops.stream()
+                .filter(Op.Nested.class::isInstance)
+                .map(op -> Op.nested(conditions(((Op.Nested) op).request())))
+                .toList();
+    return new TxnRequest(txn.compares(), nested.apply(txn.success()), nested.apply(txn.failure()));
+  }
+
+  /** The operations that {@code txn} runs, given the result of its {@link #conditions}. */
+  private static Stream<Op> taken(TxnRequest txn, TxnResult result) {
+    Iterator<OpResult> inner = result.results().iterator();
+    List<Op> taken = new ArrayList<>();
+    for (Op op : result.succeeded() ? txn.success() : txn.failure()) {
+      taken.addAll(
+          op instanceof Op.Nested nested
+              ? taken(nested.request(), (TxnResult) inner.next()).toList()
+              : List.of(op));
+    }
+    return taken.stream();
+  }
+
+  private CompletableFuture<Boolean> keyExists(Bytes key, Deadline deadline) {
+    return query
+        .apply(TxnRequest.when(Compare.exists(key)), deadline)
+        .thenApply(TxnResult::succeeded);
   }
 
   CompletableFuture<StoreException> ofCompaction(Throwable failure, Revision revision) {
@@ -174,17 +225,6 @@ record Explanations(
         ? Stream.concat(nested.request().success().stream(), nested.request().failure().stream())
             .flatMap(Explanations::ops)
         : Stream.of(op);
-  }
-
-  private static Stream<Op.Put> puts(Op request) {
-    return ops(request).filter(Op.Put.class::isInstance).map(Op.Put.class::cast);
-  }
-
-  private static Stream<Op.Range> pinnedReads(Op request) {
-    return ops(request)
-        .filter(Op.Range.class::isInstance)
-        .map(Op.Range.class::cast)
-        .filter(read -> read.options().read().atRevision().isPresent());
   }
 
   private static Revision pinnedAt(Op.Range read) {

@@ -1,7 +1,5 @@
 package io.replistore.client.internal.request;
 
-import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
@@ -13,7 +11,6 @@ import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
-import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.ReadConsistency;
 import io.replistore.api.kv.TxnRequest;
@@ -54,7 +51,14 @@ public final class KeyValueRequests {
     this.position = position;
     this.leases = leases;
     this.validator = new RequestValidator(limits);
-    this.explanations = new Explanations(calls, position, this::exists, leases, watchers, limits);
+    this.explanations =
+        new Explanations(
+            calls,
+            position,
+            (txn, deadline) -> send(txn, Kind.READ, deadline),
+            leases,
+            watchers,
+            limits);
   }
 
   public RequestValidator validator() {
@@ -119,11 +123,6 @@ public final class KeyValueRequests {
                         response ->
                             Responses.range(position.header(response.getHeader()), response)));
     return explained(result, read, deadline);
-  }
-
-  private CompletableFuture<Boolean> exists(Bytes key, Deadline deadline) {
-    return range(new Op.Range(KeyRange.single(key), RangeOptions.DEFAULT.countOnly()), deadline)
-        .thenApply(found -> found.count() > 0);
   }
 
   public CompletableFuture<TxnResult> txn(

@@ -1,0 +1,137 @@
+package io.replistore.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.MemberHealth;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.LossReason;
+import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.GetOptions;
+import io.replistore.api.kv.Op;
+import io.replistore.raft.testing.TestMember;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Real connections to three members. {@code SimulatedFaultsTest} has the exact times. */
+@Tag("heavy")
+class FailoverTest {
+  private final ServedCluster served = new ServedCluster();
+
+  @AfterEach
+  void close() {
+    served.close();
+  }
+
+  /** The revision of a put, which is repeated until its outcome is known. */
+  private static long putOnce(ReplicatedStore store, String key) {
+    return await()
+        .ignoreExceptionsInstanceOf(StoreException.class)
+        .until(
+            () -> {
+              store.txn().when(Compare.notExists(key)).then(Op.put(key, "v")).commit();
+              return store.kv().get(key).find().orElseThrow().modRevision().value();
+            },
+            revision -> true);
+  }
+
+  @Test
+  void endpointIsPaused_requestsMove_sessionAndWatchSurvive() {
+    ReplicatedStore client =
+        served.client(
+            o -> o.requestTimeout(Duration.ofMinutes(1)).sessionTtl(Duration.ofSeconds(9)));
+    HeldLock lock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
+    Received received = new Received();
+    var unused = client.watch().prefix("/k/", received);
+    long first = putOnce(client, "/k/1");
+    TestMember used = served.memberOf(client);
+
+    served.proxy(used).pause();
+    long missed = putOnce(used.store(), "/k/2");
+
+    assertThat(served.memberOf(client)).isNotSameAs(used);
+    received.awaitRevisions(List.of(first, missed, putOnce(client, "/k/3")));
+    await().during(Duration.ofSeconds(8)).until(lock::isHeld);
+    assertThat(client.cluster().health().members())
+        .filteredOn(member -> member.condition() == MemberHealth.Condition.UNREACHABLE)
+        .singleElement()
+        .matches(member -> member.member().id().name().equals(used.name()));
+  }
+
+  @Test
+  void rollingRestart_losesNoSessionAndNoEvent() {
+    ReplicatedStore client = served.client(o -> o);
+    HeldLock lock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
+    Received received = new Received();
+    var unused = client.watch().prefix("/k/", received);
+    List<Long> written = new ArrayList<>();
+
+    for (TestMember member : served.cluster().members()) {
+      served.stop(member);
+      written.add(putOnce(client, "/k/" + member.name()));
+      served.restart(member);
+      served.cluster().awaitConverged();
+    }
+
+    received.awaitRevisions(written);
+    assertThat(client.txn().when(lock.guard()).commit().succeeded()).isTrue();
+  }
+
+  @Test
+  void quorumIsLost_watchResumes_sessionIsLostOnce() {
+    ReplicatedStore client = served.client(o -> o.sessionTtl(Duration.ofSeconds(3)));
+    List<LossReason> losses = new CopyOnWriteArrayList<>();
+    var unusedSubscription =
+        client.coordination().lock("l").lock(Duration.ofMinutes(1)).onLost(losses::add);
+    Received received = new Received();
+    var unused = client.watch().prefix("/k/", received);
+    long before = putOnce(client, "/k/1");
+    TestMember survivor = served.memberOf(client);
+    List<TestMember> others =
+        served.cluster().members().stream().filter(member -> !member.equals(survivor)).toList();
+
+    others.forEach(served::kill);
+    await()
+        .until(
+            () -> client.cluster().localHealth().state().equals("NO_QUORUM") && !losses.isEmpty());
+
+    assertThat(client.cluster().leader()).isEmpty();
+    assertThat(client.status().failure()).isEmpty();
+    assertThat(client.kv().get("/k/1", GetOptions::serializable).exists()).isTrue();
+    assertThatThrownBy(
+            () -> client.kv().put("/k/never", "v", o -> o.timeout(Duration.ofMillis(100))))
+        .isInstanceOf(NoLeaderException.class);
+    others.forEach(served::restart);
+    received.awaitRevisions(List.of(before, putOnce(client, "/k/2")));
+    assertThat(losses).containsExactly(LossReason.UNCONFIRMED);
+  }
+
+  @Test
+  void endpointIsPartitionedFromItsPeers_requestsMove() {
+    ReplicatedStore client = served.client(o -> o);
+    TestMember used = served.memberOf(client);
+
+    served.cluster().network().isolate(used);
+
+    putOnce(client, "k");
+    assertThat(served.memberOf(client)).isNotSameAs(used);
+    await()
+        .until(
+            () ->
+                client
+                    .cluster()
+                    .leader()
+                    .equals(Optional.of(MemberId.of(served.cluster().leader().name()))));
+  }
+}

@@ -1,0 +1,175 @@
+package io.replistore.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.util.Closer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("heavy")
+class UsersTest {
+  private final Closer closer = new Closer();
+  private Server server;
+  private Users users;
+
+  private void start(Server.Kind kind) {
+    server = kind.start(StoreLimits.DEFAULT, Duration.ofSeconds(2));
+    closer.add(server::close);
+    users = new Users(server);
+    closer.add(users::close);
+    users.add("app", "/app/", "/coordination/");
+  }
+
+  private ReplicatedStore open(RemoteStoreConfig.Builder config) {
+    ReplicatedStore client = RemoteStore.open(config.build());
+    closer.add(client::close);
+    return client;
+  }
+
+  @AfterEach
+  void close() {
+    closer.run();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void tokensExpireAndRolesChange_requestsAndWatchesCarryOn(Server.Kind kind) {
+    start(kind);
+    AtomicInteger logins = new AtomicInteger();
+    ReplicatedStore client =
+        open(
+            server
+                .config()
+                .user(
+                    "app",
+                    () -> {
+                      logins.incrementAndGet();
+                      return Users.PASSWORD.toCharArray();
+                    }));
+    client.cluster().awaitReady(Duration.ofMinutes(1));
+    HeldLock lock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
+    Map<Received, Integer> watchers = new HashMap<>();
+    List<Long> written = new ArrayList<>();
+
+    for (int round = 0; round < 5; round++) {
+      Received received = new Received();
+      var unused = client.watch().prefix("/app/", received);
+      watchers.put(received, written.size());
+      List<CompletableFuture<PutResult>> puts =
+          IntStream.range(0, 50).mapToObj(i -> client.async().kv().put("/app/" + i, "v")).toList();
+      if (round == 1) {
+        users.grant("app", "/more/");
+      } else if (round == 3) {
+        users.changePassword("app", Users.PASSWORD); // etcd extends a token that is in use
+      }
+      puts.stream().map(put -> put.join().revision().value()).sorted().forEach(written::add);
+      await().pollDelay(Duration.ofMillis(700)).until(() -> true);
+    }
+
+    watchers.forEach(
+        (received, from) -> received.awaitRevisions(written.subList(from, written.size())));
+    assertThat(client.txn().when(lock.guard()).then(Op.put("/more/k", "v")).commit().succeeded())
+        .isTrue();
+    assertThat(logins.get()).isBetween(2, 20);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void roleIsLimitedToPrefixes_recipesWorkAndOtherKeysAreDenied(Server.Kind kind) {
+    start(kind);
+    ReplicatedStore client = open(server.config().user("app", Users.PASSWORD::toCharArray));
+    Received denied = new Received();
+
+    client.coordination().topic("t", Codec.utf8()).publish("m");
+    Revision revision = client.kv().put("/app/k", "v").revision();
+    var unused = client.watch().prefix("/other/", denied);
+
+    assertThat(client.watch().view(KeyRange.prefix("/app/")).await(revision).join().size())
+        .isEqualTo(1);
+    assertThatThrownBy(() -> client.kv().put("/other/k", "v"))
+        .isInstanceOf(NotPermittedException.class)
+        .hasMessageContaining("user app");
+    assertThat(denied.awaitEnd())
+        .isInstanceOfSatisfying(
+            WatchSignal.Closed.class,
+            end -> assertThat(end.cause()).isInstanceOf(NotPermittedException.class));
+    assertThat(client.cluster().leader()).isPresent();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void wrongPassword_isRejectedWithFewLogins_untilItIsCorrected(Server.Kind kind) {
+    start(kind);
+    AtomicInteger logins = new AtomicInteger();
+    ReplicatedStore client =
+        open(
+            server
+                .config()
+                .user(
+                    "app",
+                    () -> {
+                      logins.incrementAndGet();
+                      return "next".toCharArray();
+                    }));
+
+    for (int i = 0; i < 100; i++) {
+      assertThatThrownBy(() -> client.kv().put("/app/k", "v"))
+          .isInstanceOf(NotPermittedException.class)
+          .hasMessageContaining("password")
+          .hasMessageNotContaining("next");
+    }
+    await().until(() -> client.cluster().localHealth().state().equals("REJECTED"));
+    assertThat(logins.get()).isLessThan(10);
+
+    users.changePassword("app", "next");
+    client.cluster().awaitReady(Duration.ofMinutes(1));
+    assertThat(client.kv().get("/app/k").exists()).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void noUser_isRejectedAndNotReady(Server.Kind kind) {
+    start(kind);
+    ReplicatedStore client = open(server.config());
+
+    assertThatThrownBy(() -> client.kv().get("/app/k"))
+        .isInstanceOf(NotPermittedException.class)
+        .hasMessageContaining("set the option user");
+    await().until(() -> client.cluster().localHealth().state().equals("REJECTED"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void authenticationIsEnabledLater_theClientLogsIn(Server.Kind kind) {
+    server = kind.start();
+    closer.add(server::close);
+    ReplicatedStore client = open(server.config().user("root", Users.PASSWORD::toCharArray));
+    client.kv().put("k", "v");
+
+    new Users(server).close();
+
+    assertThat(client.kv().get("k").utf8()).isEqualTo("v");
+  }
+}

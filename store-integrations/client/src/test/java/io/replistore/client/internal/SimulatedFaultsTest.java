@@ -1,0 +1,258 @@
+package io.replistore.client.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.api.watch.WatchListener;
+import io.replistore.api.watch.WatchOptions;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.api.watch.Watcher;
+import io.replistore.client.internal.SimulatedServers.Condition;
+import io.replistore.client.internal.request.KeyValueRequests;
+import io.replistore.client.internal.request.LeaseRequests;
+import io.replistore.client.internal.route.Calls;
+import io.replistore.client.internal.route.Login;
+import io.replistore.client.internal.route.Position;
+import io.replistore.client.internal.route.Router;
+import io.replistore.client.internal.transport.Target;
+import io.replistore.client.internal.watch.Watchers;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.time.Deadline;
+import io.replistore.core.time.RevisionAges;
+import io.replistore.core.util.Futures;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Endpoint choice, retries and watch resumption, in simulated time. Only the jitter is unseeded.
+ */
+class SimulatedFaultsTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final List<String> KEYS = List.of("a", "b", "c");
+
+  private final Random random = new Random();
+  private final SimulatedServers servers = new SimulatedServers(random);
+  private final SimulatedLoop loop = servers.loop;
+  private final Position position = new Position(new RevisionAges(loop, () -> {}));
+  private final Login login = new Login(Optional.empty(), loop, loop);
+  private final Router router =
+      new Router(
+          IntStream.of(1, 2, 3).mapToObj(port -> new Target("host", port)).toList(),
+          servers,
+          login,
+          position);
+  private final StoreLimits limits = StoreLimits.DEFAULT;
+  private final Watchers watchers =
+      new Watchers(loop, router, login, position, limits, MemoryBudget.onHeap());
+  private final Calls calls =
+      new Calls(loop, router, login, position, limits, MemoryBudget.onHeap());
+  private final KeyValueRequests requests =
+      new KeyValueRequests(
+          calls, position, new LeaseRequests(calls, position, limits), watchers, limits);
+
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, Integer.getInteger("replistore.seeds", 20));
+  }
+
+  private void start(int seed) {
+    random.setSeed(seed);
+    router.start();
+    loop.advance(Duration.ofMillis(100 + random.nextInt(2_000)));
+  }
+
+  private SimulatedServers.Member current() {
+    return servers.members.get(router.current().address().target().port() - 1);
+  }
+
+  private CompletableFuture<PutResult> put(String key) {
+    return requests.put((Op.Put) Op.put(key, ""), Deadline.after(TIMEOUT, loop));
+  }
+
+  private CompletableFuture<RangeResult> read(UnaryOperator<RangeOptions> options) {
+    return requests.range(
+        (Op.Range) Op.range(KeyRange.single("a"), options), Deadline.after(TIMEOUT, loop));
+  }
+
+  private void setAll(Condition condition) {
+    servers.members.forEach(member -> member.set(condition));
+  }
+
+  /** Checks each signal against the history. */
+  private final class Checked implements WatchListener {
+    final String key = KEYS.get(random.nextInt(KEYS.size()));
+    final Watcher watcher;
+    final List<Object> violations = new ArrayList<>();
+    long next = 1 + random.nextInt(servers.revision() + 2);
+
+    Checked() {
+      watcher =
+          watchers.open(
+              KeyRange.single(key), WatchOptions.DEFAULT.from(Revision.of(next)), this, loop);
+    }
+
+    @Override
+    public void onSignal(WatchSignal signal) {
+      long covered =
+          signal instanceof WatchSignal.Events events
+              ? events.revision().value()
+              : signal instanceof WatchSignal.Progress progress ? progress.revision().value() : -1;
+      List<Long> expected =
+          LongStream.rangeClosed(next, covered)
+              .filter(at -> servers.history.get((int) at).equals(key))
+              .boxed()
+              .toList();
+      if (covered < next - 1
+          || !signal.events().stream()
+              .map(event -> event.revision().value())
+              .toList()
+              .equals(expected)) {
+        violations.add(signal + " instead of " + expected + " from " + next);
+      }
+      next = covered + 1;
+    }
+
+    void assertComplete() {
+      watcher.resume();
+      watcher.requestProgress();
+      loop.advance(Duration.ofSeconds(3));
+      assertThat(violations).isEmpty();
+      assertThat(next).isEqualTo(servers.revision() + 1);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void anyFaults_errorsAreHonest_readsAreMonotonic_andWatchersMissNothing(int seed) {
+    start(seed);
+    Map<String, CompletableFuture<PutResult>> writes = new HashMap<>();
+    List<Checked> checked = new ArrayList<>(List.of(new Checked()));
+    List<CompletableFuture<Boolean>> reads = new ArrayList<>();
+
+    for (int step = 0; step < 400; step++) {
+      Watcher any = checked.get(random.nextInt(checked.size())).watcher;
+      long known = position.revision();
+      switch (random.nextInt(20)) {
+        case 0 -> servers.members.get(random.nextInt(3)).set(Condition.values()[random.nextInt(4)]);
+        case 1 -> servers.members.get(random.nextInt(3)).set(Condition.UP);
+        case 2 -> checked.add(new Checked());
+        case 3 -> any.suspend();
+        case 4, 5 -> any.resume();
+        case 6, 7, 8 -> any.requestProgress();
+        case 9, 10, 11 -> writes.put("w" + step, put("w" + step));
+        case 12, 13 ->
+            reads.add(
+                read(RangeOptions::serializable)
+                    .handle((found, e) -> e != null || found.revision().value() >= known));
+        default -> servers.put(KEYS.get(random.nextInt(KEYS.size())));
+      }
+      loop.advance(Duration.ofMillis(random.nextInt(random.nextInt(8) == 0 ? 1_000 : 8)));
+    }
+    setAll(Condition.UP);
+    servers.put("last");
+    loop.advance(TIMEOUT.multipliedBy(2));
+
+    writes.forEach(
+        (key, write) -> {
+          Throwable failure =
+              write
+                  .handle((result, e) -> e == null ? null : Futures.cause(e))
+                  .getNow(new AssertionError("it hangs"));
+          assertThat(Collections.frequency(servers.history, key))
+              .as("%s after %s", key, failure)
+              .isBetween(failure == null ? 1 : 0, failure instanceof UnavailableException ? 0 : 1);
+          assertThat(failure == null || RequestFailures.isRetryable(failure))
+              .as("%s", failure)
+              .isTrue();
+        });
+    assertThat(reads).allMatch(read -> read.getNow(false));
+    checked.forEach(Checked::assertComplete);
+    assertThat(position.epoch()).isZero();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void endpointIsPaused_blockedAndNewRequestsResumeWithinThreeSeconds(int seed) {
+    start(seed);
+    current().set(Condition.PAUSED);
+    CompletableFuture<?> blockedRead = read(o -> o);
+    CompletableFuture<?> nextWrite = put("blocked").exceptionallyCompose(unknown -> put("next"));
+
+    loop.advance(Duration.ofSeconds(3));
+
+    assertThat(blockedRead).isCompleted();
+    assertThat(nextWrite).isCompleted();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PAUSED", "DOWN", "NO_LEADER"})
+  void outageOfTwoMinutes_costsFewCalls_andEndsNoWatcher(Condition condition) {
+    start(1);
+    Checked checked = new Checked();
+    loop.advance(Duration.ofSeconds(1));
+    int before = servers.calls;
+
+    setAll(condition);
+    loop.advance(Duration.ofMinutes(2));
+
+    assertThat(router.current()).isNull();
+    assertThat(servers.calls - before).as("about one call per second and endpoint").isLessThan(360);
+    KEYS.forEach(servers::put);
+    setAll(Condition.UP);
+    loop.advance(Duration.ofSeconds(3));
+    checked.assertComplete();
+  }
+
+  @Test
+  void oneEndpointIsOfAnotherCluster_itNeverGetsTheTraffic() {
+    servers.members.get(2).cluster = 8;
+    start(1);
+    loop.advance(Duration.ofSeconds(15));
+    long epoch = position.epoch();
+
+    servers.members.get(0).set(Condition.DOWN);
+    servers.members.get(1).set(Condition.DOWN);
+    CompletableFuture<PutResult> write = put("k");
+    loop.advance(Duration.ofMinutes(1));
+
+    assertThatThrownBy(write::join).hasMessageContaining("another cluster");
+    assertThat(position.epoch()).isEqualTo(epoch);
+  }
+
+  @Test
+  void historyIsRolledBack_anIdleWatcherEndsAsCompacted() {
+    start(1);
+    KEYS.forEach(servers::put);
+    loop.advance(Duration.ofSeconds(2));
+    CompletableFuture<WatchSignal> signal = new CompletableFuture<>();
+    var unused = watchers.open(KeyRange.single("a"), WatchOptions.DEFAULT, signal::complete, loop);
+
+    servers.rollBack();
+    loop.advance(Duration.ofSeconds(5));
+
+    assertThat(signal).isCompletedWithValueMatching(WatchSignal.Compacted.class::isInstance);
+    assertThat(position.revision()).isOne();
+  }
+}

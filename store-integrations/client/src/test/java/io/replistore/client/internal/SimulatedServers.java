@@ -1,0 +1,325 @@
+package io.replistore.client.internal;
+
+import io.replistore.client.internal.transport.Address;
+import io.replistore.client.internal.transport.CallFailure;
+import io.replistore.client.internal.transport.Connection;
+import io.replistore.client.internal.transport.Loop;
+import io.replistore.client.internal.transport.Target;
+import io.replistore.client.internal.transport.Transport;
+import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
+import io.replistore.gateway.shaded.etcd.KvPb;
+import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
+import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
+import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
+import io.replistore.gateway.shaded.grpc.MethodDescriptor;
+import io.replistore.gateway.shaded.grpc.Status;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Three etcd members with one history of puts, whose revisions are their positions in it. Members
+ * lag, drop progress requests, and let the response to a creation overtake older responses.
+ */
+final class SimulatedServers implements Transport {
+  enum Condition {
+    UP,
+    PAUSED,
+    DOWN,
+    NO_LEADER
+  }
+
+  final SimulatedLoop loop = new SimulatedLoop();
+  final List<String> history = new ArrayList<>(List.of("none", "none"));
+  final List<Member> members = List.of(new Member(1), new Member(2), new Member(3));
+  private final Random random;
+  int calls;
+
+  SimulatedServers(Random random) {
+    this.random = random;
+  }
+
+  int revision() {
+    return history.size() - 1;
+  }
+
+  /** Commits a put, which members apply up to 30 ms later. */
+  int put(String key) {
+    history.add(key);
+    int revision = revision();
+    members.forEach(member -> after(30, () -> member.applyUpTo(revision)));
+    return revision;
+  }
+
+  /** Restarts all members from an empty snapshot, with the same cluster ID. */
+  void rollBack() {
+    members.forEach(member -> member.set(Condition.DOWN));
+    history.subList(2, history.size()).clear();
+    for (Member member : members) {
+      member.applied = 1;
+      member.set(Condition.UP);
+    }
+  }
+
+  private void after(int millisMax, Runnable task) {
+    loop.schedule(Duration.ofNanos(random.nextLong(millisMax * 1_000_000L)), task);
+  }
+
+  @Override
+  public Loop loop() {
+    return loop;
+  }
+
+  @Override
+  public CompletableFuture<List<Address>> resolve(Target target) {
+    return CompletableFuture.supplyAsync(
+        () -> List.of(new Address(target, InetAddress.getLoopbackAddress())), loop);
+  }
+
+  @Override
+  public CompletableFuture<Connection> connect(Address address, Runnable onLost) {
+    return CompletableFuture.supplyAsync(
+        () -> new Link(members.get(address.target().port() - 1), onLost), loop);
+  }
+
+  @Override
+  public void close() {}
+
+  final class Member {
+    final int id;
+    private final List<Link> links = new ArrayList<>();
+    private final List<Runnable> frozen = new ArrayList<>();
+    private Condition condition = Condition.UP;
+    private int applied = 1;
+    long cluster = 7;
+
+    Member(int id) {
+      this.id = id;
+    }
+
+    void set(Condition next) {
+      condition = next;
+      if (next == Condition.DOWN) {
+        frozen.clear();
+        List.copyOf(links).forEach(Link::lose);
+      } else if (next != Condition.PAUSED) {
+        applyUpTo(revision());
+        frozen.forEach(loop::execute);
+        frozen.clear();
+      }
+    }
+
+    void applyUpTo(int revision) {
+      applied = condition == Condition.UP ? Math.max(applied, revision) : applied;
+    }
+
+    /** Runs {@code task} unless this member is down; after the pause if it is paused. */
+    void run(Runnable task) {
+      if (condition == Condition.PAUSED) {
+        frozen.add(() -> run(task));
+      } else if (condition != Condition.DOWN) {
+        task.run();
+      }
+    }
+
+    ResponseHeader header() {
+      return ResponseHeader.newBuilder()
+          .setClusterId(cluster)
+          .setMemberId(id)
+          .setRevision(applied)
+          .setRaftTerm(1)
+          .build();
+    }
+  }
+
+  private final class Link implements Connection {
+    private final Member member;
+    private final Runnable onLost;
+    private final Set<Rpc<?, ?>> open = new LinkedHashSet<>();
+    private boolean isOpen;
+
+    Link(Member member, Runnable onLost) {
+      this.member = member;
+      this.onLost = onLost;
+      this.isOpen = member.condition != Condition.DOWN;
+      member.links.add(this);
+    }
+
+    void lose() {
+      close();
+      loop.execute(onLost);
+    }
+
+    @Override
+    public <Q, A> Exchange<Q> open(
+        MethodDescriptor<Q, A> method, Headers headers, Listener<A> listener) {
+      calls++;
+      Rpc<Q, A> rpc = new Rpc<>(this, headers, listener);
+      open.add(rpc);
+      if (!isOpen) {
+        rpc.end(Status.UNAVAILABLE.withDescription("connection refused"));
+      } else if (headers.timeout() != null) {
+        loop.schedule(headers.timeout(), () -> rpc.end(Status.DEADLINE_EXCEEDED));
+      }
+      return rpc;
+    }
+
+    @Override
+    public boolean isOpen() {
+      return isOpen;
+    }
+
+    @Override
+    public void close() {
+      isOpen = false;
+      member.links.remove(this);
+      List.copyOf(open)
+          .forEach(rpc -> rpc.end(Status.UNAVAILABLE.withDescription("connection closed")));
+    }
+  }
+
+  private static final class Watch {
+    final WatchCreateRequest request;
+    int next;
+
+    Watch(WatchCreateRequest request) {
+      this.request = request;
+      this.next = (int) request.getStartRevision();
+    }
+  }
+
+  private final class Rpc<Q, A> implements Connection.Exchange<Q> {
+    private final Link link;
+    private final Member member;
+    private final Connection.Headers headers;
+    private final Connection.Listener<A> listener;
+    private final Map<Long, Watch> watches = new LinkedHashMap<>();
+    private final ArrayDeque<WatchResponse> outbox = new ArrayDeque<>();
+    private final ArrayDeque<Q> inbox = new ArrayDeque<>();
+    private boolean isPumping;
+
+    Rpc(Link link, Connection.Headers headers, Connection.Listener<A> listener) {
+      this.link = link;
+      this.member = link.member;
+      this.headers = headers;
+      this.listener = listener;
+    }
+
+    /** A request that was sent is executed even if the call has ended since. */
+    @Override
+    public void send(Q request) {
+      if (link.isOpen) {
+        inbox.add(request);
+        after(3, () -> member.run(() -> handle(inbox.remove())));
+      }
+    }
+
+    private void handle(Q request) {
+      if (member.condition == Condition.NO_LEADER && headers.needsLeader()) {
+        end(Status.UNAVAILABLE.withDescription("etcdserver: no leader"));
+      } else if (request instanceof KvPb.PutRequest put) {
+        member.applyUpTo(put(put.getKey().toStringUtf8()));
+        respond(KvPb.PutResponse.newBuilder().setHeader(member.header()).build());
+      } else if (request instanceof KvPb.RangeRequest range) {
+        member.applyUpTo(range.getSerializable() ? 0 : revision());
+        respond(KvPb.RangeResponse.newBuilder().setHeader(member.header()).build());
+      } else if (request instanceof KvPb.TxnRequest probe) {
+        member.applyUpTo(probe.getFailureCount() == 0 ? 0 : revision());
+        respond(KvPb.TxnResponse.newBuilder().setHeader(member.header()).build());
+      } else {
+        onWatchRequest((WatchRequest) request);
+      }
+    }
+
+    private void onWatchRequest(WatchRequest request) {
+      WatchResponse.Builder response = WatchResponse.newBuilder().setHeader(member.header());
+      if (request.hasCreateRequest()) {
+        long id = request.getCreateRequest().getWatchId();
+        watches.put(id, new Watch(request.getCreateRequest()));
+        deliver(response.setWatchId(id).setCreated(true).build());
+      } else if (request.hasCancelRequest()) {
+        watches.remove(request.getCancelRequest().getWatchId());
+      } else if (watches.values().stream()
+          .allMatch(
+              watch ->
+                  watch.next > member.applied
+                      && watch.request.getStartRevision() <= member.applied)) {
+        outbox.add(response.setWatchId(-1).build());
+      }
+      if (!isPumping) {
+        isPumping = true;
+        pump();
+      }
+    }
+
+    private void pump() {
+      if (member.condition == Condition.NO_LEADER) {
+        end(Status.UNAVAILABLE.withDescription("etcdserver: no leader"));
+      }
+      if (link.open.contains(this)) {
+        watches.forEach(this::queueEvents);
+        while (!outbox.isEmpty()) {
+          deliver(outbox.remove());
+        }
+        after(20, () -> member.run(this::pump));
+      }
+    }
+
+    private void queueEvents(long id, Watch watch) {
+      WatchResponse.Builder response =
+          WatchResponse.newBuilder().setHeader(member.header()).setWatchId(id);
+      for (; watch.next <= member.applied; watch.next++) {
+        if (history.get(watch.next).equals(watch.request.getKey().toStringUtf8())) {
+          response
+              .addEventsBuilder()
+              .getKvBuilder()
+              .setKey(watch.request.getKey())
+              .setModRevision(watch.next);
+        }
+      }
+      if (response.getEventsCount() > 0) {
+        outbox.add(response.build());
+      }
+    }
+
+    private void respond(Object response) {
+      after(
+          3,
+          () ->
+              member.run(
+                  () -> {
+                    deliver(response);
+                    end(Status.OK);
+                  }));
+    }
+
+    @SuppressWarnings("unchecked") // The type of a request determines that of its response.
+    private void deliver(Object response) {
+      if (link.open.contains(this)) {
+        loop.execute(() -> listener.onResponse((A) response));
+      }
+    }
+
+    void end(Status status) {
+      if (link.open.remove(this)) {
+        loop.execute(() -> listener.onEnd(status.isOk() ? null : new CallFailure(status, false)));
+      }
+    }
+
+    @Override
+    public void finish() {}
+
+    @Override
+    public void cancel() {
+      end(Status.CANCELLED);
+    }
+  }
+}
