@@ -565,6 +565,7 @@
                 <include>io.replistore.raft</include>
                 <include>io.replistore.raft.testing</include>
                 <include>io.replistore.gateway</include>
+                <include>io.replistore.client</include>
                 <include>io.replistore.cli.Replistore</include>
                 <include>io.replistore.server.Main</include>
                 <include>io.replistore.jackson</include>
@@ -797,6 +798,7 @@
                     <include>io/replistore/raft/*.class</include>
                     <include>io/replistore/raft/testing/*.class</include>
                     <include>io/replistore/gateway/*.class</include>
+                    <include>io/replistore/client/*.class</include>
                     <include>io/replistore/cli/Replistore.class</include>
                     <include>io/replistore/server/Main.class</include>
                     <include>io/replistore/jackson/*.class</include>

@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,7 +50,7 @@ final class RemoteCluster implements Cluster {
   private final List<ListenerNotifier> listeners = new CopyOnWriteArrayList<>();
   private volatile ClusterFollower.State state;
   private volatile CompletableFuture<Void> changed = new CompletableFuture<>();
-  private volatile long leaderChanges;
+  private final AtomicLong leaderChanges = new AtomicLong();
   private volatile boolean isClosed;
 
   /** The term of the last leader that was counted. Only used on the loop. */
@@ -70,7 +71,7 @@ final class RemoteCluster implements Cluster {
     }
     if (next.health().leader().isPresent() && !next.health().term().equals(countedTerm)) {
       countedTerm = next.health().term();
-      leaderChanges = leaderChanges + 1;
+      leaderChanges.incrementAndGet();
     }
     state = next;
     CompletableFuture<Void> old = changed;
@@ -80,7 +81,7 @@ final class RemoteCluster implements Cluster {
   }
 
   long leaderChanges() {
-    return leaderChanges;
+    return leaderChanges.get();
   }
 
   /** The protocol has no names for clusters, so this is the hexadecimal ID; 0 until it is known. */

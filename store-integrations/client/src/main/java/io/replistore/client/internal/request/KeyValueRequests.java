@@ -187,22 +187,15 @@ public final class KeyValueRequests {
       return readLinearizably(notOlderThan, deadline, attempt);
     }
     long floor = Math.max(position.revision(), notOlderThan.value());
-    return attempt
-        .apply(Kind.SERIALIZABLE)
+    CompletableFuture<R> first = attempt.apply(Kind.SERIALIZABLE);
+    return first
         .handle(
-            (result, failure) -> {
-              boolean isBehind =
-                  failure == null
-                      ? result.revision().value() < floor
-                      : CallFailure.rejectionOf(failure) == Rejection.FUTURE_REVISION;
-              if (isBehind) {
-                return readLinearizably(notOlderThan, deadline, attempt);
-              }
-              return failure == null
-                  ? CompletableFuture.completedFuture(result)
-                  : CompletableFuture.<R>failedFuture(failure);
-            })
-        .thenCompose(Function.identity());
+            (result, failure) ->
+                failure == null
+                    ? result.revision().value() < floor
+                    : CallFailure.rejectionOf(failure) == Rejection.FUTURE_REVISION)
+        .thenCompose(
+            isBehind -> isBehind ? readLinearizably(notOlderThan, deadline, attempt) : first);
   }
 
   /** Polls if {@code notOlderThan} is still in the future. */

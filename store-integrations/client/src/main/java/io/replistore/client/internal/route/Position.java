@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +26,7 @@ public final class Position {
   private volatile long clusterId;
   private volatile long revision;
   private volatile long term;
-  private volatile long epoch;
+  private final AtomicLong epoch = new AtomicLong();
 
   /** The position at which a request was sent. */
   record Floor(long epoch, long revision) {}
@@ -50,7 +51,7 @@ public final class Position {
 
   /** Increases when the history is replaced. Revisions of different epochs are not comparable. */
   public long epoch() {
-    return epoch;
+    return epoch.get();
   }
 
   /** Calls {@code listener} on the loop after each change of the epoch. */
@@ -59,7 +60,7 @@ public final class Position {
   }
 
   Floor floor() {
-    return new Floor(epoch, revision);
+    return new Floor(epoch(), revision);
   }
 
   /** Records a committed revision of the current epoch. */
@@ -69,7 +70,7 @@ public final class Position {
 
   /** Records the header of a response to a request that was sent at {@code floor}. */
   void observe(ResponseHeader header, Floor floor, boolean isLinearizable) {
-    if (floor.epoch() != epoch) {
+    if (floor.epoch() != epoch()) {
       return;
     }
     if (isLinearizable && header.getRevision() < floor.revision()) {
@@ -96,7 +97,7 @@ public final class Position {
     log.warn(
         "the cluster was restored or replaced; sessions end and watchers must list again reason=\"{}\"",
         evidence);
-    epoch = epoch + 1;
+    epoch.incrementAndGet();
     revision = header.getRevision();
     term = header.getRaftTerm();
     ages.limitTo(revision);
