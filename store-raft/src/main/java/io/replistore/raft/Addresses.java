@@ -2,8 +2,8 @@ package io.replistore.raft;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.util.LocalAddresses;
 import io.replistore.raft.internal.wire.AddressForm;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -36,12 +36,7 @@ final class Addresses {
 
   /** Formats a resolved address as {@code ip:port}. */
   static String text(InetSocketAddress address) {
-    String ip = address.getAddress().getHostAddress();
-    // The zone of an IPv6 address, such as %eth0, has no meaning on other machines.
-    ip = ip.contains("%") ? ip.substring(0, ip.indexOf('%')) : ip;
-    return (address.getAddress() instanceof Inet6Address ? "[" + ip + "]" : ip)
-        + ":"
-        + address.getPort();
+    return LocalAddresses.host(address.getAddress()) + ":" + address.getPort();
   }
 
   /** The port of an address that has been validated. */

@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.util.LocalAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,7 +50,7 @@ final class LoopbackName {
 
     List<InetAddress> outside = peers.sources();
     if (outside.isEmpty() && config.tls().isPresent()) {
-      outside = LocalHost.likeliest(true).stream().toList(); // too vague a guess for plaintext
+      outside = LocalAddresses.likeliest(true).stream().toList(); // too vague a guess for plaintext
     }
     List<String> free =
         outside.stream()

@@ -1,5 +1,6 @@
 package io.replistore.raft;
 
+import io.replistore.core.util.LocalAddresses;
 import io.replistore.raft.internal.wire.AddressForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,16 +57,10 @@ record Routes(List<InetAddress> local, List<InetAddress> remote) {
   private static Optional<InetAddress> sourceFor(InetAddress peer) {
     try (DatagramSocket socket = new DatagramSocket(null)) {
       socket.connect(new InetSocketAddress(peer, PROBE_PORT));
-      return Optional.of(socket.getLocalAddress()).filter(Routes::isRoutable);
+      return Optional.of(socket.getLocalAddress()).filter(LocalAddresses::isRoutable);
     } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
       return Optional.empty();
     }
-  }
-
-  static boolean isRoutable(InetAddress address) {
-    return !address.isLoopbackAddress()
-        && !address.isAnyLocalAddress()
-        && !address.isLinkLocalAddress();
   }
 
   private static boolean isLocal(InetAddress address) {
