@@ -33,6 +33,18 @@
       <artifactId>store-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-client</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-gateway</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- ShedLock's provider test suite; version 7 has not published it. -->
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>

@@ -3,6 +3,7 @@ package io.replistore.shedlock;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreException;
@@ -62,6 +63,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
 
   private final ReplicatedStore store;
   private final String self;
+  private final Duration rounding;
   private final Retries retries = new Retries();
 
   /** The locks that have been taken and not yet released. */
@@ -71,6 +73,15 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
   public ReplistoreLockProvider(ReplicatedStore store) {
     this.store = store;
     this.self = store.cluster().self().name();
+    this.rounding = isClient(store) ? Duration.ofSeconds(1) : Duration.ZERO;
+  }
+
+  private static boolean isClient(ReplicatedStore store) {
+    try {
+      return store.status().role() == Role.CLIENT;
+    } catch (StoreException e) {
+      return false; // An open client always has a status.
+    }
   }
 
   @Override
@@ -137,8 +148,9 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
     return true;
   }
 
-  private static Duration age(LeaseStatus lease) {
-    return lease.granted().minus(lease.remaining());
+  /** A lower bound, so that no lock ends early: a client gets the remaining TTL rounded down. */
+  private Duration age(LeaseStatus lease) {
+    return lease.granted().minus(lease.remaining()).minus(rounding);
   }
 
   /** Revokes a lease, which deletes the lock that is attached to it. */
