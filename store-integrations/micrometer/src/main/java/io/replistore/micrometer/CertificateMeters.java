@@ -13,9 +13,6 @@ import java.util.concurrent.TimeUnit;
 final class CertificateMeters {
   private static final String NAME = "replistore.certificate.remaining";
 
-  /** Bound in advance, because a gateway may be opened later. */
-  private static final List<String> USES = List.of("peer", "gateway");
-
   private final MetricsCache metrics;
   private final Tags tags;
 
@@ -24,8 +21,9 @@ final class CertificateMeters {
     this.tags = tags;
   }
 
-  void bindTo(MeterRegistry registry) {
-    for (String use : USES) {
+  /** Binds all {@code uses} in advance, because a gateway may be opened later. */
+  void bindTo(MeterRegistry registry, List<String> uses) {
+    for (String use : uses) {
       bind(registry, use, false);
       bind(registry, use, true);
     }

@@ -11,9 +11,10 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.micrometer.MetricsCache.Reading;
+import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Meters of a member's local state. */
+/** Meters of the local state of a member or a client. */
 final class MemberMeters {
   private final MetricsCache metrics;
   private final MeterRegistry registry;
@@ -25,17 +26,29 @@ final class MemberMeters {
     this.tags = tags;
   }
 
-  void bind() {
+  void bindMember() {
+    bindShared(List.of(Alarm.values()), List.of("peer", "gateway"));
     bindRaft();
     bindArrangement();
-    bindHealth();
     bindData();
-    bindClients();
+    bindLeasesAndWatchers();
     new BackupMeters(metrics, tags).bindTo(registry);
   }
 
-  private void bindRaft() {
-    gauge("raft.leader", "1 if this member is the leader", r -> flag(r.status().isLeader()));
+  /** Omits what a client does not know, because a constant 0 would look healthy. */
+  void bindClient() {
+    bindShared(
+        List.of(Alarm.CERTIFICATE_EXPIRING, Alarm.CERTIFICATE_EXPIRED, Alarm.CONFIG_REJECTED),
+        List.of("client"));
+  }
+
+  private void bindShared(List<Alarm> alarms, List<String> certificateUses) {
+    bindHealth(alarms);
+    new CertificateMeters(metrics, tags).bindTo(registry, certificateUses);
+    gauge("revision", "the current revision", r -> r.status().revision().value());
+    gauge("changes.pending", "pending writes", r -> r.metrics().pendingChanges());
+    gauge("reads.waiting", "reads waiting for the read barrier", r -> r.metrics().waitingReads());
+    gauge("watchers", "watchers on this member", r -> r.metrics().watchers());
     gauge(
         "raft.leader.known",
         "1 if this member knows a leader",
@@ -46,6 +59,10 @@ final class MemberMeters {
         "leader changes seen by this member",
         tags,
         r -> r.metrics().leaderChanges());
+  }
+
+  private void bindRaft() {
+    gauge("raft.leader", "1 if this member is the leader", r -> flag(r.status().isLeader()));
     gauge(
         "raft.apply.lag",
         "committed entries that this member has not applied yet",
@@ -92,14 +109,13 @@ final class MemberMeters {
         "members.waiting", "on the leader, instances waiting to join", now -> now.waiting().size());
   }
 
-  private void bindHealth() {
+  private void bindHealth(List<Alarm> alarms) {
     gauge("ready", "1 if this member is ready", r -> flag(r.health().ready()));
     gauge(
         "healthy",
         "1 if this member serves and has no critical alarm",
         r -> flag(r.health().healthy()));
-    new CertificateMeters(metrics, tags).bindTo(registry);
-    for (Alarm alarm : Alarm.values()) {
+    for (Alarm alarm : alarms) {
       gauge(
           "alarm",
           "1 if this member reports the alarm",
@@ -131,7 +147,6 @@ final class MemberMeters {
   }
 
   private void bindData() {
-    gauge("revision", "the current revision", r -> r.status().revision().value());
     applied("put", Reading::puts);
     applied("delete", Reading::deletes);
     bytes("data.size", "data size, as counted against the quota", r -> r.status().liveBytes());
@@ -160,11 +175,8 @@ final class MemberMeters {
         .register(registry);
   }
 
-  private void bindClients() {
-    gauge("changes.pending", "pending writes", r -> r.metrics().pendingChanges());
-    gauge("reads.waiting", "reads waiting for the read barrier", r -> r.metrics().waitingReads());
+  private void bindLeasesAndWatchers() {
     gauge("leases", "active leases", Reading::leases);
-    gauge("watchers", "watchers on this member", r -> r.metrics().watchers());
     gauge(
         "watchers.behind",
         "watchers that are catching up from the history",

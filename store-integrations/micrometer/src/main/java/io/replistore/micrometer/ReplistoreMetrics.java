@@ -5,14 +5,17 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.error.StoreException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Binds the metrics of one member to Micrometer. Each meter has the tag {@code member}, and its
  * name begins with {@code replistore}. The meters are listed in the documentation on operations,
- * and {@code grafana-dashboard.json} in this jar shows them.
+ * and {@code grafana-dashboard.json} in this jar shows them. A client has only the meters that need
+ * no data and no Raft log.
  *
  * <p>No key or value ever becomes a tag. The store's statistics are read at most once a second,
  * however often meters are read.
@@ -48,10 +51,24 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
   @Override
   public void bindTo(MeterRegistry registry) {
     MetricsCache metrics = new MetricsCache(store);
-    new MemberMeters(metrics, registry, tags).bind();
-    FollowerMeters followers = new FollowerMeters(store.cluster().self(), metrics, registry, tags);
-    subscriptions.add(store.cluster().addMembershipListener(followers));
+    MemberMeters meters = new MemberMeters(metrics, registry, tags);
+    if (isClient()) {
+      meters.bindClient();
+    } else {
+      meters.bindMember();
+      FollowerMeters followers =
+          new FollowerMeters(store.cluster().self(), metrics, registry, tags);
+      subscriptions.add(store.cluster().addMembershipListener(followers));
+    }
     subscriptions.add(store.monitoring().addTimingListener(new TimingMeters(registry, tags)));
+  }
+
+  private boolean isClient() {
+    try {
+      return store.status().role() == Role.CLIENT;
+    } catch (StoreException e) {
+      return false; // An open client always has a status.
+    }
   }
 
   /** Stops measuring requests. The meters stay in their registries. */
