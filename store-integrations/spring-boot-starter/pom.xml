@@ -12,7 +12,7 @@
   </parent>
   <artifactId>replistore-spring-boot-starter</artifactId>
   <name>Replistore :: replistore-spring-boot-starter</name>
-  <description>A member of a replicated store in each instance of a Spring Boot application.</description>
+  <description>A member or a client of a replicated store in each instance of a Spring Boot application.</description>
 
   <properties>
     <api.phase>package</api.phase>
@@ -22,6 +22,11 @@
   </properties>
 
   <dependencies>
+    <!-- Declared here, because a client excludes store-raft and still needs it. -->
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-core</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-raft</artifactId>
@@ -41,6 +46,14 @@
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-gateway</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+
+    <!-- Likewise for replistore.mode=client. -->
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-client</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>

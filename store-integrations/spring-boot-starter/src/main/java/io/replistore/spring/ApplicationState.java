@@ -8,15 +8,18 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.Sort;
 import io.replistore.core.recipes.config.RejectionText;
 import io.replistore.spring.internal.GroupStatus;
+import io.replistore.spring.internal.PartitionGroups;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.ObjectProvider;
 
 /**
  * Elections, partitions, locks and rejected configurations for the endpoint. Reads this member's
- * data, so it works without a quorum, and may then be stale.
+ * data, so it works without a quorum, and may then be stale. A client reads the data of its
+ * endpoint.
  *
  * @param elections the names of the application's elections
  */
@@ -27,17 +30,26 @@ record ApplicationState(
   /** Bounds the response. The oldest keys are read, so a holder is never missed for its waiters. */
   private static final int KEYS_MAX = 1_000;
 
+  static ApplicationState of(
+      ReplicatedStore store, ObjectProvider<LeaderElections> elections, PartitionGroups groups) {
+    return new ApplicationState(
+        store,
+        () -> elections.stream().flatMap(all -> all.names().stream()).toList(),
+        groups::statuses);
+  }
+
   Map<String, Object> describe() {
     Map<String, Object> state = new LinkedHashMap<>();
     Map<String, Object> partitions = new TreeMap<>();
     groups.get().forEach((name, group) -> partitions.put(name, group.describe()));
     state.put("partitions", partitions);
     try {
+      state.put("rejectedConfigurations", rejected());
       Map<String, Object> leaders = holders("/coordination/election/", "leader", state);
       elections.get().forEach(name -> leaders.putIfAbsent(name, Map.of("leader", "")));
       state.put("elections", leaders);
       state.put("locks", holders("/coordination/lock/", "holder", state));
-      state.put("rejectedConfigurations", rejected());
+
     } catch (StoreException e) {
       state.put("error", StoreException.describe(e));
     }

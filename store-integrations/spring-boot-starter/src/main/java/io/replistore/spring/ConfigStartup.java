@@ -25,7 +25,8 @@ import org.springframework.core.NestedExceptionUtils;
  * Opens configuration views for beans. Local data is normally good enough to start with. It is not
  * on a new member, which would start with the defaults, or if it is invalid, which the cluster may
  * have corrected meanwhile. In these cases this waits for the cluster, but not indefinitely: the
- * quorum may need this instance and those that are started after it.
+ * quorum may need this instance and those that are started after it. No quorum needs a client, so a
+ * client fails instead of starting with the defaults.
  */
 final class ConfigStartup {
   private static final Logger log = LoggerFactory.getLogger(ConfigStartup.class);
@@ -35,12 +36,14 @@ final class ConfigStartup {
 
   private final Duration timeout;
   private final boolean failFast;
+  private final boolean isClient;
 
   /** After one timeout, further views do not delay the start again. */
   private volatile boolean hasTimedOut;
 
-  ConfigStartup(Duration timeout, boolean failFast) {
+  ConfigStartup(Duration timeout, boolean failFast, boolean isClient) {
     this.timeout = timeout;
+    this.isClient = isClient;
     this.failFast = failFast;
   }
 
@@ -117,6 +120,13 @@ final class ConfigStartup {
     }
   }
 
+  private IllegalStateException unavailable(String prefix, Exception failure) {
+    return new IllegalStateException(
+        "cannot read the configuration under \"%s\" within replistore.request-timeout (%d ms). Check replistore.client.* and the servers, or start with replistore.config.fail-fast=false"
+            .formatted(prefix, timeout.toMillis()),
+        failure instanceof ExecutionException ? failure.getCause() : null);
+  }
+
   private boolean awaitReady(ConfigView<?> view) {
     try {
       view.ready().get(hasTimedOut ? 0 : timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -124,6 +134,10 @@ final class ConfigStartup {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
+      if (isClient && failFast) {
+        view.close();
+        throw unavailable(view.prefix().utf8(), e);
+      }
       hasTimedOut |= e instanceof TimeoutException;
       log.warn(
           "starting without the cluster's configuration; it takes effect once this member has"

@@ -13,8 +13,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * {@link OnLeader} and {@link OnPartitions} methods that Spring calls without a proxy, or never.
- * They fail the start of an instance in a cluster. A single instance is its own leader, so it only
- * logs a warning.
+ * They fail the start of a client, and of an instance in a cluster. A single instance is its own
+ * leader, so it only logs a warning.
  */
 final class JobMisuse {
   private static final Logger log = LoggerFactory.getLogger(JobMisuse.class);
@@ -67,7 +67,8 @@ final class JobMisuse {
             ? Objects.requireNonNullElse(set.voters(), 1)
             : set.founders().size();
     boolean expectsOthers = !set.join().isEmpty() || (set.discover() != null && founders > 1);
-    return store.cluster().members().size() > 1
+    return set.mode() == ReplistoreProperties.Mode.CLIENT
+        || store.cluster().members().size() > 1
         || (set.mode() == ReplistoreProperties.Mode.RAFT && expectsOthers);
   }
 }

@@ -226,8 +226,11 @@ public final class LiveConfigurations implements ApplicationContextAware {
           beans.getBeanProvider(ReplistoreProperties.class).getIfAvailable();
       ConfigStartup startup =
           properties == null
-              ? new ConfigStartup(Duration.ofSeconds(5), false)
-              : new ConfigStartup(properties.requestTimeout(), properties.config().failFast());
+              ? new ConfigStartup(Duration.ofSeconds(5), false, false)
+              : new ConfigStartup(
+                  properties.requestTimeout(),
+                  properties.config().failFast(),
+                  properties.mode() == ReplistoreProperties.Mode.CLIENT);
       known = new Tools(beans, new PropertyBinding(beans), startup);
       tools = known;
     }

@@ -25,6 +25,22 @@ final class PropertyConditions {
     }
   }
 
+  /** The instance is a client. */
+  static final class Client implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return ClientProperties.isClientMode(context.getEnvironment());
+    }
+  }
+
+  /** The instance is not a client. */
+  static final class Member implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return !ClientProperties.isClientMode(context.getEnvironment());
+    }
+  }
+
   /** The gateway is enabled, explicitly or by its address or its console. */
   static final class Gateway implements Condition {
     /** The property that enables it; empty if it is disabled. */
@@ -43,7 +59,9 @@ final class PropertyConditions {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return enabledBy(context.getEnvironment()).isPresent();
+      // A client rejects these properties, and may lack the classes that a gateway needs.
+      return enabledBy(context.getEnvironment()).isPresent()
+          && !ClientProperties.isClientMode(context.getEnvironment());
     }
   }
 

@@ -49,14 +49,21 @@ final class PropertyReader {
   /**
    * Reads all properties.
    *
-   * @throws InvalidConfigException if one is unknown or malformed
+   * @throws InvalidConfigException if one is unknown, malformed, or not for this mode
    */
   static WrittenProperties read(Environment environment) {
     Map<String, Class<?>> types = new LinkedHashMap<>();
     collect(PREFIX, ReplistoreProperties.class, types);
+    boolean isClient = ClientProperties.isClientMode(environment);
+    if (!isClient) {
+      types.keySet().removeIf(name -> name.startsWith(ClientProperties.SECTION));
+    }
     PropertyReader reader = new PropertyReader(environment);
     types.forEach(reader::read);
     new UnknownProperties(types, reader.written.keySet()).check(reader.sources);
+    if (isClient) {
+      ClientProperties.rejectMemberProperties(reader.written);
+    }
     ReplistoreProperties properties =
         new Binder(new MapConfigurationPropertySource(reader.normalized))
             .bindOrCreate(PREFIX, ReplistoreProperties.class);
@@ -83,14 +90,28 @@ final class PropertyReader {
       list(name).ifPresent(items -> put(name, String.join(",", items), items));
       return;
     }
+    if (name.equals(ClientProperties.PASSWORD)) {
+      readSecret(name);
+      return;
+    }
     Optional<String> text = scalar(name);
     text.ifPresent(value -> written.put(name, value));
     text.filter(value -> !value.isEmpty())
         .ifPresent(value -> normalized.put(name, parse(name, type, value)));
   }
 
+  /** Neither trimmed nor kept for error messages. */
+  private void readSecret(String name) {
+    String secret = binder.bind(name, Object.class).map(Object::toString).orElse("");
+    if (!secret.isEmpty()) {
+      written.put(name, ClientProperties.HIDDEN);
+      normalized.put(name, secret);
+    }
+  }
+
   private void put(String name, String text, List<String> items) {
-    written.put(name, text);
+    boolean hasUrls = name.startsWith(ClientProperties.SECTION);
+    written.put(name, hasUrls ? ClientProperties.withoutCredentials(text) : text);
     for (int i = 0; i < items.size(); i++) {
       normalized.put(name + "[" + i + "]", items.get(i));
     }

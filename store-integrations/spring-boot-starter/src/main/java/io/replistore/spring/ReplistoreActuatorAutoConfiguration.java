@@ -10,6 +10,7 @@ import io.replistore.spring.internal.PartitionGroups;
 import io.replistore.spring.internal.PartitionMeters;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -70,18 +71,15 @@ public class ReplistoreActuatorAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
+  @Conditional(PropertyConditions.Member.class)
   static class EndpointConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
     ReplistoreEndpoint replistoreEndpoint(
         ReplicatedStore store, ObjectProvider<LeaderElections> elections, PartitionGroups groups) {
-      ApplicationState state =
-          new ApplicationState(
-              store,
-              () -> elections.stream().flatMap(all -> all.names().stream()).toList(),
-              groups::statuses);
-      return new ReplistoreEndpoint(store.cluster(), state::describe);
+      return new ReplistoreEndpoint(
+          store.cluster(), ApplicationState.of(store, elections, groups)::describe);
     }
 
     @Bean
@@ -98,6 +96,30 @@ public class ReplistoreActuatorAutoConfiguration {
     @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
     WebOperations replistoreWebOperations(ReplistoreEndpoint endpoint) {
       return new WebOperations(endpoint);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
+  @Conditional(PropertyConditions.Client.class)
+  static class ClientEndpointConfiguration {
+    @Bean
+    @ConditionalOnMissingBean(ReplistoreEndpoint.class)
+    @ConditionalOnAvailableEndpoint(endpoint = ClientEndpoint.class)
+    ClientEndpoint replistoreClientEndpoint(
+        ReplicatedStore store, ObjectProvider<LeaderElections> elections, PartitionGroups groups) {
+      return new ClientEndpoint(
+          new ReplistoreEndpoint(
+              store.cluster(), ApplicationState.of(store, elections, groups)::describe));
+    }
+
+    /** For {@code env} and {@code configprops}, which can be configured to show all values. */
+    @Bean
+    static SanitizingFunction replistorePasswordSanitizer() {
+      return data ->
+          data.getKey().replaceAll("[._-]", "").equalsIgnoreCase("replistoreClientPassword")
+              ? data.withSanitizedValue()
+              : data;
     }
   }
 

@@ -78,10 +78,12 @@ public class ReplistoreAutoConfiguration {
     }
 
     @Bean
-    StoreFactory replistoreFactory(WrittenProperties written, Environment environment) {
+    StoreFactory replistoreFactory(
+        WrittenProperties written, Environment environment, ResourceLoader loader) {
       return new StoreFactory(
           written,
-          PropertyReader.text(environment, "spring.application.name").orElse("application"));
+          PropertyReader.text(environment, "spring.application.name").orElse("application"),
+          loader.getClassLoader());
     }
 
     @Bean(destroyMethod = "close")

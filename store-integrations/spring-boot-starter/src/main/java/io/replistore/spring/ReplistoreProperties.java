@@ -1,5 +1,7 @@
 package io.replistore.spring;
 
+import io.replistore.api.StoreLimits;
+import io.replistore.api.maintenance.AutoCompaction;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,12 +15,13 @@ import org.springframework.util.unit.DataSize;
  *
  * @param enabled Whether to open a store. Without one, methods with OnLeader or OnPartitions do not
  *     run.
- * @param mode Where the store keeps its data: "raft" replicates it, "memory" is for tests and
- *     development.
+ * @param mode Where the store keeps its data: "raft" replicates it, "client" connects to other
+ *     servers, "memory" is for tests and development.
  * @param cluster Name of the cluster, the same for all instances. By default the name of the
  *     application.
  * @param member Name of this instance in the cluster. It must stay the same for its directory. With
- *     discover, by default the host name.
+ *     discover, by default the host name. For a client, by default the host name with a random
+ *     suffix.
  * @param address Advertised address of this member, as host:port. By default its entry in peers;
  *     with discover, the address of this host.
  * @param peers All initial members including this one, each as name=host:port, or a map of names to
@@ -54,6 +57,7 @@ import org.springframework.util.unit.DataSize;
  *     derived from the heap and the container's limit.
  * @param elections Elections that this instance joins, besides those of methods with OnLeader.
  * @param gateway The etcd API and the web console, if store-gateway is on the class path.
+ * @param client The servers that this instance connects to in client mode.
  * @param tls Encryption between the members.
  * @param registration Registration of this instance as a service.
  * @param backup Scheduled backups.
@@ -87,17 +91,61 @@ record ReplistoreProperties(
     @Nullable DataSize memoryBytes,
     @DefaultValue List<String> elections,
     @DefaultValue Gateway gateway,
+    @DefaultValue Client client,
     @DefaultValue Tls tls,
     @DefaultValue Registration registration,
     @DefaultValue Backup backup,
     @DefaultValue Config config) {
+
+  private static final Duration HISTORY_DEFAULT = Duration.ofHours(1);
+
+  String clusterOr(String applicationName) {
+    return cluster == null ? applicationName : cluster;
+  }
+
+  StoreLimits limits() {
+    return StoreLimits.builder().quotaBytes(quota.toBytes()).build();
+  }
+
+  AutoCompaction compaction() {
+    if (history == null) {
+      return new AutoCompaction.NearQuota(AutoCompaction.keepFor(HISTORY_DEFAULT));
+    }
+    return history.isZero() ? AutoCompaction.off() : AutoCompaction.keepFor(history);
+  }
 
   /** The storage mode. */
   enum Mode {
     /** Replicated, and on disk. */
     RAFT,
     /** In this process's memory only; lost when it exits. */
-    MEMORY
+    MEMORY,
+    /** On other servers; this instance is no member. */
+    CLIENT
+  }
+
+  /**
+   * The connection of a client.
+   *
+   * @param endpoints Servers of one cluster, each as host:port or as a URL: gateways, store-server
+   *     or etcd.
+   * @param user User to log in as. Without one, the certificate is the identity.
+   * @param password Password of the user.
+   * @param plaintextAllowed Whether to connect beyond loopback without TLS, which exposes the data
+   *     and the password.
+   * @param tls The trusted CAs, and optionally the certificate of this client.
+   */
+  record Client(
+      @DefaultValue List<String> endpoints,
+      @Nullable String user,
+      @Nullable String password,
+      @DefaultValue("false") boolean plaintextAllowed,
+      @DefaultValue Tls tls) {
+    /** Without the password, and without the endpoints, where a URL may contain one. */
+    @Override
+    public String toString() {
+      return "Client[user=" + user + ", tls=" + tls + "]";
+    }
   }
 
   /**
@@ -122,7 +170,7 @@ record ReplistoreProperties(
   /**
    * Files in PEM format; they may be renewed while the store runs.
    *
-   * @param certificate Certificate of this member, followed by any intermediate certificates.
+   * @param certificate Certificate of this instance, followed by any intermediate certificates.
    * @param privateKey Its private key.
    * @param authorities Certificates of the trusted CAs.
    */
@@ -152,7 +200,7 @@ record ReplistoreProperties(
    * @param prefix Prefix of the keys that become Spring properties, such as /config/application/.
    *     Without it, the store is not a property source.
    * @param failFast Whether the start fails if a stored configuration is invalid and no earlier
-   *     valid one is known.
+   *     valid one is known, or if a client cannot read it.
    */
   record Config(@Nullable String prefix, @DefaultValue("true") boolean failFast) {}
 }

@@ -3,61 +3,43 @@ package io.replistore.spring;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryOptions;
 import io.replistore.core.InMemoryStore;
-import io.replistore.raft.Discovery;
-import io.replistore.raft.RaftStore;
+import io.replistore.core.util.LocalAddresses;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.TlsConfig;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
+import io.replistore.spring.ReplistoreProperties.Mode;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.unit.DataSize;
 
-/** Opens the store that the properties describe. */
+/**
+ * Opens the store that the properties describe. Its fields and signatures must not refer to {@code
+ * store-raft} or {@code store-client}, because either may be absent.
+ */
 final class StoreFactory {
-  private static final Logger log = LoggerFactory.getLogger(StoreFactory.class);
-  private static final Duration HISTORY_DEFAULT = Duration.ofHours(1);
-
-  /** The properties that only a replicated store uses. */
-  private static final String[] RAFT_PROPERTIES =
-      Stream.of(
-              "cluster",
-              "member",
-              "address",
-              "peers",
-              "join",
-              "discover",
-              "founders",
-              "restore-from",
-              "data-directory",
-              "bind-host",
-              "tls.",
-              "backup.")
-          .map(name -> "replistore." + name)
-          .toArray(String[]::new);
+  private static final String RAFT_CLASS = "io.replistore.raft.RaftStore";
+  private static final String CLIENT_CLASS = "io.replistore.client.RemoteStore";
 
   private final WrittenProperties written;
   private final ReplistoreProperties properties;
   private final String applicationName;
-  private volatile @Nullable RaftStoreConfig opened;
+  private final @Nullable ClassLoader loader;
+  private volatile @Nullable String memberAddress;
   private volatile boolean isTemporary;
 
-  StoreFactory(WrittenProperties written, String applicationName) {
+  StoreFactory(WrittenProperties written, String applicationName, @Nullable ClassLoader loader) {
     this.written = written;
+    this.loader = loader;
     this.properties = written.bound();
     this.applicationName = applicationName;
   }
 
   String cluster() {
-    return properties.cluster() == null ? applicationName : properties.cluster();
+    return properties.clusterOr(applicationName);
   }
 
   /** Whether the opened store is that of a {@link TrainingRun}. */
@@ -66,9 +48,13 @@ final class StoreFactory {
   }
 
   ReplicatedStore open(Stream<RaftStoreCustomizer> customizers) {
+    requireDependency();
     if (TrainingRun.replacesStore(properties)) {
       isTemporary = true;
-      return TrainingRun.openStore();
+      return properties.mode() == Mode.CLIENT ? InMemoryStore.create() : TrainingRun.openStore();
+    }
+    if (properties.mode() != Mode.MEMORY && properties.registration().service() != null) {
+      written.requireExpanded("replistore.registration.");
     }
     ReplicatedStore store = openWithoutBackups(customizers);
     ReplistoreProperties.Backup backup = properties.backup();
@@ -85,21 +71,43 @@ final class StoreFactory {
     return store;
   }
 
-  private ReplicatedStore openWithoutBackups(Stream<RaftStoreCustomizer> customizers) {
-    if (properties.mode() == ReplistoreProperties.Mode.MEMORY) {
-      written.requireExpanded("replistore.backup.");
-      try {
-        return InMemoryStore.create(this::inMemoryOptions);
-      } catch (InvalidConfigException e) {
-        throw translate(e);
-      }
+  private void requireDependency() {
+    if (properties.mode() == Mode.CLIENT && !ClassUtils.isPresent(CLIENT_CLASS, loader)) {
+      throw new InvalidConfigException(
+          "replistore.mode",
+          "client",
+          "needs the dependency io.replistore:store-client, which is not on the class path");
     }
-    RaftStoreConfig complete = configure(customizers);
-    opened = complete;
+    if (properties.mode() == Mode.RAFT && !ClassUtils.isPresent(RAFT_CLASS, loader)) {
+      throw new InvalidConfigException(
+          "replistore.mode",
+          "raft",
+          "needs the dependency io.replistore:store-raft, which is not on the class path; add it,"
+              + " or set replistore.mode=client");
+    }
+  }
+
+  private ReplicatedStore openWithoutBackups(Stream<RaftStoreCustomizer> customizers) {
+    return switch (properties.mode()) {
+      case RAFT -> openMember(customizers);
+      case MEMORY -> openInMemory();
+      case CLIENT -> ClientFactory.open(written);
+    };
+  }
+
+  private ReplicatedStore openMember(Stream<RaftStoreCustomizer> customizers) {
+    MemberFactory members = new MemberFactory(written, applicationName);
+    RaftStoreConfig config = members.configure(customizers);
+    memberAddress = config.selfAddress();
+    return members.open(config);
+  }
+
+  private ReplicatedStore openInMemory() {
+    written.requireExpanded("replistore.backup.");
     try {
-      return RaftStore.open(complete);
+      return InMemoryStore.create(this::inMemoryOptions);
     } catch (InvalidConfigException e) {
-      throw translate(e);
+      throw written.translate(e, "replistore.");
     }
   }
 
@@ -107,180 +115,27 @@ final class StoreFactory {
     StoreLimits limits =
         defaults.limits().toBuilder().quotaBytes(properties.quota().toBytes()).build();
     InMemoryOptions options =
-        defaults.limits(limits).autoCompaction(compaction()).sessionTtl(properties.sessionTtl());
+        defaults
+            .limits(limits)
+            .autoCompaction(properties.compaction())
+            .sessionTtl(properties.sessionTtl());
     DataSize memory = properties.memoryBytes();
     return memory == null ? options : options.memoryBytes(memory.toBytes());
   }
 
-  /** The configuration of a replicated store. */
-  RaftStoreConfig configure(Stream<RaftStoreCustomizer> customizers) {
-    written.requireExpanded(RAFT_PROPERTIES);
-    if (properties.registration().service() != null) {
-      written.requireExpanded("replistore.registration.");
-    }
-    try {
-      RaftStoreConfig.Builder builder = newConfig();
-      customizers.forEach(customizer -> customizer.customize(builder));
-      RaftStoreConfig config = builder.build();
-      requireOthers(config);
-      return config;
-    } catch (InvalidConfigException e) {
-      throw translate(e);
-    }
-  }
-
-  /** With a variable that was not filled in, each instance would bootstrap its own cluster. */
-  private void requireOthers(RaftStoreConfig config) {
-    int voters = config.voters().orElse(1);
-    for (String property : List.of("replistore.peers", "replistore.discover")) {
-      if (voters > 1 && config.peers().size() == 1 && written.isSetButEmpty(property)) {
-        throw new InvalidConfigException(
-            property,
-            "",
-            "is set but empty although "
-                + voters
-                + " voters are wanted, so each instance would bootstrap its own cluster; fill it"
-                + " in, or remove it to start alone");
-      }
-    }
-  }
-
-  private InvalidConfigException translate(InvalidConfigException failure) {
-    if (failure.option().equals("clusterName")
-        && properties.cluster() == null
-        && failure.value().equals(applicationName)) {
-      return new InvalidConfigException(
-          "spring.application.name",
-          applicationName,
-          "is the cluster name unless replistore.cluster is set, and " + failure.reason());
-    }
-    return written.translate(failure, "replistore.");
-  }
-
-  /** The configured address, or this member's entry in {@code peers}. */
-  private @Nullable String address() {
-    if (properties.address() != null || properties.member() == null) {
-      return properties.address();
-    }
-    String own = properties.member() + "=";
-    Optional<String> entry =
-        properties.peers().stream().filter(peer -> peer.startsWith(own)).findFirst();
-    if (entry.isEmpty() && !properties.peers().isEmpty()) {
-      throw new InvalidConfigException(
-          "replistore.peers",
-          String.join(",", properties.peers()),
-          "must contain this member as " + own + "host:port");
-    }
-    return entry.map(peer -> peer.substring(own.length())).orElse(null);
-  }
-
-  /** The store's advertised host, or the machine's if the application declares its own store. */
+  /** The member's advertised host, or else the machine's. */
   String host() {
-    RaftStoreConfig config = opened;
+    String address = memberAddress;
+    return address == null ? machineHost() : address.substring(0, address.lastIndexOf(':'));
+  }
+
+  private static String machineHost() {
     try {
-      String address = (config == null ? ofMachine() : config).selfAddress();
-      return address.substring(0, address.lastIndexOf(':'));
-    } catch (InvalidConfigException e) {
+      InetAddress named = InetAddress.getLocalHost();
+      return LocalAddresses.host(
+          LocalAddresses.isUseless(named) ? LocalAddresses.likeliest(true).orElse(named) : named);
+    } catch (UnknownHostException e) {
       return "localhost"; // The host name does not resolve, for example without a network.
     }
-  }
-
-  /** A configuration that takes its name and its address from this machine. */
-  private static RaftStoreConfig ofMachine() {
-    return RaftStoreConfig.builder()
-        .clusterName("any")
-        .dataDirectory(Path.of("any"))
-        .discover(List::of)
-        .allowPlaintextOutsideLoopback()
-        .build();
-  }
-
-  private RaftStoreConfig.Builder newConfig() {
-    RaftStoreConfig.Builder config = RaftStoreConfig.builder().clusterName(cluster());
-    String discover = properties.discover();
-    String member = properties.member();
-    String address = address();
-    // With discovery, the member name and address default to those of the host.
-    if (discover == null || member != null) {
-      config.self(required("replistore.member", member));
-    }
-    if (discover == null || address != null) {
-      config.selfAddress(required("replistore.address", address));
-    }
-    config
-        .peers(properties.peers().toArray(String[]::new))
-        .join(properties.join().toArray(String[]::new))
-        .dataDirectory(required("replistore.data-directory", properties.dataDirectory()))
-        .requestTimeout(properties.requestTimeout())
-        .sessionTtl(properties.sessionTtl())
-        .electionTimeout(properties.electionTimeout())
-        .corruptionCheckInterval(properties.corruptionCheckInterval())
-        .selfRepair(properties.selfRepair())
-        .limits(StoreLimits.builder().quotaBytes(properties.quota().toBytes()).build())
-        .autoCompaction(compaction());
-    if (discover != null) {
-      config.discover(dns(discover));
-    }
-    if (properties.memoryBytes() != null) {
-      config.memoryBytes(properties.memoryBytes().toBytes());
-    }
-    if (properties.voters() != null) {
-      config.voters(properties.voters());
-    }
-    if (!properties.founders().isEmpty()) {
-      config.founders(properties.founders().toArray(String[]::new));
-    }
-    String forced = properties.forceNewCluster();
-    if (forced != null && !forced.isEmpty()) {
-      config.forceNewCluster(forced);
-    }
-    if (properties.restoreFrom() != null) {
-      config.restoreFrom(new BackupFolder(properties.restoreFrom()));
-    }
-    if (properties.bindHost() != null) {
-      config.bindHost(properties.bindHost());
-    }
-    if (properties.bindPort() != null) {
-      config.bindPort(properties.bindPort());
-    }
-    if (properties.plaintextAllowed()) {
-      config.allowPlaintextOutsideLoopback();
-    }
-    ReplistoreProperties.Tls tls = properties.tls();
-    if (tls.certificate() != null) {
-      Path key = required("replistore.tls.private-key", tls.privateKey());
-      Path authorities = required("replistore.tls.authorities", tls.authorities());
-      config.tls(TlsConfig.pemFiles(tls.certificate(), key, authorities));
-    } else if (tls.privateKey() != null || tls.authorities() != null) {
-      log.warn("replistore.tls.* is ignored because replistore.tls.certificate is not set");
-    }
-    return config;
-  }
-
-  private static Discovery dns(String hostAndPort) {
-    int colon = hostAndPort.lastIndexOf(':');
-    try {
-      return Discovery.dns(
-          hostAndPort.substring(0, Math.max(0, colon)),
-          Integer.parseInt(hostAndPort.substring(colon + 1)));
-    } catch (NumberFormatException e) {
-      throw new InvalidConfigException("replistore.discover", hostAndPort, "must be host:port");
-    }
-  }
-
-  private AutoCompaction compaction() {
-    Duration history = properties.history();
-    if (history == null) {
-      return new AutoCompaction.NearQuota(AutoCompaction.keepFor(HISTORY_DEFAULT));
-    }
-    return history.isZero() ? AutoCompaction.off() : AutoCompaction.keepFor(history);
-  }
-
-  private static <T> T required(String property, @Nullable T value) {
-    if (value == null) {
-      throw new InvalidConfigException(
-          property, "", "must be set, unless replistore.mode is \"memory\"");
-    }
-    return value;
   }
 }

@@ -68,6 +68,12 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
     if (value.isBlank() && known.keySet().stream().anyMatch(one -> one.startsWith(name + "."))) {
       return; // A YAML section whose entries are commented out.
     }
+    boolean isOfOtherMode =
+        (name + ".").startsWith(ClientProperties.SECTION)
+            && !known.containsKey(ClientProperties.PASSWORD);
+    if (isOfOtherMode && value.isBlank()) {
+      return;
+    }
     String closest =
         known.keySet().stream()
             .min(Comparator.comparingInt(one -> distance(one, spelling)))
@@ -80,14 +86,23 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
     }
     boolean isTypo = distance <= 1 && !set.contains(closest) && !value.isBlank();
     if ((isVariable || isSystemProperties(underlying)) && !isTypo) {
-      log.warn("ignoring unknown property {} in the environment or system properties", spelling);
+      log.warn(
+          "ignoring unknown property {} in the environment or system properties{}",
+          spelling,
+          isOfOtherMode ? "; a client needs replistore.mode=client" : "");
       return;
     }
     String advice = distance <= SUGGESTION_DISTANCE ? "did you mean " + closest + "?" : "remove it";
     // What does not belong here may be a secret.
     boolean isSecret = letters(spelling).matches(".*(password|secret|token|key).*");
     throw new InvalidConfigException(
-        spelling, isSecret ? "******" : value, "is not a known property (" + advice + ")");
+        spelling,
+        isSecret || closest.equals(ClientProperties.PASSWORD)
+            ? ClientProperties.HIDDEN
+            : ClientProperties.withoutCredentials(value),
+        isOfOtherMode
+            ? "needs replistore.mode=client; set that, or remove the property"
+            : "is not a known property (" + advice + ")");
   }
 
   private static boolean isSystemProperties(@Nullable Object source) {

@@ -30,6 +30,7 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
           Map.entry("electionTimeout", List.of("election-timeout")),
           Map.entry("corruptionCheckInterval", List.of("corruption-check-interval")),
           Map.entry("memoryBytes", List.of("memory-bytes")),
+          Map.entry("endpoints", List.of("client.endpoints")),
           Map.entry("listen", List.of("gateway.listen")));
 
   /** The properties that contain member names. */
@@ -76,8 +77,15 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
             .reason()
             .replace(
                 "use tls, or call allowPlaintextOutsideLoopback",
-                "set %1$stls.*, or %1$splaintext-allowed=true".formatted(section));
-    if (failure.option().equals("tls") && texts.containsKey(section + "tls.certificate")) {
+                "set %1$stls.*, or %1$splaintext-allowed=true".formatted(section))
+            .replace(
+                "tls, or allowPlaintextOutsideLoopback",
+                "%1$stls.*, or %1$splaintext-allowed=true".formatted(section));
+    boolean hasFiles =
+        texts.containsKey(section + "tls.certificate")
+            || (bound.mode() == ReplistoreProperties.Mode.CLIENT
+                && bound.client().tls().authorities() != null);
+    if (failure.option().equals("tls") && hasFiles) {
       return restated(failure, section + "tls.*", failure.value(), reason);
     }
     return origin(failure)

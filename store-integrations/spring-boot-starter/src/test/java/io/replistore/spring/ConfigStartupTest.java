@@ -23,7 +23,7 @@ class ConfigStartupTest {
       cluster.network().isolate(member);
 
       ConfigView<Integer> view =
-          new ConfigStartup(Duration.ofMillis(10), true)
+          new ConfigStartup(Duration.ofMillis(10), true, false)
               .open(member.store().coordination(), "/c/", RATE);
 
       assertThatThrownBy(view::value).isInstanceOf(UnavailableException.class);

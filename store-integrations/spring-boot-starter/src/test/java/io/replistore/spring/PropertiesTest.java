@@ -58,7 +58,7 @@ class PropertiesTest {
 
   private RaftStoreConfig config() {
     String application = environment.getProperty("spring.application.name", "orders");
-    return new StoreFactory(PropertyReader.read(environment), application)
+    return new MemberFactory(PropertyReader.read(environment), application)
         .configure(Stream.empty());
   }
 
@@ -156,7 +156,7 @@ class PropertiesTest {
           memory-bytes     | 1MB              | at least
           voters           | three            | whole number
           voters           | 2                | 1, 3, 5 or 7
-          mode             | disk             | [raft, memory]
+          mode             | disk             | [raft, memory, client]
           bind-port        | 70000            | at most 65535
           data-directory   | /data/${POD_NAME} | placeholder
           data-directory   | ~/data           | ${user.home}

@@ -88,7 +88,7 @@ class ReplistoreEndpointTest {
   }
 
   /** The HTTP operations, as Spring Boot discovers them. */
-  private static List<WebOperation> routes(ApplicationContext context) {
+  static List<WebOperation> routes(ApplicationContext context) {
     return new WebEndpointDiscoverer(
             context,
             new ConversionServiceParameterValueMapper(),

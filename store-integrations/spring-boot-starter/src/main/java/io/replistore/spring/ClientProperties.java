@@ -1,0 +1,58 @@
+package io.replistore.spring;
+
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.spring.ReplistoreProperties.Mode;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.core.env.Environment;
+
+/** Separates the properties of a client from those of a member, and hides its password. */
+final class ClientProperties {
+  static final String SECTION = "replistore.client.";
+  static final String PASSWORD = SECTION + "password";
+  static final String HIDDEN = "******";
+
+  /** All others are rejected, so a new property never has no effect on a client unnoticed. */
+  private static final Pattern APPLICABLE =
+      Pattern.compile(
+          "replistore\\.(enabled|mode|cluster|member|request-timeout|session-ttl|quota|memory-bytes"
+              + "|elections|(client|config|registration)\\..+)");
+
+  /** The properties of a member that have a counterpart in {@link #SECTION}. */
+  private static final Pattern CONNECTION =
+      Pattern.compile("replistore\\.(plaintext-allowed|tls\\..+)");
+
+  private ClientProperties() {}
+
+  static boolean isClientMode(Environment environment) {
+    return PropertyReader.text(environment, "replistore.mode")
+        .map(text -> PropertyFormats.simple("replistore.mode", Mode.class, text))
+        .filter(Mode.CLIENT::equals)
+        .isPresent();
+  }
+
+  static void rejectMemberProperties(Map<String, String> texts) {
+    new TreeMap<>(texts)
+        .forEach(
+            (property, text) -> {
+              if (text.isEmpty() || APPLICABLE.matcher(property).matches()) {
+                return;
+              }
+              Matcher connection = CONNECTION.matcher(property);
+              throw new InvalidConfigException(
+                  property,
+                  text,
+                  "is a property of a member, but replistore.mode is \"client\"; "
+                      + (connection.matches()
+                          ? "use " + SECTION + connection.group(1)
+                          : "remove it, or set it to an empty value"));
+            });
+  }
+
+  /** {@code text} without the credentials of any URL in it. */
+  static String withoutCredentials(String text) {
+    return text.replaceFirst("(?s)^(\\w+://)?.*@", "$1" + HIDDEN + "@");
+  }
+}

@@ -1,0 +1,228 @@
+package io.replistore.spring;
+
+import static io.replistore.spring.ReplistoreAutoConfigurationTest.RUNNER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.core.InMemoryStore;
+import io.replistore.gateway.EtcdGateway;
+import io.replistore.gateway.GatewayConfig;
+import io.replistore.gateway.GatewayTls;
+import io.replistore.gateway.shaded.etcd.AuthGrpc;
+import io.replistore.gateway.shaded.etcd.AuthPb;
+import io.replistore.gateway.shaded.grpc.ManagedChannel;
+import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
+import io.replistore.micrometer.ReplistoreMetrics;
+import io.replistore.raft.TlsConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.actuate.endpoint.Show;
+import org.springframework.boot.actuate.endpoint.web.WebOperation;
+import org.springframework.boot.actuate.env.EnvironmentEndpoint;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
+
+@Tag("heavy")
+class ClientModeTest {
+  private final ReplicatedStore server = InMemoryStore.create();
+  private EtcdGateway gateway;
+
+  @AfterEach
+  void stop() {
+    gateway.close();
+    server.close();
+  }
+
+  private ApplicationContextRunner clientOf(GatewayConfig.Builder config) {
+    gateway = EtcdGateway.open(server, config.listen("127.0.0.1:0").build());
+    return RUNNER.withPropertyValues(
+        "replistore.mode=client",
+        "replistore.client.endpoints=127.0.0.1:" + gateway.addresses().get(0).getPort());
+  }
+
+  private ApplicationContextRunner client() {
+    return clientOf(GatewayConfig.builder());
+  }
+
+  private static ReplicatedStore awaitReady(ApplicationContext context) {
+    ReplicatedStore store = context.getBean(ReplicatedStore.class);
+    store.cluster().awaitReady(Duration.ofMinutes(1));
+    return store;
+  }
+
+  /** By reflection, because the indicators' types differ between the versions of Spring Boot. */
+  private static String status(ApplicationContext context, String indicator) {
+    Object health =
+        ReflectionTestUtils.invokeMethod(
+            context.getBean("replistore" + indicator + "HealthIndicator"), "health");
+    Object status = ReflectionTestUtils.invokeMethod(health, "getStatus");
+    return status.toString();
+  }
+
+  @Test
+  void outage_endsReadinessButNotLiveness() {
+    client()
+        .run(
+            context -> {
+              awaitReady(context);
+              assertThat(status(context, "Readiness")).isEqualTo("UP");
+
+              gateway.close();
+
+              await().until(() -> status(context, "Readiness").equals("OUT_OF_SERVICE"));
+              assertThat(status(context, "")).isEqualTo("DEGRADED");
+              assertThat(status(context, "Liveness")).isEqualTo("UP");
+            });
+  }
+
+  @Test
+  void withoutAServer_startsUnlessItNeedsItsConfiguration() {
+    ApplicationContextRunner client =
+        client()
+            .withPropertyValues("replistore.request-timeout=200ms", "replistore.elections=billing");
+    gateway.close();
+
+    client.run(context -> assertThat(status(context, "Readiness")).isEqualTo("OUT_OF_SERVICE"));
+    ApplicationContextRunner live = client.withPropertyValues("replistore.config.prefix=/config/");
+    live.run(
+        context ->
+            assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("cannot read the configuration under \"/config/\""));
+    live.withPropertyValues("replistore.config.fail-fast=false")
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void endpoint_withUnrestrictedAccess_onlyReads() {
+    client()
+        .withPropertyValues(
+            "replistore.member=worker-1",
+            "management.endpoints.web.exposure.include=replistore",
+            "management.endpoint.replistore.access=UNRESTRICTED")
+        .run(
+            context -> {
+              awaitReady(context);
+              assertThat(ReplistoreEndpointTest.routes(context))
+                  .extracting(WebOperation::getType)
+                  .containsExactly(OperationType.READ);
+              assertThat(context.getBean(ClientEndpoint.class).health())
+                  .containsEntry("self", "worker-1")
+                  .containsKey("locks");
+            });
+  }
+
+  @Test
+  void actuator_showingAllValues_hidesThePassword() {
+    client()
+        .withPropertyValues("replistore.client.user=shop", "replistore.client.password=hunter2")
+        .run(
+            context -> {
+              List<SanitizingFunction> functions =
+                  List.of(context.getBean(SanitizingFunction.class));
+              var beans = new ConfigurationPropertiesReportEndpoint(functions, Show.ALWAYS);
+              beans.setApplicationContext(context);
+              var environment =
+                  new EnvironmentEndpoint(context.getEnvironment(), functions, Show.ALWAYS);
+
+              for (Object report :
+                  List.of(
+                      beans.configurationPropertiesWithPrefix("replistore"),
+                      environment.environment("replistore.*"))) {
+                assertThat(new ObjectMapper().writeValueAsString(report))
+                    .contains("shop")
+                    .doesNotContain("hunter2");
+              }
+            });
+  }
+
+  @Test
+  void tls_withACertificate_connects() {
+    Path files = Path.of("../../store-raft/src/test/resources/tls").toAbsolutePath().normalize();
+    Path certificate = files.resolve("member.pem");
+    Path key = files.resolve("member.key.pem");
+    Path authorities = files.resolve("ca.pem");
+    TlsConfig tls = TlsConfig.pemFiles(certificate, key, authorities);
+
+    clientOf(GatewayConfig.builder().tls(new GatewayTls(tls::sslContext, true)))
+        .withPropertyValues(
+            "replistore.client.tls.certificate=" + certificate,
+            "replistore.client.tls.private-key=" + key,
+            "replistore.client.tls.authorities=" + authorities)
+        .run(context -> awaitReady(context).kv().put("a", "1"));
+
+    assertThat(server.kv().get("a").utf8()).isEqualTo("1");
+  }
+
+  @Test
+  void user_logsIn() {
+    ApplicationContextRunner client = client();
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress(gateway.addresses().get(0)).usePlaintext().build();
+    try {
+      AuthGrpc.AuthBlockingStub auth = AuthGrpc.newBlockingStub(channel);
+      auth.userAdd(
+          AuthPb.AuthUserAddRequest.newBuilder().setName("root").setPassword("secret").build());
+      auth.userGrantRole(
+          AuthPb.AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+      auth.authEnable(AuthPb.AuthEnableRequest.getDefaultInstance());
+    } finally {
+      channel.shutdownNow();
+    }
+
+    client
+        .withPropertyValues("replistore.client.user=root", "replistore.client.password=secret")
+        .run(context -> awaitReady(context).kv().put("a", "1"));
+
+    assertThat(server.kv().get("a").utf8()).isEqualTo("1");
+  }
+
+  @Test
+  void meters_omitThoseOfAMember() {
+    client()
+        .run(
+            context -> {
+              ReplicatedStore store = awaitReady(context);
+              MeterRegistry registry = new SimpleMeterRegistry();
+              context.getBean(ReplistoreMetrics.class).bindTo(registry);
+              store.kv().put("a", "1");
+
+              assertThat(registry.get("replistore.ready").gauge().value()).isOne();
+              assertThat(registry.get("replistore.revision").gauge().value()).isEqualTo(2);
+              assertThat(registry.find("replistore.alarm").tag("alarm", "no_space").gauge())
+                  .isNull();
+              assertThat(registry.get("replistore.certificate.remaining").meters())
+                  .extracting(meter -> meter.getId().getTag("use"))
+                  .containsOnly("client");
+              await().until(() -> registry.find("replistore.requests").timer() != null);
+              assertThat(registry.getMeters())
+                  .extracting(meter -> meter.getId().getName().substring("replistore.".length()))
+                  .containsOnly(
+                      "alarm",
+                      "certificate.remaining",
+                      "changes.pending",
+                      "healthy",
+                      "raft.leader.changes",
+                      "raft.leader.known",
+                      "raft.term",
+                      "reads.waiting",
+                      "ready",
+                      "requests",
+                      "requests.histogram",
+                      "revision",
+                      "watchers");
+            });
+  }
+}

@@ -1,0 +1,141 @@
+package io.replistore.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.error.InvalidConfigException;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.mock.env.MockEnvironment;
+
+class ClientPropertiesTest {
+  private final MockEnvironment environment = new MockEnvironment();
+
+  @BeforeEach
+  void setClientMode() {
+    set("replistore.mode", "client");
+    set("replistore.client.endpoints", "127.0.0.1:1");
+  }
+
+  /** Spring 7 lacks the overload for strings. */
+  private void set(String name, Object value) {
+    environment.setProperty(name, value);
+  }
+
+  private void open(ClassLoader loader) {
+    new StoreFactory(PropertyReader.read(environment), "shop", loader).open(Stream.empty()).close();
+  }
+
+  private AbstractThrowableAssert<?, ?> assertRejected() {
+    return assertThatThrownBy(() -> open(getClass().getClassLoader()))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasNoCause();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          peers                   | a=127.0.0.1:1    | is a property of a member
+          data-directory          | data             | is a property of a member
+          backup.directory        | backups          | is a property of a member
+          gateway.enabled         | true             | is a property of a member
+          tls.authorities         | ca.pem           | use replistore.client.tls.authorities
+          plaintext-allowed       | true             | use replistore.client.plaintext-allowed
+          client.endpoints        | ''               | must be set
+          client.endpoints        | ${ENDPOINTS}     | unresolved placeholder
+          client.endpoints        | 127.0.0.1:99999  | must each be host:port
+          client.endpoints        | store.invalid    | replistore.client.plaintext-allowed=true
+          client.user             | shop             | replistore.client.password must be set
+          client.password         | secret           | replistore.client.user must be set
+          client.tls.private-key  | tls.key          | replistore.client.tls.certificate must be set
+          client.pasword          | secret           | did you mean replistore.client.password
+          member                  | no name          | no name
+          session-ttl             | 1s               | lease TTL
+          request-timeout         | 2d               | at most a day
+          memory-bytes            | 2MB              | must be at least
+          """)
+  void invalidProperty_isNamed(String property, String value, String reason) {
+    set("replistore." + property, value);
+    assertRejected()
+        .hasMessageContainingAll("replistore." + property, reason)
+        .hasMessageNotContaining("secret");
+  }
+
+  @Test
+  void tlsFileMissing_namesThePropertyAndTheFile() {
+    set("replistore.client.tls.authorities", "/missing/ca.pem");
+    assertRejected().hasMessageContainingAll("replistore.client.tls.*", "ca.pem");
+  }
+
+  @Test
+  void memberProperty_emptied_isAccepted() {
+    set("replistore.peers", "");
+    assertThat(PropertyReader.read(environment).bound().peers()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "memory"})
+  void clientProperty_inAnotherMode_failsUnlessEmpty(String mode) {
+    set("replistore.mode", mode);
+    assertRejected()
+        .hasMessageContaining("replistore.client.endpoints needs replistore.mode=client");
+
+    set("replistore.client.endpoints", "");
+    assertThat(PropertyReader.read(environment).bound().client().endpoints()).isEmpty();
+  }
+
+  /** Released versions ignore it, so an application may use it for its own purposes. */
+  @Test
+  void clientVariable_inAnotherMode_isIgnored() {
+    MockEnvironment member = new MockEnvironment();
+    member
+        .getPropertySources()
+        .addFirst(
+            new SystemEnvironmentPropertySource(
+                "systemEnvironment", Map.of("REPLISTORE_CLIENT_USER", "shop")));
+    assertThat(PropertyReader.read(member).bound().client().user()).isNull();
+  }
+
+  @Test
+  void password_isNeitherTrimmedNorPrinted() {
+    set("replistore.client.password", " secret ");
+    WrittenProperties written = PropertyReader.read(environment);
+
+    assertThat(written.bound().client().password()).isEqualTo(" secret ");
+    assertThat(written.toString()).doesNotContain("secret");
+  }
+
+  @Test
+  void password_unresolved_fails() {
+    set("replistore.client.user", "shop");
+    set("replistore.client.password", "${STORE_PASSWORD}");
+    assertRejected()
+        .hasMessageContaining("replistore.client.password is an unresolved placeholder");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"client", "raft"})
+  void passwordInAnEndpoint_isNotPrinted(String mode) {
+    set("replistore.mode", mode);
+    set("replistore.client.endpoints", "https://shop:secret@127.0.0.1:1");
+    assertRejected()
+        .hasMessageContaining("replistore.client.endpoints")
+        .hasMessageNotContaining("secret");
+  }
+
+  @Test
+  void jarMissing_namesTheDependency() {
+    assertThatThrownBy(() -> open(new FilteredClassLoader("io.replistore.client")))
+        .hasMessageContainingAll("replistore.mode", "io.replistore:store-client");
+  }
+}
