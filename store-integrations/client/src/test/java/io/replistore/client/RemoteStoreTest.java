@@ -276,6 +276,28 @@ class RemoteStoreTest {
         .allMatch(event -> event.previous() == Event.Previous.PRESENT);
   }
 
+  @Test
+  void smallAnswerBytesMax_doesNotLimitBatchesOfEvents() {
+    StoreLimits limits =
+        StoreLimits.builder()
+            .answerBytesMax(10_000)
+            .requestBytesMax(10_000)
+            .valueBytesMax(10_000)
+            .keyBytesMax(100)
+            .build();
+    ReplicatedStore client =
+        closing(Server.ready(closing(Server.Kind.GATEWAY.start()).config().limits(limits)));
+    List<Long> written =
+        IntStream.range(0, 30)
+            .mapToObj(i -> client.kv().put("k", "v".repeat(9_000)).revision().value())
+            .toList();
+    Received received = new Received();
+
+    var unused = client.watch().key("k", o -> o.from(Revision.of(1)), received);
+
+    received.awaitRevisions(written);
+  }
+
   @Tag("heavy")
   @ParameterizedTest
   @EnumSource

@@ -11,8 +11,10 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
+import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.util.Closer;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -146,6 +149,26 @@ class UsersTest {
     users.changePassword("app", "next");
     client.cluster().awaitReady(Duration.ofMinutes(1));
     assertThat(client.kv().get("/app/k").exists()).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void passwordIsChangedBeforeTheClientKnowsIt_viewsAndSessionsSurvive(Server.Kind kind) {
+    start(kind);
+    AtomicReference<String> password = new AtomicReference<>(Users.PASSWORD);
+    ReplicatedStore client = open(server.config().user("app", () -> password.get().toCharArray()));
+    HeldLock lock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
+
+    users.changePassword("app", "next");
+    await().until(() -> client.cluster().localHealth().state().equals("REJECTED"));
+    LiveView view = client.watch().view(KeyRange.prefix("/app/"));
+    assertThatThrownBy(() -> client.kv().put("/app/k", "v"))
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageContaining("password");
+    password.set("next");
+
+    assertThat(view.ready().join()).isEmpty();
+    assertThat(lock.isHeld()).isTrue();
   }
 
   @ParameterizedTest

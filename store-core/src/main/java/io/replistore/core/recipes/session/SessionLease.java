@@ -193,7 +193,7 @@ public final class SessionLease {
     } else if (cause instanceof LeaseNotFoundException) {
       end(LossReason.EXPIRED);
     } else if (RequestFailures.isRetryable(cause) || cause instanceof NotPermittedException) {
-      // A client may be between two passwords.
+      // A client's role may be corrected before the deadline.
       renewIn(Backoff.jittered(ttl.dividedBy(RETRIES_PER_TTL)));
     } else {
       end(LossReason.STORE_CLOSED);

@@ -61,6 +61,9 @@ import javax.net.ssl.SSLContext;
 /** Wires the parts of a client together, and closes them. */
 public final class Client {
 
+  /** What a response adds to a single entry, which always fits. */
+  private static final int HEADER_BYTES_MAX = 1_024;
+
   private final Settings settings;
   private final StoreThreads threads;
   private final Transport transport;
@@ -102,8 +105,13 @@ public final class Client {
     StateThreads pools = threads.ofState();
     // Not the listener pool, which the application could keep busy just when it must reconnect.
     Executor blocking = pools.listenersBehind();
+    long entryBytesMax = (long) limits.requestBytesMax() + HEADER_BYTES_MAX;
     transport =
-        new GrpcTransport(prefix + "network", settings.tls(), blocking, limits.answerBytesMax());
+        new GrpcTransport(
+            prefix + "network",
+            settings.tls(),
+            blocking,
+            Math.max(limits.answerBytesMax(), entryBytesMax));
     Loop loop = transport.loop();
     RevisionAges ages = new RevisionAges(threads.ticker(), () -> {});
     position = new Position(ages);

@@ -7,7 +7,7 @@ import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.StoreException;
 import io.replistore.client.internal.route.Call;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Endpoint;
@@ -110,7 +110,9 @@ final class ClusterFollower {
       return;
     }
     LocalHealth local = local(isServing);
-    log(local);
+    if (hasLookedUp || !isServing) {
+      log(local);
+    }
     List<MemberHealth> endpoints =
         router.endpoints().stream()
             .map(this::healthOf)
@@ -191,7 +193,7 @@ final class ClusterFollower {
   }
 
   private LocalHealth local(boolean isServing) {
-    NotPermittedException rejection = login.rejection();
+    StoreException rejection = login.rejection();
     if (rejection != null) {
       return unready(Endpoint.State.REJECTED, String.valueOf(rejection.getMessage()));
     }
@@ -245,7 +247,7 @@ final class ClusterFollower {
         condition,
         0,
         Optional.empty(),
-        Optional.ofNullable(endpoint.failure()).map(Throwable::getMessage),
+        Optional.ofNullable(endpoint.failure()).map(any -> endpoint.problem()),
         Optional.empty());
   }
 

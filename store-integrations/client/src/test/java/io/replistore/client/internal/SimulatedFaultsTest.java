@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
@@ -225,20 +226,46 @@ class SimulatedFaultsTest {
     checked.assertComplete();
   }
 
-  @Test
-  void oneEndpointIsOfAnotherCluster_itNeverGetsTheTraffic() {
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void oneEndpointIsOfAnotherCluster_itNeverGetsTheTraffic(int seed) {
     servers.members.get(2).cluster = 8;
-    start(1);
-    loop.advance(Duration.ofSeconds(15));
-    long epoch = position.epoch();
+    CompletableFuture<PutResult> first = put("first");
+    start(seed);
+    loop.advance(Duration.ofSeconds(1));
+    assertThat(first.join().header().member()).isNotEqualTo(MemberId.of("3"));
 
     servers.members.get(0).set(Condition.DOWN);
     servers.members.get(1).set(Condition.DOWN);
-    CompletableFuture<PutResult> write = put("k");
+    CompletableFuture<PutResult> second = put("second");
     loop.advance(Duration.ofMinutes(1));
 
+    assertThatThrownBy(second::join).hasMessageContaining("another cluster");
+    assertThat(position.epoch()).isZero();
+  }
+
+  @Test
+  void endpointsOfTwoClustersAreTied_neitherGetsTheTraffic() {
+    servers.members.get(0).set(Condition.DOWN);
+    servers.members.get(2).cluster = 8;
+    CompletableFuture<PutResult> write = put("k");
+
+    start(1);
+    loop.advance(TIMEOUT);
+
     assertThatThrownBy(write::join).hasMessageContaining("another cluster");
-    assertThat(position.epoch()).isEqualTo(epoch);
+  }
+
+  @Test
+  void endpointStopsApplying_aClientThatOnlyWatchesMoves() {
+    start(1);
+    Checked checked = new Checked();
+    current().isStalled = true;
+
+    KEYS.forEach(servers::put);
+    loop.advance(Duration.ofSeconds(15));
+
+    checked.assertComplete();
   }
 
   @Test

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Three etcd members with one history of puts, whose revisions are their positions in it. Members
- * lag, drop progress requests, and let the response to a creation overtake older responses.
+ * lag, drop progress requests, and send the response to a creation out of order.
  */
 final class SimulatedServers implements Transport {
   enum Condition {
@@ -100,6 +100,7 @@ final class SimulatedServers implements Transport {
     private Condition condition = Condition.UP;
     private int applied = 1;
     long cluster = 7;
+    boolean isStalled;
 
     Member(int id) {
       this.id = id;
@@ -118,7 +119,7 @@ final class SimulatedServers implements Transport {
     }
 
     void applyUpTo(int revision) {
-      applied = condition == Condition.UP ? Math.max(applied, revision) : applied;
+      applied = condition == Condition.UP && !isStalled ? Math.max(applied, revision) : applied;
     }
 
     /** Runs {@code task} unless this member is down; after the pause if it is paused. */
@@ -204,6 +205,8 @@ final class SimulatedServers implements Transport {
     private final Map<Long, Watch> watches = new LinkedHashMap<>();
     private final ArrayDeque<WatchResponse> outbox = new ArrayDeque<>();
     private final ArrayDeque<Q> inbox = new ArrayDeque<>();
+    private final ArrayDeque<WatchResponse> creating = new ArrayDeque<>();
+    private final List<WatchResponse> held = new ArrayList<>();
     private boolean isPumping;
 
     Rpc(Link link, Connection.Headers headers, Connection.Listener<A> listener) {
@@ -232,6 +235,9 @@ final class SimulatedServers implements Transport {
         member.applyUpTo(range.getSerializable() ? 0 : revision());
         respond(KvPb.RangeResponse.newBuilder().setHeader(member.header()).build());
       } else if (request instanceof KvPb.TxnRequest probe) {
+        if (member.isStalled && probe.getFailureCount() > 0) {
+          return;
+        }
         member.applyUpTo(probe.getFailureCount() == 0 ? 0 : revision());
         respond(KvPb.TxnResponse.newBuilder().setHeader(member.header()).build());
       } else {
@@ -244,7 +250,9 @@ final class SimulatedServers implements Transport {
       if (request.hasCreateRequest()) {
         long id = request.getCreateRequest().getWatchId();
         watches.put(id, new Watch(request.getCreateRequest()));
-        deliver(response.setWatchId(id).setCreated(true).build());
+        WatchResponse created = response.setWatchId(id).setCreated(true).build();
+        creating.add(created);
+        after(random.nextBoolean() ? 1 : 60, () -> member.run(this::confirmCreation));
       } else if (request.hasCancelRequest()) {
         watches.remove(request.getCancelRequest().getWatchId());
       } else if (watches.values().stream()
@@ -267,10 +275,26 @@ final class SimulatedServers implements Transport {
       if (link.open.contains(this)) {
         watches.forEach(this::queueEvents);
         while (!outbox.isEmpty()) {
-          deliver(outbox.remove());
+          deliverOrHold(outbox.remove());
         }
         after(20, () -> member.run(this::pump));
       }
+    }
+
+    /** Events wait for the creation of their watch, but a progress response does not. */
+    private void deliverOrHold(WatchResponse response) {
+      if (creating.stream().anyMatch(created -> created.getWatchId() == response.getWatchId())) {
+        held.add(response);
+      } else {
+        deliver(response);
+      }
+    }
+
+    private void confirmCreation() {
+      deliver(creating.remove());
+      List<WatchResponse> waiting = List.copyOf(held);
+      held.clear();
+      waiting.forEach(this::deliverOrHold);
     }
 
     private void queueEvents(long id, Watch watch) {

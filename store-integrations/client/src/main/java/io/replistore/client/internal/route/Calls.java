@@ -6,7 +6,6 @@ import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
-import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -186,7 +185,7 @@ public final class Calls {
       Endpoint endpoint =
           call.kind() == Call.Kind.SERIALIZABLE ? router.reachable() : router.current();
       Connection connection = endpoint == null ? null : endpoint.connection();
-      NotPermittedException rejection = login.rejection();
+      StoreException rejection = login.rejection();
       if (endpoint == null && rejection != null) {
         fail(rejection);
       } else if (deadline.isOver()) {
@@ -206,7 +205,7 @@ public final class Calls {
     private void onLogin(@Nullable Throwable failure) {
       if (failure == null) {
         dispatch();
-      } else if (failure instanceof NotPermittedException rejection) {
+      } else if (failure instanceof StoreException rejection) {
         fail(rejection);
       } else {
         retryLater(failure);
@@ -252,7 +251,7 @@ public final class Calls {
           }
           retryLater(failure);
         }
-        case TOKEN -> onTokenRejected(failure, token);
+        case TOKEN, NO_USER -> onTokenRejected(failure, token);
         case DENIED -> fail(login.denied(call.name()));
         case OVERLOADED ->
             fail(
@@ -270,7 +269,7 @@ public final class Calls {
         case RESPONSE_TOO_LARGE ->
             fail(
                 call.kind().isWrite()
-                    ? unknown(failure)
+                    ? unknown(endpoint, failure)
                     : new AnswerTooLargeException(
                         limits.answerBytesMax(), limits.answerBytesMax() + 1));
         case REQUEST_TOO_LARGE -> {
@@ -291,7 +290,7 @@ public final class Calls {
             fail(failure);
         case TIMED_OUT, WRONG_PASSWORD, AUTH_DISABLED, UNKNOWN -> {
           if (call.kind().isWrite()) {
-            fail(unknown(failure));
+            fail(unknown(endpoint, failure));
           } else {
             retryLater(failure);
           }
@@ -299,13 +298,17 @@ public final class Calls {
       }
     }
 
-    private IndeterminateException unknown(CallFailure failure) {
+    private IndeterminateException unknown(Endpoint endpoint, CallFailure failure) {
       return new IndeterminateException(
-          "the write was sent and may have been applied: " + failure.getMessage(), failure);
+          "the write was sent to "
+              + endpoint.address()
+              + " and may have been applied: "
+              + failure.getMessage(),
+          failure);
     }
 
     private void onTokenRejected(CallFailure failure, String token) {
-      if (!login.invalidate(token)) {
+      if (!login.invalidate(token, failure.rejection())) {
         fail(Objects.requireNonNull(login.rejection()));
       } else if (hasLoggedInAgain) {
         retryLater(failure); // The roles keep changing, or tokens are very short-lived.

@@ -1,6 +1,6 @@
 package io.replistore.client.internal.route;
 
-import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.client.internal.transport.Address;
 import io.replistore.client.internal.transport.CallFailure;
@@ -55,6 +55,9 @@ public final class Endpoint {
     boolean onProbed(
         Endpoint endpoint, ResponseHeader header, Position.Floor floor, boolean isLinearizable);
 
+    /** False for a standby, which may be of another cluster and must not replace the token. */
+    boolean mayLogInAt(Endpoint endpoint);
+
     /** Its state may have changed. Must schedule the next probe. */
     void onChanged(Endpoint endpoint);
   }
@@ -97,6 +100,21 @@ public final class Endpoint {
   /** Why it is not serving; null if it is, or before the first result. */
   public @Nullable Throwable failure() {
     return failure;
+  }
+
+  /** Describes why it should not be used. The libraries' texts for TLS mismatches get a remedy. */
+  public String problem() {
+    String text =
+        failure == null ? "it does not respond in time" : String.valueOf(failure.getMessage());
+    if (text.contains("PKIX")) {
+      return text + " (give its CA to ClientTls)";
+    }
+    if (text.contains("TLS negotiation") || text.contains("not an SSL/TLS record")) {
+      return text + " (the server may not use TLS)";
+    }
+    return text.contains("Network closed") && last.getClusterId() == 0
+        ? text + " (the server may need https)"
+        : text;
   }
 
   /** The header of its last successful probe; all zero before. */
@@ -200,13 +218,14 @@ public final class Endpoint {
     return send(over, false, timeout)
         .handle(
             (header, error) -> {
-              if (error == null && !login.isNeeded()) {
+              boolean mayLogIn = observer.mayLogInAt(this);
+              if (error == null && !(mayLogIn && login.isNeeded())) {
                 return accept(over, header, floor, false);
               }
-              if (error != null && CallFailure.rejectionOf(error) != Rejection.TOKEN) {
+              if (error != null && !(mayLogIn && CallFailure.rejectionOf(error).needsLogin())) {
                 return CompletableFuture.<Void>failedFuture(error);
               }
-              if (error != null && !login.invalidate(token)) {
+              if (error != null && !login.invalidate(token, CallFailure.rejectionOf(error))) {
                 return CompletableFuture.<Void>failedFuture(
                     Objects.requireNonNull(login.rejection()));
               }
@@ -251,12 +270,12 @@ public final class Endpoint {
   private void onProbeFailed(Throwable cause, boolean wasConnecting, boolean hasServed) {
     Rejection rejection = CallFailure.rejectionOf(cause);
     boolean isBusy = rejection == Rejection.TIMED_OUT || rejection == Rejection.OVERLOADED;
-    if (state == State.SERVING && (rejection == Rejection.TOKEN || (isBusy && hasServed))) {
+    if (state == State.SERVING && (rejection.needsLogin() || (isBusy && hasServed))) {
       observer.onChanged(this); // Only the probe has failed.
     } else if (rejection == Rejection.NO_LEADER) {
       misses = 0;
       fail(State.NO_QUORUM, cause);
-    } else if (cause instanceof NotPermittedException) {
+    } else if (cause instanceof StoreException) {
       fail(State.REJECTED, cause);
     } else if (isBusy && ++misses < MISSES_UNUSABLE && state == State.SERVING) {
       observer.onChanged(this);

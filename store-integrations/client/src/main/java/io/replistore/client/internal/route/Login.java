@@ -1,6 +1,8 @@
 package io.replistore.client.internal.route;
 
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.client.internal.transport.CallFailure;
 import io.replistore.client.internal.transport.Connection;
 import io.replistore.client.internal.transport.Loop;
@@ -31,8 +33,9 @@ public final class Login {
 
   private String token = "";
   private boolean isNeeded;
+  private boolean hasSucceeded;
   private @Nullable CompletableFuture<Void> running;
-  private @Nullable NotPermittedException rejection;
+  private @Nullable StoreException rejection;
   private long rejectedUntilNanos;
 
   /** The credentials. {@code password} is the application's, and may block. */
@@ -55,24 +58,26 @@ public final class Login {
     return isNeeded;
   }
 
-  /** The server has rejected {@code sent}. Returns false if a login cannot help. */
-  public boolean invalidate(String sent) {
-    if (user.isEmpty()) {
+  /** The server has rejected {@code sent}. Returns false if a retry cannot help. */
+  public boolean invalidate(String sent, Rejection reason) {
+    if (user.isEmpty() && reason == Rejection.NO_USER) {
       reject(new NotPermittedException("a request without a user", "cluster; set the option user"));
-    } else if (sent.equals(token)) {
+      return false;
+    }
+    if (user.isPresent() && sent.equals(token)) {
       token = "";
       isNeeded = true;
     }
-    return user.isPresent();
+    return true;
   }
 
-  private void reject(NotPermittedException reason) {
+  private void reject(StoreException reason) {
     rejection = reason;
     rejectedUntilNanos = loop.nanos() + backoff.next().toNanos();
   }
 
   /** Why the credentials do not work; null unless they were rejected. */
-  public @Nullable NotPermittedException rejection() {
+  public @Nullable StoreException rejection() {
     // Without a user there is no login whose success could end it.
     return user.isEmpty() && loop.nanos() - rejectedUntilNanos > 0 ? null : rejection;
   }
@@ -131,13 +136,20 @@ public final class Login {
     if (failure == null || reason == Rejection.AUTH_DISABLED) {
       token = response == null ? "" : response.getToken();
       isNeeded = false;
+      hasSucceeded = true;
       rejection = null;
       backoff.reset();
       done.complete(null);
     } else if (reason == Rejection.WRONG_PASSWORD) {
-      NotPermittedException wrong =
-          new NotPermittedException(
-              "the user " + credentials.name() + " with this password", "cluster");
+      // A password that has worked is being rotated. Views and recipes must retry, not end.
+      StoreException wrong =
+          hasSucceeded
+              ? new UnavailableException(
+                  "the password of the user "
+                      + credentials.name()
+                      + " is no longer accepted; the request was not applied")
+              : new NotPermittedException(
+                  "the user " + credentials.name() + " with this password", "cluster");
       reject(wrong);
       done.completeExceptionally(wrong);
     } else {

@@ -44,6 +44,11 @@ final class Resolver {
         .forEach(Name::resolve);
   }
 
+  /** How many names have had no result yet. */
+  long unresolvedCount() {
+    return names.stream().filter(name -> !name.hasFailed && name.addresses.isEmpty()).count();
+  }
+
   /** Describes the names that have no address. */
   List<String> failures() {
     return names.stream()

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +38,14 @@ public final class Router implements Endpoint.Observer {
   private final Position position;
   private final Resolver resolver;
   private final Map<Address, Endpoint> endpoints = new LinkedHashMap<>();
+  private final Set<Target> warned = new HashSet<>();
   private final List<Runnable> listeners = new ArrayList<>();
 
   /** The endpoint that was chosen last, even if it has failed since. */
   private @Nullable Endpoint chosen;
 
   private boolean wasSearching = true;
+  private @Nullable Long firstResponseNanos;
 
   public Router(List<Target> targets, Transport transport, Login login, Position position) {
     this.transport = transport;
@@ -96,9 +98,7 @@ public final class Router implements Endpoint.Observer {
             .sorted(Comparator.comparing(Endpoint::state))
             .toList();
     List<String> reasons = new ArrayList<>();
-    failed.forEach(
-        one ->
-            reasons.add(one.address() + ": " + Objects.requireNonNull(one.failure()).getMessage()));
+    failed.forEach(one -> reasons.add(one.address() + ": " + one.problem()));
     reasons.addAll(resolver.failures());
     return new NoLeaderException(
         reasons.isEmpty() ? "no endpoint has responded yet" : String.join("; ", reasons),
@@ -135,17 +135,22 @@ public final class Router implements Endpoint.Observer {
   public boolean onProbed(
       Endpoint endpoint, ResponseHeader header, Position.Floor floor, boolean isLinearizable) {
     long cluster = header.getClusterId();
-    if (position.clusterId() != 0 && cluster != position.clusterId() && !isMajority(cluster)) {
+    if (cluster != position.clusterId() && !isMajority(cluster)) {
       endpoint.fail(
           Endpoint.State.REJECTED,
           new IllegalStateException(
               "it belongs to another cluster, with the ID " + Long.toHexString(cluster)));
       return false;
     }
+    if (position.clusterId() == 0 && !mayAdoptFirst(cluster)) {
+      return false;
+    }
     if (isSearching() || cluster != position.clusterId()) {
       choose(endpoint);
     }
     if (!endpoint.equals(chosen)) {
+      // This reveals an etcd member that responds to probes, but has stopped applying.
+      position.observe(header, floor, false);
       return false;
     }
     position.observeProbe(header, floor, isLinearizable);
@@ -155,26 +160,55 @@ public final class Router implements Endpoint.Observer {
 
   /** One wrong address among several must not take this client to another cluster. */
   private boolean isMajority(long cluster) {
-    List<Long> known =
-        endpoints.values().stream()
-            .map(one -> one.lastHeader().getClusterId())
-            .filter(id -> id != 0)
-            .toList();
-    return 2L * Collections.frequency(known, cluster) > known.size();
+    return 2 * countOf(cluster) > endpoints.size() - countOf(0);
+  }
+
+  private long countOf(long cluster) {
+    return endpoints.values().stream()
+        .filter(one -> one.lastHeader().getClusterId() == cluster)
+        .count();
+  }
+
+  /** Whether the endpoints that have yet to respond cannot outvote it, or have had their time. */
+  private boolean mayAdoptFirst(long cluster) {
+    long now = transport.loop().nanos();
+    if (firstResponseNanos == null) {
+      firstResponseNanos = now;
+    }
+    long undecided =
+        resolver.unresolvedCount()
+            + endpoints.values().stream()
+                .filter(one -> one.failure() == null && one.lastHeader().getClusterId() == 0)
+                .count();
+    long others = endpoints.size() - countOf(0) - countOf(cluster);
+    return countOf(cluster) > others + undecided
+        || now - firstResponseNanos > PROBE_INTERVAL.toNanos();
+  }
+
+  @Override
+  public boolean mayLogInAt(Endpoint endpoint) {
+    return isSearching() || endpoint.equals(chosen);
   }
 
   private void choose(Endpoint next) {
     Endpoint old = chosen;
     if (next.equals(old)) {
+      if (endpoints.values().stream()
+          .noneMatch(other -> !other.equals(old) && other.state() == Endpoint.State.SERVING)) {
+        next.onChosen(); // There is no better one to look for.
+      }
       return;
     }
     chosen = next;
     next.onChosen();
-    log.info(
-        "using an endpoint endpoint={} previous={}",
-        next.address(),
-        old == null ? "none" : old.address());
-    if (old != null) {
+    if (old == null) {
+      log.info("connected endpoint={}", next.address());
+    } else {
+      log.info(
+          "moved to another endpoint endpoint={} previous={} reason={}",
+          next.address(),
+          old.address(),
+          old.problem());
       transport
           .loop()
           .schedule(
@@ -204,8 +238,28 @@ public final class Router implements Endpoint.Observer {
     if (isSearching) {
       resolver.refresh();
     }
+    if (!isSearching && endpoint.failure() != null) {
+      warnIfNeverUsable(endpoint);
+    }
     wasSearching = isSearching;
     notifyListeners();
+  }
+
+  /** A typo in one endpoint would otherwise show only when the others fail. */
+  private void warnIfNeverUsable(Endpoint failed) {
+    Target target = failed.address().target();
+    boolean wasUsable =
+        endpoints.values().stream()
+            .anyMatch(
+                one ->
+                    one.address().target().equals(target)
+                        && one.lastHeader().getClusterId() == position.clusterId());
+    if (!wasUsable && warned.add(target)) {
+      log.warn(
+          "an endpoint has not been usable since the start endpoint={} reason={}",
+          target,
+          failed.problem());
+    }
   }
 
   private void notifyListeners() {

@@ -19,7 +19,8 @@ public final class CallFailure extends RuntimeException {
     this.isFromGateway = isFromGateway;
   }
 
-  static CallFailure ended() {
+  /** The server has ended a call without an error, but also without a response. */
+  public static CallFailure ended() {
     return new CallFailure(Status.UNAVAILABLE.withDescription("the server ended the call"), false);
   }
 
@@ -27,6 +28,9 @@ public final class CallFailure extends RuntimeException {
     String text = Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
     // gRPC appends a dump of the channel's pipeline to some errors.
     String first = text.lines().findFirst().orElse("");
+    if (first.contains("shutdownNow")) {
+      return "the client gave up the connection";
+    }
     return status.getCause() == null
         ? first
         : first + ": " + StoreException.describe(status.getCause());

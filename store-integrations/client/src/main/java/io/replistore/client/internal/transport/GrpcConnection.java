@@ -17,6 +17,11 @@ final class GrpcConnection implements Connection {
   private static final Metadata.Key<String> TOKEN = key("token");
   private static final Metadata.Key<String> SERVER = key("x-server");
 
+  /**
+   * The server chooses the size of a batch of events, and one too large would block all watchers.
+   */
+  private static final int STREAM_MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
+
   private final ManagedChannel channel;
   private final Executor loop;
   private final CallOptions options;
@@ -59,7 +64,7 @@ final class GrpcConnection implements Connection {
         channel.newCall(
             method,
             timeout == null
-                ? options
+                ? options.withMaxInboundMessageSize(STREAM_MESSAGE_BYTES_MAX)
                 : options.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS));
     Metadata metadata = new Metadata();
     if (headers.needsLeader()) {

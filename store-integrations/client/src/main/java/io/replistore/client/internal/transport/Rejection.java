@@ -11,12 +11,9 @@ import java.util.stream.Stream;
  */
 public enum Rejection {
   NO_LEADER("etcdserver: no leader", "etcdserver: rpc not supported for learner"),
-  /** A new login may help. */
-  TOKEN(
-      "invalid auth token",
-      "revision of auth store is old",
-      "revision in header is old",
-      "user name is empty"),
+  /** The token has expired, or users or roles have changed. */
+  TOKEN("invalid auth token", "revision of auth store is old", "revision in header is old"),
+  NO_USER("user name is empty"),
   WRONG_PASSWORD("authentication failed"),
   AUTH_DISABLED("authentication is not enabled"),
   DENIED("permission denied"),
@@ -46,6 +43,11 @@ public enum Rejection {
 
   Rejection(String... texts) {
     this.texts = List.of(texts);
+  }
+
+  /** Whether a new login may help. */
+  public boolean needsLogin() {
+    return this == TOKEN || this == NO_USER;
   }
 
   static Rejection of(Status status) {

@@ -33,7 +33,7 @@ final class WatchStream implements Connection.Listener<WatchResponse> {
     void onProgressUnproven();
 
     /** The stream has ended, or should. */
-    void onEnd(Rejection reason);
+    void onEnd(Rejection reason, String text);
   }
 
   private final Connection connection;
@@ -167,7 +167,10 @@ final class WatchStream implements Connection.Listener<WatchResponse> {
     progressResponses++;
     boolean isUnproven = false;
     for (ServerWatch watch : List.copyOf(byId.values())) {
-      if (revision > watch.createdAt || progressResponses > watch.progressRequestsBefore) {
+      // Until etcd has confirmed a creation, it holds back the watch's events, but not progress.
+      boolean isCreated = watch.createdAt != Long.MAX_VALUE;
+      if (isCreated
+          && (revision > watch.createdAt || progressResponses > watch.progressRequestsBefore)) {
         watch.watcher.onProgress(revision);
         observer.onAdvanced(watch.watcher);
       } else {
@@ -175,7 +178,7 @@ final class WatchStream implements Connection.Listener<WatchResponse> {
       }
     }
     if (isUnproven && progressRequests - progressResponses > DROPPED_MAX) {
-      observer.onEnd(Rejection.UNKNOWN);
+      observer.onEnd(Rejection.UNKNOWN, "too many progress requests were dropped");
     } else if (isUnproven) {
       observer.onProgressUnproven();
     }
@@ -184,7 +187,8 @@ final class WatchStream implements Connection.Listener<WatchResponse> {
   @Override
   public void onEnd(@Nullable CallFailure failure) {
     if (!isClosed) {
-      observer.onEnd(failure == null ? Rejection.UNKNOWN : failure.rejection());
+      CallFailure reason = failure == null ? CallFailure.ended() : failure;
+      observer.onEnd(reason.rejection(), String.valueOf(reason.getMessage()));
     }
   }
 

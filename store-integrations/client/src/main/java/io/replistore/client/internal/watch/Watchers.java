@@ -32,6 +32,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * All watchers of a client. Each is created from its next revision on every new stream, so an
@@ -39,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class Watchers implements WatchStream.Observer {
+  private static final Logger log = LoggerFactory.getLogger(Watchers.class);
+  private static final int SHORT_STREAMS_LOGGED = 6;
+
   /** How often quiet watchers are advanced, so that they do not resume at a compacted revision. */
   private static final Duration ADVANCE_INTERVAL = Duration.ofSeconds(10);
 
@@ -59,6 +64,7 @@ public final class Watchers implements WatchStream.Observer {
   private @Nullable WatchStream stream;
   private boolean isPausing;
   private long openedNanos;
+  private int shortStreams;
 
   public Watchers(
       Loop loop,
@@ -221,12 +227,15 @@ public final class Watchers implements WatchStream.Observer {
   }
 
   @Override
-  public void onEnd(Rejection reason) {
-    if (reason == Rejection.TOKEN && stream != null) {
-      login.invalidate(stream.token());
+  public void onEnd(Rejection reason, String text) {
+    if (reason.needsLogin() && stream != null) {
+      login.invalidate(stream.token(), reason);
     }
     if (loop.nanos() - openedNanos > OVERLOAD_PAUSE.toNanos()) {
       backoff.reset();
+      shortStreams = 0;
+    } else if (++shortStreams == SHORT_STREAMS_LOGGED) {
+      log.warn("watchers receive no events, because their stream keeps failing reason={}", text);
     }
     closeStream();
     pause();
@@ -260,8 +269,8 @@ public final class Watchers implements WatchStream.Observer {
       place(watcher);
     } else if (compacted != 0) {
       end(watcher, new WatchSignal.Compacted(Revision.of(watcher.next()), Revision.of(compacted)));
-    } else if (reason == Rejection.TOKEN || reason == Rejection.NO_LEADER) {
-      onEnd(reason);
+    } else if (reason.needsLogin() || reason == Rejection.NO_LEADER) {
+      onEnd(reason, text);
     } else if (reason == Rejection.OVERLOADED) {
       loop.schedule(Backoff.jittered(OVERLOAD_PAUSE), () -> place(watcher));
     } else {
