@@ -92,7 +92,7 @@ final class WireReplayer {
   private WireOutcome ofResponse(Step step, ObjectNode response) {
     // Without its marks: unlike a store, the gateway applies a limit before it sorts, as etcd does.
     Step unmarked = new Step(step.line(), step.json().deepCopy().without("quirks"));
-    Optional<String> difference = ResponseComparison.difference(unmarked, response);
+    Optional<String> difference = ResponseComparison.difference(unmarked, response, true);
     if (difference.isEmpty()) {
       return WireOutcome.SAME;
     }

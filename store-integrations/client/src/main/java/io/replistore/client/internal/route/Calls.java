@@ -56,7 +56,7 @@ public final class Calls {
   // Only used on the loop.
   private final Set<Pending<?, ?>> open = new LinkedHashSet<>();
   private final Set<Pending<?, ?>> parked = new LinkedHashSet<>();
-  private final Set<CompletableFuture<Void>> pauses = new HashSet<>();
+  private final Set<Runnable> pauses = new HashSet<>();
   private boolean isClosed;
 
   public Calls(
@@ -122,12 +122,13 @@ public final class Calls {
     if (isClosed) {
       over.complete(null);
     } else {
-      pauses.add(over);
+      Runnable end = () -> over.complete(null);
+      pauses.add(end);
       loop.schedule(
           delay,
           () -> {
-            pauses.remove(over);
-            over.complete(null);
+            pauses.remove(end);
+            end.run();
           });
     }
     return over;
@@ -144,7 +145,7 @@ public final class Calls {
   /** Fails all calls, and all later ones. On the loop. */
   public void close() {
     isClosed = true;
-    List.copyOf(pauses).forEach(pause -> pause.complete(null));
+    List.copyOf(pauses).forEach(Runnable::run);
     for (Pending<?, ?> pending : List.copyOf(open)) {
       pending.fail(
           pending.isInFlight && pending.call.kind().isWrite()

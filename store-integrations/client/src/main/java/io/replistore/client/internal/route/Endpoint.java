@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -215,26 +214,32 @@ public final class Endpoint {
   private CompletableFuture<Void> probe(Connection over, Duration timeout) {
     String token = login.token();
     Position.Floor floor = position.floor();
-    return send(over, false, timeout)
-        .handle(
-            (header, error) -> {
-              boolean mayLogIn = observer.mayLogInAt(this);
-              if (error == null && !(mayLogIn && login.isNeeded())) {
-                return accept(over, header, floor, false);
-              }
-              if (error != null && !(mayLogIn && CallFailure.rejectionOf(error).needsLogin())) {
-                return CompletableFuture.<Void>failedFuture(error);
-              }
-              if (error != null && !login.invalidate(token, CallFailure.rejectionOf(error))) {
-                return CompletableFuture.<Void>failedFuture(
-                    Objects.requireNonNull(login.rejection()));
-              }
-              return (login.isNeeded()
-                      ? login.run(over)
-                      : CompletableFuture.<Void>completedFuture(null))
-                  .thenCompose(done -> probeOnce(over, false));
-            })
-        .thenCompose(Function.identity());
+    CompletableFuture<ResponseHeader> first = send(over, false, timeout);
+    return first
+        .handle((header, error) -> needsSecondProbe(error, token))
+        .thenCompose(
+            isNeeded ->
+                isNeeded
+                    ? logIn(over).thenCompose(done -> probeOnce(over, false))
+                    : first.thenCompose(header -> accept(over, header, floor, false)));
+  }
+
+  private boolean needsSecondProbe(@Nullable Throwable error, String token) {
+    if (!observer.mayLogInAt(this)) {
+      return false;
+    }
+    if (error == null) {
+      return login.isNeeded();
+    }
+    Rejection rejection = CallFailure.rejectionOf(error);
+    if (rejection.needsLogin() && !login.invalidate(token, rejection)) {
+      throw Objects.requireNonNull(login.rejection());
+    }
+    return rejection.needsLogin();
+  }
+
+  private CompletableFuture<Void> logIn(Connection over) {
+    return login.isNeeded() ? login.run(over) : CompletableFuture.completedFuture(null);
   }
 
   private CompletableFuture<Void> probeOnce(Connection over, boolean isLinearizable) {
