@@ -75,6 +75,10 @@ final class Deployment {
     founders = members.stream().map(SimulatedMember::name).toList();
   }
 
+  boolean isFounder(SimulatedMember member) {
+    return founders.contains(member.name());
+  }
+
   int founderCount() {
     return founders.size();
   }

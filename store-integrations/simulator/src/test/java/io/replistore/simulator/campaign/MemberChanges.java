@@ -110,7 +110,9 @@ final class MemberChanges {
     SimulatedMember removed =
         dice.pick(hasSpareVoter ? cluster.members() : operator.othersThan(voting));
     if (!hasAutopilot) {
-      boolean isForGood = dice.oneIn(2);
+      // With fewer than three voters, a forgotten name in peers rightly raises PEERS_MISSING.
+      boolean isForGood =
+          dice.oneIn(2) || (deployment.plan.voters() < 3 && deployment.isFounder(removed));
       change(
           isForGood ? "remove" : "forget",
           removed,
