@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.BackupArchive;
 import io.replistore.raft.RaftRecovery;
@@ -98,6 +99,13 @@ final class Disasters {
     WriteLedger.Loss loss = ledger.beginLoss(safe);
     // The guide has the other voters with data start empty. One without IDENTITY rejoins by itself.
     List<SimulatedMember> outdated = new ArrayList<>();
+    for (SimulatedMember member : operator.othersThan(voters)) {
+      // The autopilot may have promoted it since.
+      if (!lost.contains(member)
+          && member.call(() -> member.store().status().role()) != Role.LEARNER) {
+        outdated.add(member);
+      }
+    }
     for (SimulatedMember member : lost) {
       if (!isDamage) {
         member.disk().lose();
@@ -120,6 +128,7 @@ final class Disasters {
               usesCommand ? recoverByCommand(survivor, lost) : recoverByOption(lost);
           if (!chosen.equals(survivor)) {
             outdated.add(survivor);
+            outdated.remove(chosen);
           }
 
           operator.shutDown(outdated);
