@@ -57,6 +57,17 @@ class RaftStoreBackupTest {
   void backup_fromAnyMember_containsAcknowledgedWrites_S10_3() {
     try (TestCluster cluster = TestCluster.open()) {
       ReplicatedStore leader = cluster.leader().store();
+      // A new cluster commits its ID shortly after its first election.
+      await()
+          .until(
+              () ->
+                  leader
+                      .maintenance()
+                      .backup(OutputStream.nullOutputStream(), o -> o)
+                      .summary()
+                      .header()
+                      .founding()
+                      .isPresent());
       for (int i = 0; i < 20; i++) {
         Revision written = leader.kv().put("k" + i, "v").revision();
         for (TestMember member : cluster.members()) {
