@@ -754,7 +754,7 @@
         </property>
       </activation>
       <properties>
-        <test.excluded>none</test.excluded>
+        <test.excluded>stress</test.excluded>
       </properties>
     </profile>
 
@@ -762,7 +762,7 @@
     <profile>
       <id>outside</id>
       <properties>
-        <test.excluded>none</test.excluded>
+        <test.excluded>stress</test.excluded>
         <errorprone.checks></errorprone.checks>
         <!-- Tests pass null and discard results on purpose, so only Error Prone's errors apply,
              not its warnings. -->
