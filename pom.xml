@@ -754,7 +754,7 @@
         </property>
       </activation>
       <properties>
-        <test.excluded>stress</test.excluded>
+        <test.excluded>none</test.excluded>
       </properties>
     </profile>
 
