@@ -7,8 +7,6 @@ import io.replistore.api.Header;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.cluster.ClusterHealth;
-import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
@@ -61,22 +59,8 @@ public final class FaultDriver {
     locks = new LockRequests(store, wire);
     replacing = new Replacing(store);
     replacing.start();
-    store.cluster().addHealthListener(this::endIfStopped);
     if (joins(config)) {
       replacing.awaitVote();
-    }
-  }
-
-  /** Exits if the member has stopped itself, so that the harness restarts the process. */
-  private void endIfStopped(ClusterHealth health) {
-    boolean isStopped =
-        health.members().stream()
-            .anyMatch(
-                member ->
-                    member.member().id().equals(store.cluster().self())
-                        && member.condition() == MemberHealth.Condition.STOPPED);
-    if (isStopped) {
-      Runtime.getRuntime().halt(1);
     }
   }
 
