@@ -107,7 +107,8 @@ public final class GrpcServices {
   }
 
   /**
-   * Tells clients that a write that was rejected for space was not applied, as it can be in etcd.
+   * Identifies this server to clients. Here a write that fails with NOSPACE was never applied,
+   * whereas etcd may have applied it.
    */
   private static Metadata identity() {
     Metadata trailers = new Metadata();
