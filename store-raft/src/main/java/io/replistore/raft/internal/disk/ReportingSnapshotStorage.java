@@ -6,6 +6,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.internal.jraft.RetryingSnapshotStorage;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.SnapshotCopierOptions;
@@ -15,6 +16,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotCopi
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,12 +24,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The snapshot directory, extended to report why a snapshot cannot be created or the newest one
- * cannot be opened. jraft discards the cause and stops the member.
+ * The snapshot directory, extended to report why a snapshot cannot be created or completed, or the
+ * newest one cannot be opened. jraft discards the cause and stops the member.
  */
 class ReportingSnapshotStorage extends RetryingSnapshotStorage {
+  private static final Logger log = LoggerFactory.getLogger(ReportingSnapshotStorage.class);
+
   private final Path directory;
   private final RaftOptions options;
   private final @Nullable SnapshotThrottle throttle;
@@ -82,6 +88,22 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
     return new CorruptionException("snapshot metadata file is corrupt: " + index);
   }
 
+  @Override
+  protected LocalSnapshotWriter newWriter(String path, RaftOptions options) {
+    return new Writer(path, this, options) {
+      /** Writes the metadata, and moves the snapshot into place. */
+      @Override
+      public void close(boolean keepDataOnError) throws IOException {
+        try {
+          super.close(keepDataOnError);
+        } catch (IOException e) {
+          onFailure.accept(new StorageException("cannot complete a snapshot", e));
+          throw e;
+        }
+      }
+    };
+  }
+
   /** Creates a writer for a local snapshot. */
   @Override
   public @Nullable SnapshotWriter create() {
@@ -117,6 +139,27 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
    * previous snapshot and would continue as if that were the new one.
    */
   private final class Copier extends LocalSnapshotCopier {
+    /**
+     * jraft would stop the member after an I/O error, and discard the cause. A failed transfer has
+     * changed nothing here, so the leader retries it like any other.
+     */
+    @Override
+    public void setError(int code, String format, Object... args) {
+      boolean isOfDisk = code == RaftError.EIO.getNumber();
+      if (isOfDisk) {
+        IOException cause = whyNot();
+        log.warn(
+            "snapshot transfer failed and will be retried because={}",
+            cause == null ? "a file could not be written" : StoreException.describe(cause));
+      }
+      super.setError(isOfDisk ? RaftError.EAGAIN.getNumber() : code, format, args);
+    }
+
+    @Override
+    public void setError(RaftError error, String format, Object... args) {
+      setError(error.getNumber(), format, args);
+    }
+
     @Override
     public @Nullable SnapshotReader getReader() {
       SnapshotReader opened = super.getReader();

@@ -2,6 +2,8 @@ package io.replistore.raft.internal.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
@@ -12,6 +14,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalStorageOutter.LocalSnapshotPbMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.SnapshotCopierOptions;
@@ -20,6 +23,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.GetFileRespon
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import io.replistore.raft.shaded.protobuf.ByteString;
 import java.io.IOException;
@@ -102,6 +106,47 @@ class ReportingSnapshotStorageTest {
     assertThat(copied(storage, 9)).isEqualTo(9);
   }
 
+  /** Without the cause, a full disk would stop the member instead of suspending it. */
+  @Test
+  void close_metadataCannotBeWritten_reportsTheDiskError() throws IOException {
+    NodeOptions options = new NodeOptions();
+    options.setSnapshotUri(Files.createDirectory(root.resolve("snapshots")).toString());
+    ReportingSnapshotStorage storage = new ReportingSnapshotStorage(options, failures::add);
+    assertThat(storage.init(null)).isTrue();
+    SnapshotWriter writer = storage.create();
+    Files.createDirectory(Path.of(writer.getPath(), "__raft_snapshot_meta.tmp"));
+
+    IOException thrown = assertThrows(IOException.class, writer::close);
+
+    assertThat(failures)
+        .singleElement()
+        .isInstanceOf(StorageException.class)
+        .satisfies(failure -> assertThat(failure).hasCause(thrown));
+  }
+
+  /** jraft stops the member if a transfer ends with {@code EIO}. */
+  @Test
+  void copy_fileCannotBeWritten_failsWithARetryableError() throws Exception {
+    NodeOptions options = new NodeOptions();
+    Path snapshots = Files.createDirectory(root.resolve("snapshots"));
+    options.setSnapshotUri(snapshots.toString());
+    ReportingSnapshotStorage storage =
+        new ReportingSnapshotStorage(options, failures::add) {
+          @Override
+          public SnapshotWriter create(boolean fromEmpty) {
+            SnapshotWriter writer = super.create(fromEmpty);
+            assertDoesNotThrow(() -> Files.createFile(Path.of(writer.getPath(), "state")));
+            return writer;
+          }
+        };
+    assertThat(storage.init(null)).isTrue();
+
+    SnapshotCopier copier = copy(storage, 5, "state/db/CURRENT");
+
+    assertThat(copier.getRaftError()).isEqualTo(RaftError.EAGAIN);
+    assertThat(failures).isEmpty();
+  }
+
   /** Otherwise jraft would assume that there is no snapshot. */
   @Test
   void init_indexOfTheSnapshotCannotBeRead_throws() throws Exception {
@@ -137,9 +182,20 @@ class ReportingSnapshotStorageTest {
 
   /** Fetches a snapshot without files; returns the index of the one that is opened then. */
   private static long copied(ReportingSnapshotStorage storage, long index) throws Exception {
+    try (SnapshotReader opened = copy(storage, index).getReader()) {
+      return opened == null ? 0 : opened.load().getLastIncludedIndex();
+    }
+  }
+
+  private static SnapshotCopier copy(ReportingSnapshotStorage storage, long index, String... files)
+      throws Exception {
     SnapshotMeta meta =
         SnapshotMeta.newBuilder().setLastIncludedIndex(index).setLastIncludedTerm(1).build();
-    ByteString table = LocalSnapshotPbMeta.newBuilder().setMeta(meta).build().toByteString();
+    LocalSnapshotPbMeta.Builder listed = LocalSnapshotPbMeta.newBuilder().setMeta(meta);
+    for (String file : files) {
+      listed.addFiles(LocalSnapshotPbMeta.File.newBuilder().setName(file));
+    }
+    ByteString table = listed.build().toByteString();
     SnapshotCopierOptions from = new SnapshotCopierOptions();
     from.setGroupId("test");
     from.setNodeOptions(new NodeOptions());
@@ -157,9 +213,7 @@ class ReportingSnapshotStorageTest {
             }));
     SnapshotCopier copier = storage.startToCopyFrom("remote://b:1/1", from);
     copier.join();
-    try (SnapshotReader opened = copier.getReader()) {
-      return opened == null ? 0 : opened.load().getLastIncludedIndex();
-    }
+    return copier;
   }
 
   @SuppressWarnings("unchecked")
