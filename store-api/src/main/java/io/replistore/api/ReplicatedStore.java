@@ -90,6 +90,8 @@ public interface ReplicatedStore extends AutoCloseable {
    * as the apply thread, so submitting must not block. If the executor runs a task on the
    * submitting thread, the dependent actions of the future must be short and must never wait,
    * especially not for this store.
+   *
+   * @since 0.2.0
    */
   default AsyncStore async(Executor executor) {
     Objects.requireNonNull(executor, "executor");
@@ -111,7 +113,11 @@ public interface ReplicatedStore extends AutoCloseable {
    */
   StoreMetrics metrics();
 
-  /** Request latencies and other monitoring data of this member; never blocks. */
+  /**
+   * Request latencies and other monitoring data of this member; never blocks.
+   *
+   * @since 0.2.0
+   */
   default Monitoring monitoring() {
     return new Monitoring() {};
   }

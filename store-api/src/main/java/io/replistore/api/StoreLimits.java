@@ -163,7 +163,11 @@ public final class StoreLimits {
     return watcherBacklogEventsMax;
   }
 
-  /** All limits, for logs. */
+  /**
+   * All limits, for logs.
+   *
+   * @since 0.2.0
+   */
   @Override
   public String toString() {
     return "StoreLimits["

@@ -36,6 +36,8 @@ import java.util.function.Predicate;
  * <p>A target may hold several {@linkplain #clusters() clusters} with this name. One that was
  * restored or recovered after the backups of the others had ended is their successor, and is used.
  * Without a successor, choose one with {@link #clusterId}.
+ *
+ * @since 0.2.0
  */
 public final class BackupArchive {
   private final BackupTarget target;
@@ -59,6 +61,7 @@ public final class BackupArchive {
    *
    * @throws StorageException if the target cannot be read
    * @throws InvalidBackupException if there are files, but all are damaged
+   * @since 0.3.0
    */
   public List<ArchivedCluster> clusters() {
     return read().clusters().stream().map(ArchiveFiles::summary).toList();
@@ -66,6 +69,8 @@ public final class BackupArchive {
 
   /**
    * An archive that assembles only from the cluster with this {@linkplain ArchivedCluster#id ID}.
+   *
+   * @since 0.3.0
    */
   public BackupArchive clusterId(String id) {
     return new BackupArchive(target, cluster, Optional.of(id));

@@ -28,7 +28,11 @@ public record InMemoryOptions(
     AutoCompaction autoCompaction,
     OptionalLong memoryBytes,
     Duration sessionTtl) {
-  /** Checks that no component is null. */
+  /**
+   * Checks that no component is null.
+   *
+   * @since 0.4.0
+   */
   public InMemoryOptions {
     Objects.requireNonNull(ticker, "ticker");
     Objects.requireNonNull(limits, "limits");
@@ -37,7 +41,11 @@ public record InMemoryOptions(
     Objects.requireNonNull(sessionTtl, "sessionTtl");
   }
 
-  /** Creates options with the default session TTL. */
+  /**
+   * Creates options with the default session TTL.
+   *
+   * @since 0.3.0
+   */
   public InMemoryOptions(
       Optional<Ticker> ticker,
       StoreLimits limits,
@@ -88,6 +96,8 @@ public record InMemoryOptions(
   /**
    * Sets the budget from which the limits for caches, responses and watch events derive. The data
    * itself is not counted. At least 48 MiB; by default, and at most, 3/4 of the heap.
+   *
+   * @since 0.3.0
    */
   public InMemoryOptions memoryBytes(long bytes) {
     return new InMemoryOptions(ticker, limits, autoCompaction, OptionalLong.of(bytes), sessionTtl);

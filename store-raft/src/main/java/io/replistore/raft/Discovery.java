@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * <pre>{@code
  * RaftStoreConfig.builder().discover(Discovery.dns("orders-store.prod.svc", 7400))
  * }</pre>
+ *
+ * @since 0.2.0
  */
 @FunctionalInterface
 public interface Discovery {

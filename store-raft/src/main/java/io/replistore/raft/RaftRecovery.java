@@ -31,6 +31,8 @@ import java.util.function.UnaryOperator;
  * count as compacted. So no revision and no fencing token is issued twice, and a client that
  * resumes a watch has to read its range again. Members of the old cluster that still have its data
  * are rejected.
+ *
+ * @since 0.2.0
  */
 public final class RaftRecovery {
   private RaftRecovery() {}
@@ -127,6 +129,7 @@ public final class RaftRecovery {
    *
    * @param assumedLost the members that count as lost if they do not respond. If they are only
    *     partitioned, two clusters accept writes
+   * @since 0.3.0
    */
   public static Remains foundAnew(RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
     return ForceNewCluster.forceNewCluster(config, left, Set.copyOf(assumedLost));

@@ -154,7 +154,11 @@ public final class RaftStoreConfig {
     return dataDirectory;
   }
 
-  /** The source of current member addresses; empty if there is none. */
+  /**
+   * The source of current member addresses; empty if there is none.
+   *
+   * @since 0.2.0
+   */
   public Optional<Discovery> discovery() {
     return discovery;
   }
@@ -173,12 +177,20 @@ public final class RaftStoreConfig {
     return mayLeaveLoopback;
   }
 
-  /** The port to listen on. */
+  /**
+   * The port to listen on.
+   *
+   * @since 0.2.0
+   */
   public int bindPort() {
     return bindPort;
   }
 
-  /** The further addresses to listen on, each as {@code host:port}. */
+  /**
+   * The further addresses to listen on, each as {@code host:port}.
+   *
+   * @since 0.3.0
+   */
   public List<String> alsoBind() {
     return alsoBind;
   }
@@ -230,7 +242,11 @@ public final class RaftStoreConfig {
     return snapshotBytesPerSecond;
   }
 
-  /** The memory budget, on the heap and native, in bytes. */
+  /**
+   * The memory budget, on the heap and native, in bytes.
+   *
+   * @since 0.3.0
+   */
   public long memoryBytes() {
     return memoryBytes;
   }
@@ -250,7 +266,11 @@ public final class RaftStoreConfig {
     return autoCompaction;
   }
 
-  /** How often the members compare hashes of their data; zero if they never do. */
+  /**
+   * How often the members compare hashes of their data; zero if they never do.
+   *
+   * @since 0.3.0
+   */
   public Duration corruptionCheckInterval() {
     return corruptionCheckInterval;
   }
@@ -262,52 +282,92 @@ public final class RaftStoreConfig {
     return leaderLeaseReads;
   }
 
-  /** Whether this member replaces damaged data with a copy from the other members. */
+  /**
+   * Whether this member replaces damaged data with a copy from the other members.
+   *
+   * @since 0.3.0
+   */
   public boolean selfRepair() {
     return selfRepair;
   }
 
-  /** The number of voters that the autopilot maintains; empty if membership is managed manually. */
+  /**
+   * The number of voters that the autopilot maintains; empty if membership is managed manually.
+   *
+   * @since 0.2.0
+   */
   public OptionalInt voters() {
     return voters;
   }
 
-  /** The grace period: how long a member may be unreachable before the autopilot replaces it. */
+  /**
+   * The grace period: how long a member may be unreachable before the autopilot replaces it.
+   *
+   * @since 0.2.0
+   */
   public Duration patience() {
     return patience;
   }
 
-  /** The failure domain of this member; empty if it is not set. */
+  /**
+   * The failure domain of this member; empty if it is not set.
+   *
+   * @since 0.2.0
+   */
   public String zone() {
     return zone;
   }
 
-  /** Whether the autopilot never promotes this member to a voter. */
+  /**
+   * Whether the autopilot never promotes this member to a voter.
+   *
+   * @since 0.2.0
+   */
   public boolean neverVotes() {
     return neverVotes;
   }
 
-  /** The maximum number of learners that the autopilot adds. */
+  /**
+   * The maximum number of learners that the autopilot adds.
+   *
+   * @since 0.2.0
+   */
   public int learnersMax() {
     return learnersMax;
   }
 
-  /** The member, cluster ID and log index from which a new cluster is forced, if any. */
+  /**
+   * The member, cluster ID and log index from which a new cluster is forced, if any.
+   *
+   * @since 0.3.0
+   */
   public Optional<String> forceNewCluster() {
     return forceNewCluster;
   }
 
-  /** Whether this member never bootstraps a cluster, except from a restored backup. */
+  /**
+   * Whether this member never bootstraps a cluster, except from a restored backup.
+   *
+   * @since 0.2.0
+   */
   public boolean neverFounds() {
     return neverFounds;
   }
 
-  /** The backups from which a new cluster starts; empty if it starts without data. */
+  /**
+   * The backups from which a new cluster starts; empty if it starts without data.
+   *
+   * @since 0.3.0
+   */
   public Optional<BackupTarget> restoreFrom() {
     return restoreFrom;
   }
 
-  /** All options, for logs; they contain no secrets. */
+  /**
+   * All options, for logs; they contain no secrets.
+   *
+   * @since 0.2.0
+   */
   @Override
   public String toString() {
     return "RaftStoreConfig["
@@ -419,6 +479,8 @@ public final class RaftStoreConfig {
     /**
      * Sets only the name of this member, for {@link #discover}: its address then defaults to that
      * of the machine.
+     *
+     * @since 0.2.0
      */
     public Builder self(String name) {
       selfName = Objects.requireNonNull(name, "name");
@@ -428,6 +490,8 @@ public final class RaftStoreConfig {
     /**
      * Sets only the address of this member, for {@link #discover}: its name then defaults to the
      * host name.
+     *
+     * @since 0.2.0
      */
     public Builder selfAddress(String address) {
       selfAddress = Objects.requireNonNull(address, "address");
@@ -471,6 +535,8 @@ public final class RaftStoreConfig {
      * Queries {@code discovery} for addresses when members are unreachable at their last known
      * ones. Without {@link #peers}, this member joins an existing cluster, as with {@link #join},
      * and waits to be added. Default: no discovery.
+     *
+     * @since 0.2.0
      */
     public Builder discover(Discovery discovery) {
       this.discovery = Optional.of(discovery);
@@ -488,6 +554,8 @@ public final class RaftStoreConfig {
      * orders-1} and {@code orders-2} bootstrap the cluster. If the host in the address of this
      * member also begins with its name, the addresses of the other members are derived from it, and
      * no discovery is needed.
+     *
+     * @since 0.2.0
      */
     public Builder founders(String... names) {
       founders = List.of(names);
@@ -499,6 +567,8 @@ public final class RaftStoreConfig {
      * running, set it on all members: then not even the loss of all disks at once creates a new
      * cluster under the old name, unless you restore a backup. Default: the member bootstraps a
      * cluster with the other initial members if all of them are new.
+     *
+     * @since 0.2.0
      */
     public Builder neverFounds() {
       neverFounds = true;
@@ -514,6 +584,7 @@ public final class RaftStoreConfig {
      *
      * @param point {@code member:clusterId:lastIndex}, as the surviving member reports it in its
      *     log and in {@code NoLeaderException}
+     * @since 0.3.0
      */
     public Builder forceNewCluster(String point) {
       forceNewCluster =
@@ -531,6 +602,8 @@ public final class RaftStoreConfig {
      * {@link #neverFounds} is set. Otherwise all initial members must be running and find the same
      * backup. While the target cannot be read, or has backups of several cluster IDs of which none
      * succeeds the others, the member waits and reports why. A {@code BackupFolder} must exist.
+     *
+     * @since 0.3.0
      */
     public Builder restoreFrom(BackupTarget target) {
       restoreFrom = Optional.of(target);
@@ -566,6 +639,8 @@ public final class RaftStoreConfig {
     /**
      * The port to listen on, if it differs from the advertised one, as with {@code docker run -p
      * 17400:7400}. Default: the port in the address of this member.
+     *
+     * @since 0.2.0
      */
     public Builder bindPort(int port) {
       bindPort = Optional.of(port);
@@ -577,6 +652,7 @@ public final class RaftStoreConfig {
      * each address. Default: none.
      *
      * @param port from 1 to 65,535
+     * @since 0.3.0
      */
     public Builder alsoBind(String host, int port) {
       ConfigChecks.requirePort("bindPort", port);
@@ -691,6 +767,8 @@ public final class RaftStoreConfig {
      * memory limits derive. At least 128 MiB, and at most the container's limit. By default 3/4 of
      * the heap, plus 176 MiB of native memory, or less in a small container. Set it if the
      * application needs much of the heap, or if several stores share a JVM.
+     *
+     * @since 0.3.0
      */
     public Builder memoryBytes(long bytes) {
       memoryBytes = OptionalLong.of(bytes);
@@ -732,6 +810,8 @@ public final class RaftStoreConfig {
      * voters is stopped; without such a majority, {@link io.replistore.api.cluster.Alarm#CORRUPT}
      * is raised. From 100 ms to 30 days, or zero for no checks at all; default 1 hour; should be
      * the same on all members.
+     *
+     * @since 0.3.0
      */
     public Builder corruptionCheckInterval(Duration interval) {
       corruptionCheckInterval = Objects.requireNonNull(interval, "interval");
@@ -770,6 +850,8 @@ public final class RaftStoreConfig {
      * directory and receives a fresh copy. The store stays open meanwhile: requests fail with
      * {@code UnavailableException}, and watchers end with {@code WatchSignal.Compacted}. If this is
      * off, the member stops with {@code CorruptionException} instead.
+     *
+     * @since 0.3.0
      */
     public Builder selfRepair(boolean enabled) {
       selfRepair = enabled;
@@ -782,6 +864,8 @@ public final class RaftStoreConfig {
      * longer than {@link #patience}, and removes learners that are gone. Must be the same on all
      * members; while it is not, as during a rolling update, the autopilot makes no changes.
      * Default: the membership only changes through {@link io.replistore.api.cluster.Membership}.
+     *
+     * @since 0.2.0
      */
     public Builder voters(int number) {
       voters = OptionalInt.of(number);
@@ -793,6 +877,8 @@ public final class RaftStoreConfig {
      * removed. From 1 s to 30 days; default 15 minutes. It should be longer than any restart: a
      * member that returns in time keeps its role. Only used with {@link #voters}, and must then be
      * the same on all members. The autopilot also waits 1/15 of it after every change.
+     *
+     * @since 0.2.0
      */
     public Builder patience(Duration duration) {
       patience = Objects.requireNonNull(duration, "duration");
@@ -803,6 +889,8 @@ public final class RaftStoreConfig {
      * The failure domain of this member, such as the name of a data centre or an availability zone.
      * The autopilot spreads the {@link #voters} over as many zones as there are. Up to 64 printable
      * ASCII characters. Default: none.
+     *
+     * @since 0.2.0
      */
     public Builder zone(String name) {
       zone = Objects.requireNonNull(name, "name");
@@ -812,6 +900,8 @@ public final class RaftStoreConfig {
     /**
      * Prevents the autopilot from promoting this member to a voter. For short-lived instances, and
      * those without a persistent disk. Default: it may be promoted.
+     *
+     * @since 0.2.0
      */
     public Builder neverVotes() {
       neverVotes = true;
@@ -821,6 +911,8 @@ public final class RaftStoreConfig {
     /**
      * The maximum number of learners that the autopilot adds; see {@link #voters}. From 0 to 100,
      * which is the default. Further instances wait until a learner slot is free.
+     *
+     * @since 0.2.0
      */
     public Builder learnersMax(int number) {
       learnersMax = number;

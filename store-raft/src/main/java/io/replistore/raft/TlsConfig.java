@@ -75,6 +75,7 @@ public final class TlsConfig {
    *
    * @param revoked the certificate revocation lists (CRLs) of the CAs. Replace the file when there
    *     is a newer one; existing connections stay open
+   * @since 0.2.0
    */
   public static TlsConfig pemFiles(
       Path certificates, Path privateKey, Path authorities, Path revoked) {
@@ -122,6 +123,7 @@ public final class TlsConfig {
    * @param accepted tests the peer's certificate, on both sides of each new connection, after its
    *     chain has been validated; may be called by several threads
    * @throws IllegalStateException for {@link #contexts}, whose trust managers make this decision
+   * @since 0.2.0
    */
   public TlsConfig trustOnly(Predicate<X509Certificate> accepted) {
     Objects.requireNonNull(accepted, "accepted");
@@ -136,12 +138,18 @@ public final class TlsConfig {
    * Returns a copy that opens connections with the certificate and CAs of {@code client}, and uses
    * its own only to accept connections. Use it with a CA that issues certificates for either {@code
    * serverAuth} or {@code clientAuth}, but not both.
+   *
+   * @since 0.3.0
    */
   public TlsConfig connectWith(TlsConfig client) {
     return new TlsConfig(contexts, Optional.of(client.outgoing.orElse(client)));
   }
 
-  /** The configuration of outgoing connections, if {@link #connectWith} has set one. */
+  /**
+   * The configuration of outgoing connections, if {@link #connectWith} has set one.
+   *
+   * @since 0.3.0
+   */
   public Optional<TlsConfig> outgoing() {
     return outgoing;
   }
@@ -156,7 +164,11 @@ public final class TlsConfig {
     return Objects.requireNonNull(contexts.get(), "context");
   }
 
-  /** Which files are read, for logs; what the application provides itself is not shown. */
+  /**
+   * Which files are read, for logs; what the application provides itself is not shown.
+   *
+   * @since 0.2.0
+   */
   @Override
   public String toString() {
     return "TlsConfig["

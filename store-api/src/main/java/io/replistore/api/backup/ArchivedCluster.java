@@ -12,6 +12,7 @@ import java.time.Instant;
  * @param last when its newest file was started
  * @param revision the revision of its newest file
  * @param liveBytes the amount of data at that revision, as the quota of a store counts it
+ * @since 0.3.0
  */
 public record ArchivedCluster(
     String id, Instant first, Instant last, Revision revision, long liveBytes) {

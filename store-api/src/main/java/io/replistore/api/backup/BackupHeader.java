@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param createdAt when the backup was started, by the clock of the member
  * @param release the version of Replistore that wrote it; {@code unreleased} if the classes do not
  *     come from a jar
+ * @since 0.2.0
  */
 public record BackupHeader(
     int format,

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param bytesPerSecondMax the maximum write rate, in bytes/s; positive
  * @param timeout how long to wait until this member can serve a linearizable read; empty for the
  *     store's default. It does not limit how long the writing takes
+ * @since 0.2.0
  */
 public record BackupOptions(
     boolean withHistory, long bytesPerSecondMax, Optional<Duration> timeout) {

@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
  *     only weeks that have one
  * @param options the content and rate limit of the backups
  * @param changesEvery the interval of incremental backups; empty for none
+ * @since 0.2.0
  */
 public record BackupSchedule(
     Duration every,

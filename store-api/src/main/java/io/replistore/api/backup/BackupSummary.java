@@ -17,6 +17,7 @@ import io.replistore.api.Revision;
  * @param bytes the size of the backup itself
  * @param digest the SHA-256 digest at its end, as 64 hexadecimal digits. Two files with the same
  *     digest are copies of one backup
+ * @since 0.2.0
  */
 public record BackupSummary(
     BackupHeader header, long keys, long versions, long leases, long bytes, String digest) {

@@ -13,6 +13,8 @@ import java.util.List;
  * <p>It is called by one thread at a time, and may block. If it throws, the backup has failed, and
  * is retried later. A call that makes no progress until a timeout also fails the backup: its thread
  * is interrupted, and later calls do not wait for it to return.
+ *
+ * @since 0.2.0
  */
 public interface BackupTarget {
   /** The names of all complete files, in any order. Files that are not backups may be included. */

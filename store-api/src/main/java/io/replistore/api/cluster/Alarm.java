@@ -14,26 +14,36 @@ public enum Alarm {
    * A scheduled backup has failed or is late, see {@link
    * io.replistore.api.maintenance.Maintenance#scheduleBackups}. Only the leader reports this,
    * because it makes the backups. The alarm clears with the next successful backup.
+   *
+   * @since 0.2.0
    */
   NO_BACKUP(false),
   /**
    * One of this member's {@link Monitoring#certificates} expires within 30 days, and less than a
    * fifth of its lifetime is left. The alarm ends when the certificate is replaced.
+   *
+   * @since 0.3.0
    */
   CERTIFICATE_EXPIRING(false),
   /**
    * One of this member's {@link Monitoring#certificates} has expired. Open connections keep
    * working, but new ones fail. The alarm ends when the certificate is replaced.
+   *
+   * @since 0.3.0
    */
   CERTIFICATE_EXPIRED(true),
   /**
    * This member is configured with peers that are not members of its stored cluster, which has
    * fewer than three voters. The alarm ends when they have joined, or are no longer configured.
+   *
+   * @since 0.3.0
    */
   PEERS_MISSING(true),
   /**
    * A configuration view on this member rejects the stored values, see {@link
    * Monitoring#rejectedConfigurations}. The alarm ends when they are corrected.
+   *
+   * @since 0.3.0
    */
   CONFIG_REJECTED(false),
   /**
@@ -41,23 +51,31 @@ public enum Alarm {
    * agrees, not counting unverified copies of other members. All members continue to serve, but
    * scheduled backups fail. The alarm ends when a later check finds a majority. Also raised by a
    * member whose data is damaged, until it is repaired.
+   *
+   * @since 0.3.0
    */
   CORRUPT(true),
   /**
    * An instance at a configured or discovered address has this cluster's name but a different
    * cluster ID, so two clusters may accept writes. The alarm ends when that instance is stopped.
+   *
+   * @since 0.3.0
    */
   CLUSTER_ID_MISMATCH(true),
   /**
    * The corruption check has not verified this member's data for three check intervals, and for at
    * least 5 minutes. Time without a leader does not count. The alarm ends with the next check that
    * compares this member with a majority of voters.
+   *
+   * @since 0.3.0
    */
   DATA_UNVERIFIED(false),
   /**
    * This member has replaced data that may hold writes that the cluster lacks, and keeps it in the
    * subdirectory {@code kept} of its data directory. {@link LocalHealth#reason} has the paths and
    * revisions. The alarm ends when an operator has removed them.
+   *
+   * @since 0.4.0
    */
   DATA_SET_ASIDE(false);
 
@@ -70,6 +88,8 @@ public enum Alarm {
   /**
    * Whether the member is not healthy while this alarm is raised, because requests, connections or
    * replication fail. Other alarms are warnings.
+   *
+   * @since 0.3.0
    */
   public boolean isCritical() {
     return isCritical;

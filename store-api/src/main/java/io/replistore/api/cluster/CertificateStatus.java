@@ -11,6 +11,7 @@ import java.time.Instant;
  * @param subject its distinguished name
  * @param notBefore when it became valid
  * @param notAfter when it expires
+ * @since 0.3.0
  */
 public record CertificateStatus(
     String use, boolean isAuthority, String subject, Instant notBefore, Instant notAfter) {}

@@ -19,7 +19,11 @@ import java.util.Optional;
  * }</pre>
  */
 public interface Cluster {
-  /** The name of the cluster, which all its members have in their configuration. */
+  /**
+   * The name of the cluster, which all its members have in their configuration.
+   *
+   * @since 0.2.0
+   */
   default String name() {
     return "local";
   }
@@ -34,6 +38,8 @@ public interface Cluster {
    * The attributes that {@code member} publishes, for example its client address. This queries the
    * member, and blocks for at most an election timeout. If it does not respond, this returns its
    * last known attributes, or none if it was not queried before.
+   *
+   * @since 0.2.0
    */
   default Map<String, String> attributes(MemberId member) {
     Objects.requireNonNull(member, "member");
@@ -46,6 +52,7 @@ public interface Cluster {
    *
    * @throws io.replistore.api.error.InvalidArgumentException if the two have more than 4096
    *     characters, or if there are 16 attributes already
+   * @since 0.2.0
    */
   default void setAttribute(String name, String value) {}
 
@@ -92,12 +99,18 @@ public interface Cluster {
    * <p>In one case a member is ready although its requests fail: when the voters that it needs are
    * not running, because an orchestrator may start them only after this member is ready. That takes
    * 30 seconds after a start, and five minutes after a lost quorum.
+   *
+   * @since 0.2.0
    */
   default boolean isReady() {
     return leader().isPresent();
   }
 
-  /** Readiness and health of this member, with the reason. Never blocks, and never throws. */
+  /**
+   * Readiness and health of this member, with the reason. Never blocks, and never throws.
+   *
+   * @since 0.3.0
+   */
   default LocalHealth localHealth() {
     return isReady()
         ? new LocalHealth("SERVING", true, true, "")
@@ -111,6 +124,7 @@ public interface Cluster {
    * @throws UnavailableException if it is not ready within {@code timeout}; the message gives the
    *     reason
    * @throws StoreClosedException if the store is closed
+   * @since 0.2.0
    */
   default void awaitReady(Duration timeout) {
     Objects.requireNonNull(timeout, "timeout");

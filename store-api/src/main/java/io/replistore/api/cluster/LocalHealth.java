@@ -18,5 +18,6 @@ package io.replistore.api.cluster;
  *     alarm
  * @param reason a human-readable reason why it is not healthy; empty if it is, unless it has the
  *     alarm {@link Alarm#DATA_SET_ASIDE}
+ * @since 0.3.0
  */
 public record LocalHealth(String state, boolean ready, boolean healthy, String reason) {}

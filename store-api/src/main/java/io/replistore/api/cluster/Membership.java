@@ -118,6 +118,7 @@ public interface Membership {
    * @return the remaining members
    * @throws io.replistore.api.error.MemberNotFoundException if there is no such member
    * @throws QuorumAtRiskException as for {@link #remove}
+   * @since 0.2.0
    */
   default List<Member> forget(MemberId id) {
     return remove(id);
@@ -154,6 +155,7 @@ public interface Membership {
    * leader, and blocks for at most the request timeout.
    *
    * @throws io.replistore.api.error.UnavailableException if no leader responds in time
+   * @since 0.2.0
    */
   default Arrangement arrangement() {
     return Arrangement.ofPeople(list());
@@ -165,12 +167,17 @@ public interface Membership {
    * changes through this interface still work.
    *
    * @return the current members
+   * @since 0.2.0
    */
   default List<Member> holdArranging() {
     return list();
   }
 
-  /** Resumes the autopilot after {@link #holdArranging}. */
+  /**
+   * Resumes the autopilot after {@link #holdArranging}.
+   *
+   * @since 0.2.0
+   */
   default List<Member> resumeArranging() {
     return list();
   }
@@ -188,6 +195,7 @@ public interface Membership {
    * @param timeout how long to wait for a replacement voter
    * @throws QuorumAtRiskException if it is the only voter, or if too few other members respond
    * @throws io.replistore.api.error.UnavailableException if it is still a member after the timeout
+   * @since 0.2.0
    */
   default void leave(Duration timeout) {
     throw new QuorumAtRiskException(1, Set.of(), Set.of());

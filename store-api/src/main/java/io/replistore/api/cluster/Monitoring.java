@@ -19,6 +19,8 @@ import javax.net.ssl.SSLContext;
  * }</pre>
  *
  * <p>More metrics may be added. A store that does not support one reports 0.
+ *
+ * @since 0.2.0
  */
 public interface Monitoring {
   /**
@@ -52,7 +54,11 @@ public interface Monitoring {
     return 0;
   }
 
-  /** How often this member has replaced its data with a fresh copy since it was opened. */
+  /**
+   * How often this member has replaced its data with a fresh copy since it was opened.
+   *
+   * @since 0.3.0
+   */
   default long repairs() {
     return 0;
   }
@@ -70,7 +76,11 @@ public interface Monitoring {
     return 0;
   }
 
-  /** The share of this member's {@code memoryBytes} that an etcd gateway may use, in bytes. */
+  /**
+   * The share of this member's {@code memoryBytes} that an etcd gateway may use, in bytes.
+   *
+   * @since 0.3.0
+   */
   default long gatewayMemoryBytes() {
     return 0;
   }
@@ -100,6 +110,8 @@ public interface Monitoring {
    * between members and for everything passed to {@link #monitorCertificates}. A replaced
    * certificate shows up within 10 seconds. Of an {@code SSLContext} that the application has
    * built, only the chain that it presents is known.
+   *
+   * @since 0.3.0
    */
   default List<CertificateStatus> certificates() {
     return List.of();
@@ -114,6 +126,7 @@ public interface Monitoring {
    * @param contexts returns the current context; called before this method returns, and then every
    *     10 seconds on a thread that may block
    * @return close it to end the monitoring
+   * @since 0.3.0
    */
   default Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
     return () -> {};
@@ -123,6 +136,8 @@ public interface Monitoring {
    * The open configuration views on this member that reject their stored values, by {@link
    * io.replistore.api.config.ConfigView#prefix}. {@link Alarm#CONFIG_REJECTED} is raised while
    * there is one.
+   *
+   * @since 0.3.0
    */
   default Map<Bytes, ConfigRejection> rejectedConfigurations() {
     return Map.of();

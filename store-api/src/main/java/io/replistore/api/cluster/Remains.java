@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param revision the revision of its data after applying that entry
  * @param findings what may be missing, as sentences for the operator: damage in the directory, and
  *     after a recovery the state of each other member
+ * @since 0.2.0
  */
 public record Remains(
     String cluster,
@@ -30,7 +31,11 @@ public record Remains(
     long lastIndex,
     Revision revision,
     List<String> findings) {
-  /** Stores unmodifiable copies of the lists. */
+  /**
+   * Stores unmodifiable copies of the lists.
+   *
+   * @since 0.3.0
+   */
   public Remains {
     members = List.copyOf(members);
     findings = List.copyOf(findings);

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Exceptions: logged and otherwise ignored.
  *   <li>Last call: there is no final notification.
  * </ul>
+ *
+ * @since 0.2.0
  */
 public interface TimingListener {
   /** The type of a request. Recipes make such requests too. */

@@ -50,6 +50,7 @@ public interface CandidateListener {
    *     io.replistore.api.error.NoSpaceException}, if the candidate keeps retrying and joins as
    *     soon as it can; any other exception, such as for a value that is too large, ends the
    *     candidacy
+   * @since 0.3.0
    */
   default void onJoinRejected(StoreException cause) {}
 }

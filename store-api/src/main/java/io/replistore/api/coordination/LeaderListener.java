@@ -30,6 +30,7 @@ public interface LeaderListener {
    *
    * @param failure the cause, for example that the store was closed or has failed; null if the
    *     subscription was closed
+   * @since 0.2.0
    */
   default void onClosed(@Nullable StoreException failure) {}
 }

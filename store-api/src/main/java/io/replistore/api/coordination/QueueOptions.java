@@ -29,6 +29,7 @@ public record QueueOptions(long sizeMax, long deliveriesMax) {
    * Validates the options.
    *
    * @throws InvalidArgumentException if a limit is not positive
+   * @since 0.4.0
    */
   public QueueOptions {
     if (sizeMax < 1) {

@@ -7,6 +7,8 @@ import java.util.function.UnaryOperator;
  * The recipes that depend on a session: a process holds a resource, or participates, only as long
  * as the session exists. The recipes of {@link Coordination} use the default session, and those of
  * a {@link Session} use that session.
+ *
+ * @since 0.2.0
  */
 public interface SessionRecipes {
   /**

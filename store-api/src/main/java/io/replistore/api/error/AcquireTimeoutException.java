@@ -30,6 +30,7 @@ public final class AcquireTimeoutException extends UnavailableException {
    *
    * @param name what was requested, such as {@code lock jobs/nightly}
    * @param holder the lease of a session that held it; empty if it had just become free
+   * @since 0.2.0
    */
   public AcquireTimeoutException(Duration timeout, String name, Optional<LeaseId> holder) {
     super(
@@ -47,7 +48,11 @@ public final class AcquireTimeoutException extends UnavailableException {
     return timeout;
   }
 
-  /** What was requested, such as {@code lock jobs/nightly}; empty if it was not specified. */
+  /**
+   * What was requested, such as {@code lock jobs/nightly}; empty if it was not specified.
+   *
+   * @since 0.2.0
+   */
   public Optional<String> name() {
     return Optional.ofNullable(name);
   }
@@ -55,6 +60,8 @@ public final class AcquireTimeoutException extends UnavailableException {
   /**
    * The lease of the session that held it when the timeout expired; compare it with {@link
    * io.replistore.api.coordination.Session#lease}. Not serialized.
+   *
+   * @since 0.2.0
    */
   public Optional<LeaseId> holder() {
     return Optional.ofNullable(holder);

@@ -1,6 +1,10 @@
 package io.replistore.api.error;
 
-/** The {@link io.replistore.api.WriteCondition} of a write did not hold. Nothing was written. */
+/**
+ * The {@link io.replistore.api.WriteCondition} of a write did not hold. Nothing was written.
+ *
+ * @since 0.3.0
+ */
 public final class ConditionFailedException extends RequestException {
   private static final long serialVersionUID = 1L;
 

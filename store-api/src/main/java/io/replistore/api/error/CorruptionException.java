@@ -29,12 +29,20 @@ public sealed class CorruptionException extends StoreException permits DataLostE
     this.hasRemedy = remedy != null;
   }
 
-  /** What is damaged: the message without the remedy. */
+  /**
+   * What is damaged: the message without the remedy.
+   *
+   * @since 0.3.0
+   */
   public String finding() {
     return finding;
   }
 
-  /** This failure with {@code remedy} at the end of its message, unless it already has one. */
+  /**
+   * This failure with {@code remedy} at the end of its message, unless it already has one.
+   *
+   * @since 0.3.0
+   */
   public CorruptionException withRemedy(String remedy) {
     return hasRemedy ? this : new CorruptionException(finding, remedy, getCause());
   }

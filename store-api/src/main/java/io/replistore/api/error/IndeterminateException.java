@@ -46,7 +46,11 @@ public final class IndeterminateException extends StoreException {
     this(reason, appliedAt, null);
   }
 
-  /** As {@link #IndeterminateException(String, Revision)}, with a cause. */
+  /**
+   * As {@link #IndeterminateException(String, Revision)}, with a cause.
+   *
+   * @since 0.2.0
+   */
   public IndeterminateException(String reason, Revision appliedAt, @Nullable Throwable cause) {
     super(reason + "; revision " + appliedAt, cause);
     this.appliedAt = appliedAt;

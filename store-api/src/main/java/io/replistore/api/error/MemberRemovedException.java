@@ -23,7 +23,11 @@ public final class MemberRemovedException extends RequestException {
     this(member, "the member was removed from the cluster, and a new one needs another name");
   }
 
-  /** Reports that {@code member} was removed, with a more specific {@code reason}. */
+  /**
+   * Reports that {@code member} was removed, with a more specific {@code reason}.
+   *
+   * @since 0.2.0
+   */
   public MemberRemovedException(MemberId member, String reason) {
     super(reason + ": " + member);
     this.member = member;

@@ -11,7 +11,11 @@ public final class NoLeaderException extends UnavailableException {
     super("no leader is known");
   }
 
-  /** Reports that no leader is known, and why. */
+  /**
+   * Reports that no leader is known, and why.
+   *
+   * @since 0.2.0
+   */
   public NoLeaderException(String reason) {
     super("no leader is known: " + reason);
   }

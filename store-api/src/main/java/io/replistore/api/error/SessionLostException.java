@@ -6,6 +6,8 @@ import io.replistore.api.coordination.LossReason;
  * The session of a call ended before the call acquired what it requested or waited for. Nothing was
  * held, so no work is in doubt. With {@link LossReason#DELETED}, the key that represented the
  * waiting call is gone: its lease expired or was revoked, or the key was deleted.
+ *
+ * @since 0.2.0
  */
 public final class SessionLostException extends HoldLostException {
   private static final long serialVersionUID = 1L;

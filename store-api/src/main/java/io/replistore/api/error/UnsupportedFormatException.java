@@ -27,7 +27,11 @@ public final class UnsupportedFormatException extends RequestException {
     this.supported = supported;
   }
 
-  /** Reports that the part of the data called {@code what} has format version {@code found}. */
+  /**
+   * Reports that the part of the data called {@code what} has format version {@code found}.
+   *
+   * @since 0.2.0
+   */
   public UnsupportedFormatException(String what, int found, int supported) {
     super(
         what

@@ -54,6 +54,7 @@ public record PutOptions(
    * @throws InvalidArgumentException if the mode is {@link LeaseMode#ATTACH} and no lease is given,
    *     or if a lease is given with any other mode; likewise for {@link LeaseMode#TTL} and the TTL
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
+   * @since 0.4.0
    */
   public PutOptions {
     Objects.requireNonNull(leaseMode, "leaseMode");

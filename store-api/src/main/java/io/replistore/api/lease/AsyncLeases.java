@@ -32,7 +32,11 @@ public interface AsyncLeases {
   /** See {@link Leases#timeToLive(LeaseId)}. */
   CompletableFuture<LeaseStatus> timeToLive(LeaseId id);
 
-  /** See {@link Leases#hasKeyIn(LeaseId, List)}. */
+  /**
+   * See {@link Leases#hasKeyIn(LeaseId, List)}.
+   *
+   * @since 0.2.0
+   */
   default CompletableFuture<Boolean> hasKeyIn(LeaseId id, List<KeyRange> ranges) {
     return timeToLive(id).thenApply(status -> status.hasKeyIn(ranges));
   }

@@ -31,6 +31,8 @@ public sealed interface AutoCompaction {
    * % of that part, it is compacted to 50 %, and this is logged. A write that is rejected before
    * the compaction completes is retried within its timeout. Once current data alone exceeds 90 % of
    * the quota, writes may be rejected; the store does not compact if that would not admit them.
+   *
+   * @since 0.3.0
    */
   static AutoCompaction nearQuota() {
     return new NearQuota(off());
@@ -73,6 +75,7 @@ public sealed interface AutoCompaction {
    * #nearQuota}. For example, {@code new NearQuota(keepFor(hour))} retains an hour if that fits.
    *
    * @param scheduled the rule that applies while there is enough space
+   * @since 0.3.0
    */
   record NearQuota(AutoCompaction scheduled) implements AutoCompaction {
     /** Unwraps {@code scheduled} if it is a {@code NearQuota} itself. */

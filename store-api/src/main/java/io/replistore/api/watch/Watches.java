@@ -42,6 +42,8 @@ public interface Watches {
 
   /**
    * Watches {@code range} from now on; see {@link #watch(KeyRange, UnaryOperator, WatchListener)}.
+   *
+   * @since 0.2.0
    */
   default Watcher watch(KeyRange range, WatchListener listener) {
     return watch(range, o -> o, listener);
@@ -86,7 +88,11 @@ public interface Watches {
   SnapshotAndWatch snapshotAndWatch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener);
 
-  /** As {@link #snapshotAndWatch(KeyRange, UnaryOperator, WatchListener)} with default options. */
+  /**
+   * As {@link #snapshotAndWatch(KeyRange, UnaryOperator, WatchListener)} with default options.
+   *
+   * @since 0.2.0
+   */
   default SnapshotAndWatch snapshotAndWatch(KeyRange range, WatchListener listener) {
     return snapshotAndWatch(range, o -> o, listener);
   }

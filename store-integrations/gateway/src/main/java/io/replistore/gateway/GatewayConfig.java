@@ -19,6 +19,8 @@ import java.util.function.BiFunction;
  * <pre>{@code
  * GatewayConfig config = GatewayConfig.builder().listen("127.0.0.1:2379").build();
  * }</pre>
+ *
+ * @since 0.2.0
  */
 public final class GatewayConfig {
   private final List<String> addresses;
@@ -91,12 +93,20 @@ public final class GatewayConfig {
     return clientUrlsOfOthers;
   }
 
-  /** See {@link Builder#fullNameOf}. */
+  /**
+   * See {@link Builder#fullNameOf}.
+   *
+   * @since 0.3.0
+   */
   public Map<MemberId, String> fullNames() {
     return fullNames;
   }
 
-  /** See {@link Builder#pingIntervalMin}. */
+  /**
+   * See {@link Builder#pingIntervalMin}.
+   *
+   * @since 0.3.0
+   */
   public Duration pingIntervalMin() {
     return pingIntervalMin;
   }
@@ -256,6 +266,8 @@ public final class GatewayConfig {
     /**
      * Lists {@code member} under a name that is too long for a {@link MemberId}. If its ID has the
      * maximum of 64 characters, other gateways get the name from that member's own gateway.
+     *
+     * @since 0.3.0
      */
     public Builder fullNameOf(MemberId member, String name) {
       fullNames.put(member, Objects.requireNonNull(name, "name"));
@@ -267,6 +279,7 @@ public final class GatewayConfig {
      * more often is disconnected. Zero allows any rate. The default is 5 seconds.
      *
      * @throws InvalidConfigException if it is negative
+     * @since 0.3.0
      */
     public Builder pingIntervalMin(Duration interval) {
       if (interval.isNegative()) {

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
  * @param pendingBytesMax memory for requests, from their first byte until their response, shared in
  *     the same way. The gateway uses at most half of the JVM's direct memory limit, and at least 8
  *     times {@code requestBytesMax}
+ * @since 0.2.0
  */
 public record GatewayLimits(
     int requestBytesMax,
@@ -45,6 +46,7 @@ public record GatewayLimits(
    * Validates the limits.
    *
    * @throws InvalidConfigException if one is not positive
+   * @since 0.3.0
    */
   public GatewayLimits {
     require("requestBytesMax", requestBytesMax);
@@ -128,7 +130,11 @@ public record GatewayLimits(
     return with(copy -> copy.connectionCallsMax = calls);
   }
 
-  /** Returns a copy with another budget for watches, streams and lock waiters. */
+  /**
+   * Returns a copy with another budget for watches, streams and lock waiters.
+   *
+   * @since 0.3.0
+   */
   public GatewayLimits withWatchBytesMax(long bytes) {
     return with(copy -> copy.watchBytesMax = bytes);
   }
@@ -136,6 +142,8 @@ public record GatewayLimits(
   /**
    * Returns a copy with another budget for requests that are arriving or waiting for their
    * response.
+   *
+   * @since 0.3.0
    */
   public GatewayLimits withPendingBytesMax(long bytes) {
     return with(copy -> copy.pendingBytesMax = bytes);

@@ -11,7 +11,11 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 
-/** JSON codecs backed by a Jackson 3 mapper. */
+/**
+ * JSON codecs backed by a Jackson 3 mapper.
+ *
+ * @since 0.2.0
+ */
 public final class JacksonCodecs implements JsonCodecs {
   private final ObjectMapper mapper;
 

@@ -23,6 +23,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * <pre>{@code
  * new ReplistoreMetrics(store, Tags.of("cluster", "orders")).bindTo(registry);
  * }</pre>
+ *
+ * @since 0.2.0
  */
 public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
   private final ReplicatedStore store;

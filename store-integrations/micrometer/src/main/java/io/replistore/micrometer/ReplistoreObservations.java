@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * new ReplistoreObservations(store, observationRegistry);
  * }</pre>
+ *
+ * @since 0.2.0
  */
 public final class ReplistoreObservations implements AutoCloseable {
   /** The name of all observations. */

@@ -7,7 +7,11 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a {@link SimulatedCluster}. Immutable. */
+/**
+ * The options of a {@link SimulatedCluster}. Immutable.
+ *
+ * @since 0.3.0
+ */
 public final class ClusterOptions {
   private static final int SIZE_MAX = 7;
 

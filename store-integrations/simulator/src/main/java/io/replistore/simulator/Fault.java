@@ -3,7 +3,11 @@ package io.replistore.simulator;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The kinds of faults that {@link SimulatedCluster#injectFaults} chooses from. */
+/**
+ * The kinds of faults that {@link SimulatedCluster#injectFaults} chooses from.
+ *
+ * @since 0.3.0
+ */
 public enum Fault {
   /** One process crashes. */
   KILL,

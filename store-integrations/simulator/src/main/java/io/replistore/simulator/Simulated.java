@@ -25,6 +25,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * parameterized ones. The seeds run in another JVM, each with a new instance of the class and all
  * its life cycle methods. Field initializers also run in the build's JVM, so open resources in
  * {@code @BeforeEach}. A failure names its seed, which {@code -Dreplistore.seed} repeats.
+ *
+ * @since 0.3.0
  */
 @Documented
 @Inherited

@@ -36,6 +36,8 @@ import org.springframework.context.SmartLifecycle;
  *
  * <p>Participates from the start of the application, or an earlier {@link OnLeader} call, until its
  * web server has stopped and its {@link OnLeader} methods have returned. Thread-safe.
+ *
+ * @since 0.2.0
  */
 public final class LeaderElections implements SmartLifecycle, DisposableBean {
   private static final Logger log = LoggerFactory.getLogger(LeaderElections.class);

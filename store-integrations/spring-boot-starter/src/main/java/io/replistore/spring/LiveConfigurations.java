@@ -55,6 +55,8 @@ import org.springframework.util.ReflectionUtils;
  *   return live.bean("/config/limits/", Limits.class, StoredLimits.class);
  * }
  * }</pre>
+ *
+ * @since 0.2.0
  */
 public final class LiveConfigurations implements ApplicationContextAware {
   private static final String ROOT = "live";
@@ -174,6 +176,8 @@ public final class LiveConfigurations implements ApplicationContextAware {
    * live.await(store.kv().put("/config/limits/rate", "200").revision()).join();
    * assertEquals(200, limits.rate());
    * }</pre>
+   *
+   * @since 0.3.0
    */
   public CompletableFuture<Void> await(Revision revision) {
     return CompletableFuture.allOf(

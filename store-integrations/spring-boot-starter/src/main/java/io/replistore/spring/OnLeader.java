@@ -38,6 +38,8 @@ import java.lang.annotation.Target;
  *
  * <p>With {@code replistore.enabled=false} there is no leader, so the method never runs. For tests
  * and development set {@code replistore.mode=memory}, and it runs.
+ *
+ * @since 0.2.0
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,6 +12,8 @@ import io.replistore.raft.RaftStoreConfig;
  *   return config -> config.discover(Discovery.dns("orders-store.prod.svc", 7400));
  * }
  * }</pre>
+ *
+ * @since 0.2.0
  */
 @FunctionalInterface
 public interface RaftStoreCustomizer {

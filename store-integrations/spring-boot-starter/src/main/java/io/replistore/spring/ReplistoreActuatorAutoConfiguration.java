@@ -19,7 +19,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
-/** Configures metrics, tracing, health and the endpoint, each if its dependencies are present. */
+/**
+ * Configures metrics, tracing, health and the endpoint, each if its dependencies are present.
+ *
+ * @since 0.2.0
+ */
 @AutoConfiguration(
     after = ReplistoreAutoConfiguration.class,
     afterName = {

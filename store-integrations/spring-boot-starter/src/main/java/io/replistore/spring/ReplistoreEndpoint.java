@@ -20,6 +20,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * The members, their health and their leader, and the application's elections, partitions, locks
  * and rejected configurations, at {@code /actuator/replistore}. Like other endpoints it is
  * available over HTTP only if the application exposes it.
+ *
+ * @since 0.2.0
  */
 @Endpoint(id = "replistore")
 public final class ReplistoreEndpoint {

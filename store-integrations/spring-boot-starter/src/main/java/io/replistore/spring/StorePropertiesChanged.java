@@ -7,6 +7,7 @@ import java.util.Set;
  * Environment} already returns the new values. Listeners run on a thread of the store.
  *
  * @param names the properties that were added, changed or removed
+ * @since 0.3.0
  */
 public record StorePropertiesChanged(Set<String> names) {
   /** Copies the names. */

@@ -131,6 +131,7 @@ public final class TestCluster implements AutoCloseable {
    * @param name a valid member name that is not in use
    * @param options options for this instance only, such as its zone
    * @throws InvalidArgumentException if the name is in use
+   * @since 0.2.0
    */
   public TestMember join(String name, UnaryOperator<RaftStoreConfig.Builder> options) {
     List<String> others = members.stream().map(TestMember::name).toList();
@@ -143,7 +144,11 @@ public final class TestCluster implements AutoCloseable {
     return joining;
   }
 
-  /** As {@link #join(String, UnaryOperator)}, without additional options. */
+  /**
+   * As {@link #join(String, UnaryOperator)}, without additional options.
+   *
+   * @since 0.2.0
+   */
   public TestMember join(String name) {
     return join(name, options -> options);
   }

@@ -100,7 +100,11 @@ public final class TestClusterOptions {
         size, directory, seed, patience, builder -> options.apply(before.apply(builder)));
   }
 
-  /** All options but those of the members, for logs. */
+  /**
+   * All options but those of the members, for logs.
+   *
+   * @since 0.2.0
+   */
   @Override
   public String toString() {
     return "TestClusterOptions["

@@ -43,6 +43,8 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
  *       store.coordination(), new DefaultCandidate("node-a", "billing"));
  * }
  * }</pre>
+ *
+ * @since 0.2.0
  */
 public final class ReplistoreLeaderInitiator
     implements SmartLifecycle, DisposableBean, ApplicationEventPublisherAware {

@@ -24,6 +24,8 @@ import org.springframework.integration.support.locks.LockRegistry;
  * }</pre>
  *
  * <p>For Spring Integration 6.5 and 7.
+ *
+ * @since 0.2.0
  */
 public final class ReplistoreLockRegistry implements LockRegistry {
   private final SessionRecipes recipes;
