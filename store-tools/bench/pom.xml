@@ -243,8 +243,9 @@
       </activation>
       <properties>
         <bench.etcd>etcd</bench.etcd>
+        <bench.baseline/>
         <bench.virtual>false</bench.virtual>
-        <bench.jvm.args>-Detcd=${bench.etcd} "-Dserver.jvm.args=${server.jvm.args}" -Dbench.virtual=${bench.virtual} -Xmx1g --enable-native-access=ALL-UNNAMED</bench.jvm.args>
+        <bench.jvm.args>-Detcd=${bench.etcd} "-Dserver.jvm.args=${server.jvm.args}" -Dbench.baseline=${bench.baseline} -Dbench.virtual=${bench.virtual} -Xmx1g --enable-native-access=ALL-UNNAMED</bench.jvm.args>
         <bench.main>io.replistore.bench.compare.Compare ${compare}</bench.main>
       </properties>
     </profile>

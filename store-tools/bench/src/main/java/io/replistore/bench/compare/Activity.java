@@ -43,12 +43,17 @@ record Activity(long atNanos, Map<Path, Counters> threads) {
 
   /** How fast a counter has grown since {@code earlier}, summed over the threads that exist now. */
   double perSecondSince(Activity earlier, ToLongFunction<Counters> counter) {
+    return since(earlier, counter) * 1e9 / (atNanos - earlier.atNanos);
+  }
+
+  /** How much a counter has grown since {@code earlier}, in the threads that exist now. */
+  double since(Activity earlier, ToLongFunction<Counters> counter) {
     long growth = 0;
     for (Map.Entry<Path, Counters> thread : threads.entrySet()) {
       growth +=
           counter.applyAsLong(thread.getValue())
               - counter.applyAsLong(earlier.threads.getOrDefault(thread.getKey(), NONE));
     }
-    return growth * 1e9 / (atNanos - earlier.atNanos);
+    return growth;
   }
 }

@@ -11,8 +11,14 @@ final class Callers {
 
   private Callers() {}
 
-  static ExecutorService threads(int count) {
-    return Boolean.getBoolean(VIRTUAL) ? virtual() : Executors.newFixedThreadPool(count);
+  /** The threads outlive a run, so that its {@link Activity} includes them. */
+  static final ExecutorService THREADS =
+      Boolean.getBoolean(VIRTUAL) ? virtual() : Executors.newCachedThreadPool(Callers::daemon);
+
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "caller");
+    thread.setDaemon(true);
+    return thread;
   }
 
   private static ExecutorService virtual() {

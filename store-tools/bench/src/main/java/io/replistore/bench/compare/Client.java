@@ -45,8 +45,23 @@ interface Client extends AutoCloseable {
 
   void revoke(long lease) throws Exception;
 
-  /** Acquires and releases an uncontended lock. */
+  /** Acquires and releases a lock. */
   void lockAndUnlock(String name) throws Exception;
+
+  /** Adds one to a counter that all callers share. */
+  default void increment() throws Exception {
+    throw new UnsupportedOperationException("increment");
+  }
+
+  /** Adds an item to a queue that all callers share, then takes and completes one. */
+  default void addAndTake(byte[] item) throws Exception {
+    throw new UnsupportedOperationException("addAndTake");
+  }
+
+  /** Whether this process holds the member that leads. */
+  default boolean isOnLeader() {
+    return false;
+  }
 
   /** Kills the leader's process, which must not be this one. */
   void killLeader() throws Exception;

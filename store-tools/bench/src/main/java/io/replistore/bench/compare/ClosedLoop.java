@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -43,39 +42,34 @@ final class ClosedLoop {
 
   private Measurement measure(Run run, Stage stage, List<Workload.Operation> operations)
       throws Exception {
-    ExecutorService threads = Callers.threads(operations.size());
-    try {
-      List<Future<Histogram>> callers =
-          operations.stream().map(operation -> begin(operation, threads)).toList();
-      TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
-      double cpu = SystemMetrics.cpuSeconds();
-      long flushes = SystemMetrics.flushes();
-      if (run.workload() == Workload.FAIL_OVER) {
-        stage.client().killLeader();
-      }
-      Histogram nanos = new Histogram(DIGITS);
-      for (Future<Histogram> caller : callers) {
-        nanos.add(caller.get());
-      }
-      Measurement.Effort effort =
-          new Measurement.Effort(
-              (System.nanoTime() - from) / 1e9,
-              SystemMetrics.cpuSeconds() - cpu,
-              failures.sum(),
-              SystemMetrics.flushes() - flushes);
-      return Measurement.of(run, stage, nanos, effort);
-    } finally {
-      threads.shutdownNow();
+
+    List<Future<Histogram>> callers = operations.stream().map(this::begin).toList();
+    TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
+    double cpu = SystemMetrics.cpuSeconds();
+    long flushes = SystemMetrics.flushes();
+    if (run.workload() == Workload.FAIL_OVER) {
+      stage.client().killLeader();
     }
+    Histogram nanos = new Histogram(DIGITS);
+    for (Future<Histogram> caller : callers) {
+      nanos.add(caller.get());
+    }
+    Measurement.Effort effort =
+        new Measurement.Effort(
+            (System.nanoTime() - from) / 1e9,
+            SystemMetrics.cpuSeconds() - cpu,
+            failures.sum(),
+            SystemMetrics.flushes() - flushes);
+    return Measurement.of(run, stage, nanos, effort);
   }
 
-  private Future<Histogram> begin(Workload.Operation operation, ExecutorService threads) {
+  private Future<Histogram> begin(Workload.Operation operation) {
     if (operation instanceof Workload.AsyncOperation asynchronous) {
       AsyncCaller caller = new AsyncCaller(asynchronous);
       caller.resume();
       return caller.all;
     }
-    return threads.submit(() -> repeat(operation));
+    return Callers.THREADS.submit(() -> repeat(operation));
   }
 
   /** Starts the next operation on the thread that completes the previous one. */

@@ -2,6 +2,7 @@ package io.replistore.bench.compare;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,9 +16,10 @@ import java.util.stream.Collectors;
  * ./mvnw -q -pl store-tools/bench -am compile exec:exec -Dcompare="WRITES READS rounds=3"
  * }</pre>
  *
- * <p>The tables are those of {@link Table}, {@code FOOTPRINT}, {@code OPEN_LOOP} and {@code
- * REMOTE_STORE}; {@code ALL} stands for all of them. {@code DOCS} writes the latest results into
- * the documentation: {@code -Dcompare="ALL DOCS"} regenerates everything.
+ * <p>The tables are those of {@link Table}, {@code DEPLOYMENT}, {@code DELAYED_DEPLOYMENT}, {@code
+ * FOOTPRINT}, {@code OPEN_LOOP} and {@code REMOTE_STORE}; {@code ALL} stands for all of them.
+ * {@code DOCS} writes the latest results into the documentation: {@code -Dcompare="ALL DOCS"}
+ * regenerates everything.
  *
  * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
  * turns, which repeat until throughput stops rising, at most {@code turns=24} times; then {@code
@@ -25,10 +27,12 @@ import java.util.stream.Collectors;
  * targets=}, a comma-separated subset of the table's targets. With a table's name as its prefix, as
  * in {@code READS.turns=3}, an option applies to that table only.
  *
- * <p>The other three tables take only options with their prefix: {@code FOOTPRINT.settle=35000} and
- * {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000};
- * {@code REMOTE_STORE.settle=3000}, {@code REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5}
- * and {@code REMOTE_STORE.members=1}.
+ * <p>The other tables take only options with their prefix: {@code DEPLOYMENT.settle=6} and {@code
+ * DEPLOYMENT.turns=9}, both in turns, {@code DEPLOYMENT.time=1000}, and {@code
+ * DEPLOYMENT.systems=}, a list of {@link Deployment.Kind}s; the same for {@code
+ * DELAYED_DEPLOYMENT}; {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000}; {@code
+ * OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000}, {@code
+ * REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
  *
  * <p>On JDK 21 and later, {@code -Dbench.virtual=true} runs clients on virtual threads.
  */
@@ -66,6 +70,8 @@ public final class Compare {
         for (Table table : Table.values()) {
           measure(table);
         }
+        run(DeploymentTable.NAME);
+        run(DeploymentTable.DELAYED);
         run(FootprintTable.NAME);
         run(OpenLoopTable.NAME);
         if (Target.ETCD.available()) {
@@ -87,8 +93,29 @@ public final class Compare {
                 own(word, "settle", 3_000), own(word, "time", 1_000), own(word, "rounds", 5));
         save(word, table.measure(Math.toIntExact(own(word, "members", 1))));
       }
+      case DeploymentTable.NAME -> deploy(word, Duration.ZERO);
+      case DeploymentTable.DELAYED -> deploy(word, Duration.ofMillis(1));
       default -> measure(Table.valueOf(word));
     }
+  }
+
+  private void deploy(String table, Duration roundTrip) throws Exception {
+    comparison.select(List.of());
+    String systems =
+        options.getOrDefault(table + ".systems", "EMBEDDED,BASELINE,ZOOKEEPER,ETCD,CLIENT");
+    List<Deployment.Kind> kinds =
+        Arrays.stream(systems.split(",", -1))
+            .map(Deployment.Kind::valueOf)
+            .filter(Deployment.Kind::isAvailable)
+            .toList();
+    save(
+        table,
+        new DeploymentTable(
+                roundTrip,
+                own(table, "settle", 6),
+                own(table, "turns", 9),
+                own(table, "time", 1_000))
+            .measure(kinds));
   }
 
   private void save(String table, String markdown) throws IOException {

@@ -18,7 +18,9 @@ import io.etcd.jetcd.options.WatchOption;
 import io.replistore.api.kv.ReadConsistency;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,7 +37,9 @@ final class EtcdClient implements Client {
   private final io.etcd.jetcd.Client operator;
 
   private final KV kv;
-  private final long session;
+
+  /** One per caller: to etcd, the callers of one lease are the same holder of a lock. */
+  private final Map<Thread, Long> sessions = new ConcurrentHashMap<>();
 
   /** Creates a client that owns {@code servers}. Requests use jetcd's default round robin. */
   EtcdClient(EtcdServers servers) throws Exception {
@@ -44,7 +48,6 @@ final class EtcdClient implements Client {
     client = connect(servers.endpoints());
     operator = connect(servers.endpoints());
     kv = client.getKVClient();
-    session = grant();
   }
 
   private static io.etcd.jetcd.Client connect(List<String> endpoints) {
@@ -178,6 +181,11 @@ final class EtcdClient implements Client {
 
   @Override
   public void lockAndUnlock(String name) throws Exception {
+    Long session = sessions.get(Thread.currentThread());
+    if (session == null) {
+      session = grant();
+      sessions.put(Thread.currentThread(), session);
+    }
     LockResponse held = await(client.getLockClient().lock(bytes(name.getBytes(UTF_8)), session));
     await(client.getLockClient().unlock(held.getKey()));
   }

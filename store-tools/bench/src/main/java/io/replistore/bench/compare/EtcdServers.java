@@ -33,13 +33,14 @@ final class EtcdServers implements AutoCloseable {
     this.place = place;
     String peers = String.join(",", place.members(size)).replace("=", "=http://");
     for (int i = 0; i < size; i++) {
-      String endpoint = "http://127.0.0.1:" + place.ports().get(size + i);
+      String endpoint = url(place.routes(), size + i);
       endpoints.add(endpoint);
-      members.put(endpoint, start(place, i, peers, endpoint, command));
+      members.put(endpoint, start(place, i, size + i, peers, command));
     }
   }
 
-  private EtcdServers(Place place, List<String> running) {
+  /** A cluster that another process owns. */
+  EtcdServers(Place place, List<String> running) {
     this.place = place;
     endpoints.addAll(running);
   }
@@ -85,20 +86,28 @@ final class EtcdServers implements AutoCloseable {
         .findFirst();
   }
 
+  private static String url(List<Integer> ports, int index) {
+    return "http://127.0.0.1:" + ports.get(index);
+  }
+
   private static ChildProcess start(
-      Place place, int number, String peers, String endpoint, UnaryOperator<List<String>> command)
+      Place place,
+      int number,
+      int clientPortIndex,
+      String peers,
+      UnaryOperator<List<String>> command)
       throws IOException {
-    String peer = "http://127.0.0.1:" + place.ports().get(number);
+
     return ChildProcess.program(
         command.apply(
             List.of(
                 "--name=m" + number,
                 "--data-dir=" + place.directory().resolve("m" + number),
                 "--initial-cluster=" + peers,
-                "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer,
-                "--listen-client-urls=" + endpoint,
-                "--advertise-client-urls=" + endpoint,
+                "--listen-peer-urls=" + url(place.ports(), number),
+                "--initial-advertise-peer-urls=" + url(place.routes(), number),
+                "--listen-client-urls=" + url(place.ports(), clientPortIndex),
+                "--advertise-client-urls=" + url(place.routes(), clientPortIndex),
                 "--snapshot-count="
                     + Integer.getInteger(Maintained.SNAPSHOT_PUTS, DEFAULT_SNAPSHOT_COUNT),
                 "--quota-backend-bytes=" + (8L << 30))));

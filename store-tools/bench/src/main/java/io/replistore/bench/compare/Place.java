@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
@@ -12,9 +13,10 @@ import java.util.stream.IntStream;
  * A cluster's location, which survives restarts.
  *
  * @param directory its data directory
- * @param ports its own loopback ports
+ * @param ports the loopback ports that its servers bind
+ * @param routes for each of these, the port that others connect to
  */
-record Place(Path directory, List<Integer> ports) {
+record Place(Path directory, List<Integer> ports, List<Integer> routes) {
   private static final int PORTS = 10;
 
   /** Below the ephemeral port range. */
@@ -24,14 +26,23 @@ record Place(Path directory, List<Integer> ports) {
 
   /** A place with currently unused ports. */
   static Place in(Path directory) {
-    return new Place(
-        directory,
+    List<Integer> ports =
         IntStream.generate(() -> ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT))
             .distinct()
             .filter(Place::free)
             .limit(PORTS)
             .boxed()
-            .toList());
+            .toList();
+    return new Place(directory, ports, ports);
+  }
+
+  /** The same place, with every connection passing through {@code link}. */
+  Place behind(DelayedLink link) throws IOException {
+    List<Integer> delayed = new ArrayList<>();
+    for (int port : ports) {
+      delayed.add(link.routeTo(port));
+    }
+    return new Place(directory, ports, delayed);
   }
 
   private static boolean free(int port) {
@@ -45,7 +56,7 @@ record Place(Path directory, List<Integer> ports) {
   /** Names and addresses of members, as {@code m0=127.0.0.1:10000}. */
   String[] members(int size) {
     return IntStream.range(0, size)
-        .mapToObj(i -> "m" + i + "=127.0.0.1:" + ports.get(i))
+        .mapToObj(i -> "m" + i + "=127.0.0.1:" + routes.get(i))
         .toArray(String[]::new);
   }
 }

@@ -122,6 +122,14 @@ final class Replistore {
             store, List.copyOf(children.values()), children, MemberId.of("m" + leader)));
   }
 
+  /** The member of three with this index; other processes hold the others. */
+  static Client member(Place place, int index) {
+    String[] members = place.members(3);
+    RaftStoreConfig.Builder config =
+        config(place.directory(), members[index], members).bindPort(place.ports().get(index));
+    return new ReplistoreClient(RaftStore.open(config.build()), List.of(), Map.of(), null);
+  }
+
   private static Client ready(Client client) {
     client.prepare();
     return client;
@@ -129,6 +137,11 @@ final class Replistore {
 
   private static ReplicatedStore open(
       Path directory, boolean byLease, String member, String[] members) {
+    RaftStoreConfig.Builder config = config(directory, member, members);
+    return RaftStore.open((byLease ? config.leaderLeaseReads() : config).build());
+  }
+
+  private static RaftStoreConfig.Builder config(Path directory, String member, String[] members) {
     String[] nameAndAddress = member.split("=", 2);
     RaftStoreConfig.Builder config =
         RaftStoreConfig.builder()
@@ -143,7 +156,7 @@ final class Replistore {
       // In bytes, because one log entry holds any number of concurrent puts.
       config.snapshotLogBytes(snapshotPuts * PUT_LOG_BYTES);
     }
-    return RaftStore.open((byLease ? config.leaderLeaseReads() : config).build());
+    return config;
   }
 
   /** Transfers leadership to {@code leader}, unless it is the leader already. */

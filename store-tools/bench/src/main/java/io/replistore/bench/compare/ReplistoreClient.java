@@ -4,6 +4,8 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.ReadConsistency;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ final class ReplistoreClient implements Client {
   private final List<? extends AutoCloseable> others;
   private final Map<MemberId, ChildProcess> children;
   private final @Nullable MemberId leader;
+  private @Nullable QueueConsumer consumer;
 
   /**
    * Creates a client that closes {@code store}, and then the other members.
@@ -152,6 +156,30 @@ final class ReplistoreClient implements Client {
   @Override
   public void lockAndUnlock(String name) {
     store.coordination().lock(name).lock(LOCK_TIMEOUT).close();
+  }
+
+  @Override
+  public void increment() {
+    store.coordination().counter("bench").incrementAndGet();
+  }
+
+  @Override
+  public void addAndTake(byte[] item) {
+    SharedQueue queue = store.coordination().queue("bench");
+    queue.add(Bytes.of(item));
+    consumer(queue).take(LOCK_TIMEOUT).orElseThrow().complete();
+  }
+
+  private synchronized QueueConsumer consumer(SharedQueue queue) {
+    if (consumer == null) {
+      consumer = queue.consumer();
+    }
+    return consumer;
+  }
+
+  @Override
+  public boolean isOnLeader() {
+    return store.cluster().leader().equals(Optional.of(store.cluster().self()));
   }
 
   @Override

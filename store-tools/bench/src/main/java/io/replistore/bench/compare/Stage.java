@@ -26,10 +26,15 @@ final class Stage implements AutoCloseable {
 
   /** Opens a target, and loads whatever data is missing for this shape. */
   Stage(Target target, Place place, Shape shape) throws Exception {
+    this(target, target.open(place), place, shape);
+  }
+
+  /** The same with a client that is open already. */
+  Stage(Target target, Client client, Place place, Shape shape) throws Exception {
     this.target = target;
     this.place = place;
     this.shape = shape;
-    client = target.open(place);
+    this.client = client;
     value = Dataset.valueBytes(shape.keys(), shape.valueBytes());
     if (shape.keys() > 0 && !client.get(Dataset.keyBytes(shape.keys() - 1), LINEARIZABLE)) {
       load();

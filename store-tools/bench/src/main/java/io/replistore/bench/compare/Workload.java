@@ -22,6 +22,9 @@ enum Workload {
   GRANT("lease grant + revoke", (on, caller) -> () -> on.client().revoke(on.client().grant())),
   KEEP_ALIVE("lease keep-alive", Workload::keepAlive),
   LOCK("lock + unlock", (on, caller) -> () -> on.client().lockAndUnlock("bench-" + caller)),
+  SHARED_LOCK("one contended lock", (on, caller) -> () -> on.client().lockAndUnlock("shared")),
+  COUNTER("counter increment", (on, caller) -> on.client()::increment),
+  QUEUE("queue add + take", (on, caller) -> () -> on.client().addAndTake(on.value())),
   /** Puts during a failover: the maximum latency is how long writes were unavailable. */
   FAIL_OVER("put, while the leader is killed", PUT.preparation),
   /** From opening a target to its first write; measured by {@link Restarts}. */

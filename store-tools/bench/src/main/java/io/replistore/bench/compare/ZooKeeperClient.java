@@ -10,8 +10,11 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.BackgroundCallback;
 import org.apache.curator.framework.api.transaction.CuratorOp;
+import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
 import org.apache.curator.retry.ExponentialBackoffRetry;
+import org.apache.curator.retry.RetryForever;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.Op;
@@ -36,7 +39,7 @@ final class ZooKeeperClient implements Client {
   private static CuratorFramework connect(ZooKeeperServers servers) throws InterruptedException {
     CuratorFramework client =
         CuratorFrameworkFactory.newClient(
-            servers.addresses(), new ExponentialBackoffRetry(10, 10, 1_000));
+            String.join(",", servers.addresses()), new ExponentialBackoffRetry(10, 10, 1_000));
     client.start();
     client.blockUntilConnected();
     return client;
@@ -183,6 +186,22 @@ final class ZooKeeperClient implements Client {
     InterProcessMutex lock = new InterProcessMutex(client, "/locks/" + name);
     lock.acquire();
     lock.release();
+  }
+
+  @Override
+  public void increment() throws Exception {
+    DistributedAtomicLong counter =
+        new DistributedAtomicLong(client, "/counter", new RetryForever(1));
+    if (!counter.increment().succeeded()) {
+      throw new IllegalStateException("the increment failed");
+    }
+  }
+
+  @Override
+  public void addAndTake(byte[] item) throws Exception {
+    SimpleDistributedQueue queue = new SimpleDistributedQueue(client, "/queue");
+    queue.offer(item);
+    queue.take();
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class ZooKeeperServers implements AutoCloseable {
       """;
 
   private final Map<Integer, ChildProcess> servers = new LinkedHashMap<>();
+  private final List<String> addresses = new ArrayList<>();
 
   /** Starts them with the settings that ZooKeeper's guide recommends. */
   ZooKeeperServers(Place place) throws IOException {
@@ -36,19 +38,32 @@ final class ZooKeeperServers implements AutoCloseable {
   /** {@code command} turns the arguments of {@link #main} into a command line. */
   ZooKeeperServers(Place place, UnaryOperator<List<String>> command) throws IOException {
     List<Integer> ports = place.ports();
-    StringBuilder all = new StringBuilder(SETTINGS);
-    for (int i = 0; i < SIZE; i++) {
-      all.append("server.%d=127.0.0.1:%d:%d%n".formatted(i, ports.get(i), ports.get(i + SIZE)));
-    }
     for (int i = 0; i < SIZE; i++) {
       Path directory = Files.createDirectories(place.directory().resolve("m" + i));
       Files.writeString(directory.resolve("myid"), Integer.toString(i));
       int clientPort = ports.get(i + 2 * SIZE);
       String own = "dataDir=%s%nclientPort=%d%n".formatted(directory, clientPort);
-      Path settings = Files.writeString(directory.resolve("zoo.cfg"), all + own);
+      Path settings =
+          Files.writeString(directory.resolve("zoo.cfg"), SETTINGS + ensemble(place, i) + own);
       servers.put(
           clientPort, ChildProcess.interactive(command.apply(List.of(settings.toString()))));
+      addresses.add("127.0.0.1:" + place.routes().get(i + 2 * SIZE));
     }
+  }
+
+  /** A server that another process owns. */
+  ZooKeeperServers(String running) {
+    addresses.add(running);
+  }
+
+  /** A server binds the ports in its own line, and connects to those in the others. */
+  private static String ensemble(Place place, int self) {
+    StringBuilder lines = new StringBuilder();
+    for (int i = 0; i < SIZE; i++) {
+      List<Integer> ports = i == self ? place.ports() : place.routes();
+      lines.append("server.%d=127.0.0.1:%d:%d%n".formatted(i, ports.get(i), ports.get(i + SIZE)));
+    }
+    return lines.toString();
   }
 
   /**
@@ -63,8 +78,8 @@ final class ZooKeeperServers implements AutoCloseable {
   }
 
   /** Where clients connect. */
-  String addresses() {
-    return String.join(",", servers.keySet().stream().map(port -> "127.0.0.1:" + port).toList());
+  List<String> addresses() {
+    return List.copyOf(addresses);
   }
 
   void killLeader() throws IOException, InterruptedException {
