@@ -52,7 +52,9 @@ public enum ClusterVersion {
     /** Longer intervals between the heartbeats to an idle learner. */
     RARE_LEARNER_HEARTBEATS(V0_3),
     /** Puts that grant a lease for their key. */
-    KEY_TTL(V0_4);
+    KEY_TTL(V0_4),
+    /** The response to a forwarded write includes the commit index. */
+    COMMIT_IN_RESPONSES(V0_4);
 
     private final ClusterVersion since;
 

@@ -3,9 +3,9 @@ package io.replistore.raft.internal;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
@@ -13,12 +13,13 @@ import io.replistore.raft.internal.leader.LeaseLeader;
 import io.replistore.raft.internal.rpc.ForwardedWrites;
 import io.replistore.raft.internal.rpc.PeerService.Route;
 import io.replistore.raft.internal.rpc.PeerService.Sender;
+import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.internal.wire.MemberSettings;
 import io.replistore.raft.internal.wire.PeerCall;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Connects each {@link PeerCall} to the component that handles it. */
 record PeerRoutes(
@@ -29,11 +30,11 @@ record PeerRoutes(
     LeaderTransfers transfers,
     LocalAttributes attributes) {
   List<Route<?, ?>> all() {
-    ForwardedWrites writes = new ForwardedWrites(this::propose);
+    ForwardedWrites writes = new ForwardedWrites(requests.proposer()::proposeAsLeader);
     LeaseLeader leases = requests.leases();
     return List.of(
-        new Route<>(PeerCall.PROPOSE, writes::propose),
-        new Route<>(PeerCall.PROPOSE_ALL, writes::proposeAll),
+        new Route<>(PeerCall.PROPOSE, writes::propose, this::commitFor),
+        new Route<>(PeerCall.PROPOSE_ALL, writes::proposeAll, this::commitFor),
         new Route<>(PeerCall.KEEP_ALIVE, (id, from) -> leases.renewHere(id, from.timeout())),
         new Route<>(PeerCall.KEEP_ALIVE_ALL, (ids, from) -> leases.renewAll(ids, from.timeout())),
         new Route<>(PeerCall.TIME_TO_LIVE, (id, from) -> leases.timeToLiveHere(id, from.timeout())),
@@ -65,11 +66,14 @@ record PeerRoutes(
         Route.immediate(PeerCall.ADDRESS, (id, from) -> addressOf(id)));
   }
 
-  /** The follower that has sent these responds to its callers once it has applied them too. */
-  private List<CompletableFuture<Outcome>> propose(List<byte[]> commands, Duration timeout) {
-    return requests.proposer().proposeAsLeader(commands, timeout).stream()
-        .map(outcome -> outcome.whenComplete((done, error) -> requests.announcer().announceSoon()))
-        .toList();
+  /** A follower responds to its callers once it has applied their writes too. */
+  private @Nullable CommitPoint commitFor(Sender follower) {
+    if (follower.supports(Feature.COMMIT_IN_RESPONSES)) {
+      requests.announcer().announceIfIdle();
+      return requests.commitPoint();
+    }
+    requests.announcer().announceSoon();
+    return null;
   }
 
   private boolean isLeading() {

@@ -33,6 +33,7 @@ import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.internal.read.LeadershipTransfer;
 import io.replistore.raft.internal.read.RaftReadBarrier;
 import io.replistore.raft.internal.read.VoteGuard;
+import io.replistore.raft.internal.wire.CommitPoint;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -134,6 +135,10 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
 
   LeadershipTransfer transfer() {
     return transfer;
+  }
+
+  @Nullable CommitPoint commitPoint() {
+    return port.commitPoint();
   }
 
   CommitAnnouncer announcer() {

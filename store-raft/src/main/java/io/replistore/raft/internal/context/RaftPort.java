@@ -3,6 +3,7 @@ package io.replistore.raft.internal.context;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Outcome;
+import io.replistore.raft.internal.wire.CommitPoint;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ public interface RaftPort {
    *     the newest entries yet
    */
   List<MemberId> announceCommit(List<MemberId> others);
+
+  /** Lets this follower apply what {@code commit} covers, as far as it has received it. */
+  void commit(CommitPoint commit);
 
   /** Whether the node considers itself the leader and is not transferring leadership. */
   boolean isLeading();

@@ -146,13 +146,13 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
     @Override
     public void setError(int code, String format, Object... args) {
       boolean isOfDisk = code == RaftError.EIO.getNumber();
+      super.setError(isOfDisk ? RaftError.EAGAIN.getNumber() : code, format, args);
       if (isOfDisk) {
         IOException cause = whyNot();
         log.warn(
             "snapshot transfer failed and will be retried because={}",
-            cause == null ? "a file could not be written" : StoreException.describe(cause));
+            cause == null ? getErrorMsg() : StoreException.describe(cause));
       }
-      super.setError(isOfDisk ? RaftError.EAGAIN.getNumber() : code, format, args);
     }
 
     @Override

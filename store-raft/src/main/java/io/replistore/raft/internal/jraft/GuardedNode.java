@@ -35,6 +35,11 @@ import java.util.function.Supplier;
 /** A jraft node with stricter rules for votes and linearizable reads. */
 public final class GuardedNode extends NodeImpl {
   private final Optional<VoteGuard> guard;
+  private final ReceivedEntries received =
+      new ReceivedEntries(
+          index -> logManager().getTerm(index),
+          () -> ballotBox().getLastCommittedIndex(),
+          index -> ballotBox().setLastCommittedIndex(index));
   private final LeaderLease lease;
   private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
@@ -168,7 +173,11 @@ public final class GuardedNode extends NodeImpl {
     }
     if (request.getEntriesCount() > 0) {
       evictEntriesIfStuck();
-      return super.handleAppendEntriesRequest(request, new Acknowledgement(done));
+      Message rejection = super.handleAppendEntriesRequest(request, new Acknowledgement(done));
+      if (rejection == null) {
+        received.onAccepted(request);
+      }
+      return rejection;
     }
     // Only heartbeat responses confirm the leader for a read. Responses to entries come later and
     // do not count.
@@ -261,6 +270,10 @@ public final class GuardedNode extends NodeImpl {
    */
   private boolean isSending() {
     return replicatorIds().stream().anyMatch(ThreadId::isLocked);
+  }
+
+  ReceivedEntries received() {
+    return received;
   }
 
   private static boolean isConfirmation(Message reply) {

@@ -12,6 +12,7 @@ import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.timer.RaftTimers;
+import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
@@ -238,6 +239,15 @@ public final class JRaftNode implements AutoCloseable {
   /** See {@link NodeProgress#announceCommit}. */
   boolean announceCommit(MemberId to) {
     return progress().announceCommit(peerId(to));
+  }
+
+  CommitPoint commitPoint() {
+    long index = progress().committedIndex(); // before the term
+    return new CommitPoint(index, node.currentTerm());
+  }
+
+  void commit(CommitPoint commit) {
+    node.received().commit(commit);
   }
 
   /** Creates this member's read index service; see {@link ReadIndex} for the executors. */

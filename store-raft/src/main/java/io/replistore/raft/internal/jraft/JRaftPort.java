@@ -3,6 +3,7 @@ package io.replistore.raft.internal.jraft;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.raft.internal.context.RaftPort;
+import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
@@ -82,6 +83,20 @@ public final class JRaftPort implements RaftPort {
     return target == null
         ? List.of()
         : others.stream().filter(id -> !target.announceCommit(id)).toList();
+  }
+
+  /** What this member knows to be committed; null if it has no node. */
+  public @Nullable CommitPoint commitPoint() {
+    JRaftNode target = node;
+    return target == null ? null : target.commitPoint();
+  }
+
+  @Override
+  public void commit(CommitPoint commit) {
+    JRaftNode target = node;
+    if (target != null) {
+      target.commit(commit);
+    }
   }
 
   @Override

@@ -55,8 +55,11 @@ public final class Batcher<T extends Batcher.Item<T>> {
    * {@code batches} batches are in flight.
    */
   public enum PipelineDepth {
-    /** For low latency, where an extra batch costs more than waiting for the previous one. */
-    ONE_BATCH(1, 1),
+    /**
+     * For low latency, where an extra batch costs more than waiting for the previous one. A second
+     * item does not wait for a single one, as when a lock is requested again during its handover.
+     */
+    SHALLOW(2, 1),
 
     /** For high latency: a few items need not wait, and two batches are pipelined. */
     SEVERAL(8, 2);
@@ -70,7 +73,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
 
     static PipelineDepth on(RttEstimator rtt) {
-      return rtt.isFar() ? SEVERAL : ONE_BATCH;
+      return rtt.isFar() ? SEVERAL : SHALLOW;
     }
   }
 

@@ -6,7 +6,9 @@ import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.PeerCalls;
+import io.replistore.raft.internal.context.RaftPort;
 import io.replistore.raft.internal.context.RttEstimator;
+import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.internal.wire.MalformedMessageException;
 import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -33,6 +35,7 @@ final class ForwardQueue {
   static final Duration UNREPORTED_MAX = Duration.ofMillis(10);
 
   private final PeerCalls calls;
+  private final RaftPort port;
   private final MemberClock timing;
   private final Executor executor;
   private final RttEstimator rtt;
@@ -96,7 +99,8 @@ final class ForwardQueue {
   /**
    * Sends through {@code calls}, on caller threads and on {@code executor}, which may reject tasks.
    */
-  ForwardQueue(PeerCalls calls, MemberClock timing, Executor executor) {
+  ForwardQueue(PeerCalls calls, RaftPort port, MemberClock timing, Executor executor) {
+    this.port = port;
     this.calls = calls;
     this.timing = timing;
     this.executor = executor;
@@ -124,11 +128,16 @@ final class ForwardQueue {
         call(batch)
             .whenComplete(
                 (response, error) -> {
-                  if (response instanceof RpcCodec.Response.Done) {
+                  CommitPoint commit = null;
+                  if (response instanceof RpcCodec.Response.Done done) {
                     rtt.onResponse(batch.get(0).leader, sentAt);
                     inFlight.expect(batch.size());
+                    commit = done.commit();
                   }
                   end(inFlight, () -> reported(batch, response, error));
+                  if (commit != null) {
+                    port.commit(commit);
+                  }
                 });
   }
 

@@ -1,7 +1,11 @@
 package io.replistore.raft.internal.propose;
 
+import io.replistore.api.Result;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.core.command.Outcome;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.NotLeaderSignal;
@@ -48,6 +52,24 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   @Override
   public boolean isForCaller() {
     return false;
+  }
+
+  /**
+   * A response to another member must be encoded, however large it is, and the continuation of an
+   * internal command may block on the node.
+   */
+  @Override
+  public boolean isQuick(Outcome outcome) {
+    return onlyInTerm == ANY_TERM
+        && outcome instanceof Outcome.Done done
+        && hasNoData(done.result());
+  }
+
+  private static boolean hasNoData(Result result) {
+    return (result instanceof PutResult put && put.previous() == null)
+        || (result instanceof DeleteResult delete && delete.previous().isEmpty())
+        || (result instanceof TxnResult txn
+            && txn.results().stream().allMatch(LeaderProposal::hasNoData));
   }
 
   @Override

@@ -211,6 +211,11 @@ final class LocalProposal extends PendingProposal {
     }
 
     @Override
+    public boolean isQuick(Outcome outcome) {
+      return true;
+    }
+
+    @Override
     public void onApplied(Outcome outcome) {
       if (outcome instanceof Outcome.ResponseLost lost) {
         end(

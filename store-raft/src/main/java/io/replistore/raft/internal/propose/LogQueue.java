@@ -22,6 +22,9 @@ final class LogQueue {
     /** Whether it notifies a local caller, which may submit its next command immediately. */
     boolean isForCaller();
 
+    /** Whether {@link #onApplied} would neither block nor take long. */
+    boolean isQuick(Outcome outcome);
+
     /** This member has applied the command. */
     void onApplied(Outcome outcome);
   }
@@ -89,13 +92,9 @@ final class LogQueue {
       report(listener -> listener.onApplied(next.next()));
     }
 
-    /**
-     * Only for a local caller. A response to another member must be encoded, however large it is,
-     * and the continuation of an internal command may block on the node.
-     */
     @Override
     public boolean onAppliedInline(List<Outcome> outcomes) {
-      boolean isAlone = callers == 1 && inFlight.endIfAlone();
+      boolean isAlone = commands.get(0).listener.isQuick(outcomes.get(0)) && inFlight.endIfAlone();
       if (isAlone) {
         notifyListeners(listener -> listener.onApplied(outcomes.get(0)));
       }

@@ -87,7 +87,7 @@ public final class RaftProposer implements Proposer {
     this.pending = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.retries = context.timing().retries();
     this.log = new LogQueue(port, context.timing(), retries.executor());
-    this.forwards = new ForwardQueue(context.calls(), context.timing(), retries.executor());
+    this.forwards = new ForwardQueue(context.calls(), port, context.timing(), retries.executor());
     this.pendingMax = context.config().limits().pendingRequestsMax();
     leadership.addListener(this::onLeadership);
   }

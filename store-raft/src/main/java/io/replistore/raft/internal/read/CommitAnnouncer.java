@@ -27,6 +27,11 @@ public final class CommitAnnouncer {
   /** A follower that lags for longer learns the commit index from a regular heartbeat. */
   static final Duration REPEAT_PAUSE_MAX = Duration.ofMillis(8);
 
+  /**
+   * An entry that is applied this long after the previous one is not expected to have a successor.
+   */
+  static final Duration IDLE = Duration.ofMillis(10);
+
   private final LeaderTracker leadership;
   private final RaftPort port;
   private final Members members;
@@ -35,6 +40,8 @@ public final class CommitAnnouncer {
   private final AtomicBoolean isScheduled = new AtomicBoolean();
   private final AtomicBoolean isAnnounced = new AtomicBoolean(true);
   private volatile long proposedAtApply;
+  private volatile long appliedNanos;
+  private volatile boolean wasIdle;
 
   /** Only used on the thread of the ticker. */
   private Ticker.Timer repeat = () -> {};
@@ -47,15 +54,19 @@ public final class CommitAnnouncer {
     this.members = members;
     this.ticker = ticker;
     this.completer = completer;
+    appliedNanos = ticker.nanos() - IDLE.toNanos();
   }
 
   /** Entries were applied. Apply thread only. */
   public void onApplied() {
     if (leadership.view().isLeading()) {
       proposedAtApply = port.proposedCount();
+      long now = ticker.nanos();
+      wasIdle = now - appliedNanos >= IDLE.toNanos();
+      appliedNanos = now;
       isAnnounced.set(false);
       if (isScheduled.compareAndSet(false, true)) {
-        ticker.schedule(FIRST, this::first);
+        scheduleFirst();
       }
     }
   }
@@ -70,10 +81,29 @@ public final class CommitAnnouncer {
     }
   }
 
-  private void first() {
-    isScheduled.set(false);
+  /**
+   * Like {@link #announceSoon}, for a write whose sender learns the commit index from the response.
+   * During a stream of writes, the other members learn it from the next entry.
+   */
+  public void announceIfIdle() {
+    if (wasIdle) {
+      announceSoon();
+    }
+  }
+
+  private void scheduleFirst() {
+    long before = proposedAtApply;
+    ticker.schedule(FIRST, () -> first(before));
+  }
+
+  private void first(long proposedBefore) {
     repeat.cancel();
-    announceUntilAcknowledged(members.others(), REPEAT_PAUSE);
+    if (proposedAtApply != proposedBefore) {
+      scheduleFirst(); // from this thread, so that apply need not wake it
+    } else {
+      isScheduled.set(false);
+      announceUntilAcknowledged(members.others(), REPEAT_PAUSE);
+    }
   }
 
   private void announceUntilAcknowledged(List<MemberId> others, Duration pause) {

@@ -8,6 +8,7 @@ import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.internal.wire.HessianReader;
 import io.replistore.raft.internal.wire.MalformedMessageException;
 import io.replistore.raft.internal.wire.MessageHeader;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,23 +37,37 @@ public final class PeerService {
    * @param header null if the sender runs 0.1.0
    * @param target the member that the sender has addressed
    */
-  public record Sender(@Nullable MessageHeader header, MemberId target, Duration timeout) {}
+  public record Sender(@Nullable MessageHeader header, MemberId target, Duration timeout) {
+    public boolean supports(Feature feature) {
+      return header != null && header.version().supports(feature);
+    }
+  }
 
-  /** A call and its handler, which fails with {@link NotLeaderSignal} if it needs the leader. */
+  /**
+   * A call and its handler, which fails with {@link NotLeaderSignal} if it needs the leader.
+   *
+   * @param commit what to report as committed with a response; null for nothing
+   */
   public record Route<Q, R>(
-      PeerCall<Q, R> call, BiFunction<Q, Sender, CompletableFuture<R>> handler) {
+      PeerCall<Q, R> call,
+      BiFunction<Q, Sender, CompletableFuture<R>> handler,
+      Function<Sender, @Nullable CommitPoint> commit) {
+    public Route(PeerCall<Q, R> call, BiFunction<Q, Sender, CompletableFuture<R>> handler) {
+      this(call, handler, sender -> null);
+    }
+
     /** For a handler that has its response at once. */
     public static <Q, R> Route<Q, R> immediate(
         PeerCall<Q, R> call, BiFunction<Q, Sender, R> handler) {
       return new Route<>(call, handler.andThen(CompletableFuture::completedFuture));
     }
 
-    private CompletableFuture<byte[]> run(byte[] payload, Sender sender) {
-      MessageHeader header = sender.header();
-      boolean isExtended = header != null && header.version().supports(Feature.EXTENDED_HEALTH);
+    private CompletableFuture<RpcCodec.Response> run(byte[] payload, Sender sender) {
+      boolean isExtended = sender.supports(Feature.EXTENDED_HEALTH);
       return handler
           .apply(call.decodeRequest(payload), sender)
-          .thenApply(response -> call.encodeResponse(response, isExtended));
+          .thenApply(response -> new RpcCodec.Payload(call.encodeResponse(response, isExtended)))
+          .thenApply(encoded -> new RpcCodec.Response.Done(encoded, commit.apply(sender)));
     }
   }
 
@@ -66,10 +82,11 @@ public final class PeerService {
    * @param header null if the sender runs 0.1.0
    */
   CompletableFuture<byte[]> respond(byte[] request, @Nullable MessageHeader header) {
-    return begin(request, header).handle(PeerService::encode);
+    return begin(request, header)
+        .handle((done, error) -> RpcCodec.encode(done != null ? done : failure(error)));
   }
 
-  private CompletableFuture<byte[]> begin(byte[] bytes, @Nullable MessageHeader header) {
+  private CompletableFuture<RpcCodec.Response> begin(byte[] bytes, @Nullable MessageHeader header) {
     try {
       RpcCodec.Request request = RpcCodec.decodeRequest(bytes);
       boolean isForUs =
@@ -93,16 +110,17 @@ public final class PeerService {
   }
 
   static byte[] encode(byte @Nullable [] result, @Nullable Throwable error) {
-    if (result != null) {
-      return RpcCodec.encode(new RpcCodec.Response.Done(new RpcCodec.Payload(result)));
-    }
-    Throwable cause = error == null ? new IllegalStateException() : Futures.cause(error);
     return RpcCodec.encode(
-        cause instanceof NotLeaderSignal
-            ? new RpcCodec.Response.NotLeader()
-            : new RpcCodec.Response.Failed(
-                cause instanceof StoreException e
-                    ? e
-                    : new IndeterminateException("the leader failed")));
+        result != null ? new RpcCodec.Response.Done(new RpcCodec.Payload(result)) : failure(error));
+  }
+
+  private static RpcCodec.Response failure(@Nullable Throwable error) {
+    Throwable cause = error == null ? new IllegalStateException() : Futures.cause(error);
+    return cause instanceof NotLeaderSignal
+        ? new RpcCodec.Response.NotLeader()
+        : new RpcCodec.Response.Failed(
+            cause instanceof StoreException e
+                ? e
+                : new IndeterminateException("the leader failed"));
   }
 }

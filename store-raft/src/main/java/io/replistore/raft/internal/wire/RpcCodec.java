@@ -9,6 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes requests between members, and their responses. */
 public final class RpcCodec {
@@ -17,6 +18,7 @@ public final class RpcCodec {
   private static final int RESPONSE = 1;
   private static final int NOT_LEADER = 2;
   private static final int FAILED = 3;
+  private static final int RESPONSE_WITH_COMMIT = 4;
 
   /** The attribute that carries the ages of revisions, so that 0.2.0 can respond without it. */
   private static final String AGES = "replistore.revision-ages";
@@ -32,8 +34,16 @@ public final class RpcCodec {
   public record Payload(byte[] bytes) {}
 
   public sealed interface Response {
-    /** The request succeeded, with the result in {@code payload}. */
-    record Done(Payload payload) implements Response {}
+    /**
+     * The call has succeeded.
+     *
+     * @param commit lets a follower apply its forwarded writes without waiting for a heartbeat
+     */
+    record Done(Payload payload, @Nullable CommitPoint commit) implements Response {
+      public Done(Payload payload) {
+        this(payload, null);
+      }
+    }
 
     /** The target is not the leader; nothing was done. */
     record NotLeader() implements Response {}
@@ -104,7 +114,11 @@ public final class RpcCodec {
     HessianWriter out = new HessianWriter(256);
     out.putInt(FORMAT);
     if (response instanceof Response.Done done) {
-      out.putInt(RESPONSE).putBytes(done.payload().bytes());
+      CommitPoint commit = done.commit();
+      out.putInt(commit == null ? RESPONSE : RESPONSE_WITH_COMMIT).putBytes(done.payload().bytes());
+      if (commit != null) {
+        out.putLong(commit.index()).putLong(commit.term());
+      }
     } else if (response instanceof Response.NotLeader) {
       out.putInt(NOT_LEADER);
     } else if (response instanceof Response.Failed failed) {
@@ -122,6 +136,10 @@ public final class RpcCodec {
   private static Response readResponse(HessianReader in) {
     return switch (in.takeInt("response")) {
       case RESPONSE -> new Response.Done(new Payload(in.takeArray("payload")));
+      case RESPONSE_WITH_COMMIT ->
+          new Response.Done(
+              new Payload(in.takeArray("payload")),
+              new CommitPoint(in.takeLong("commit index"), in.takeLong("term")));
       case NOT_LEADER -> new Response.NotLeader();
       case FAILED -> new Response.Failed(ErrorCodec.readChecked(in));
       default -> throw HessianReader.malformed("response");

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.context;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.command.Outcome;
+import io.replistore.raft.internal.wire.CommitPoint;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,6 +49,14 @@ public final class FakePort implements RaftPort {
   public List<MemberId> announceCommit(List<MemberId> others) {
     reported.addAll(others);
     return others.stream().filter(behind::contains).toList();
+  }
+
+  /** What responses to forwarded writes have reported as committed. */
+  public final List<CommitPoint> commits = new ArrayList<>();
+
+  @Override
+  public void commit(CommitPoint commit) {
+    commits.add(commit);
   }
 
   public boolean leading;

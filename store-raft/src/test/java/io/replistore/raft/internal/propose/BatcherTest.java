@@ -24,7 +24,7 @@ class BatcherTest {
 
   private final List<List<Integer>> sent = new ArrayList<>();
   private final ArrayDeque<Runnable> pendingBatches = new ArrayDeque<>();
-  private Batcher.PipelineDepth space = Batcher.PipelineDepth.ONE_BATCH;
+  private Batcher.PipelineDepth space = Batcher.PipelineDepth.SHALLOW;
   private long nanos;
   private final Batcher<TestItem> batcher =
       new Batcher<>(
@@ -40,9 +40,13 @@ class BatcherTest {
     batcher.add(new TestItem(number, length, kind));
   }
 
-  /** Adds one item so that the next has to wait, and clears the record of it. */
+  /** Sends one batch so that the next has to wait, and clears the record of it. */
   private void fillPipeline() {
-    add(0, 1, "first");
+    batcher.addTogether(
+        () -> {
+          add(0, 1, "first");
+          add(0, 1, "first");
+        });
     assertThat(sent).hasSize(1);
     sent.clear();
   }
@@ -69,6 +73,15 @@ class BatcherTest {
   }
 
   @Test
+  void add_oneItemInFlight_onlyTheSecondDoesNotWait() {
+    add(1, 1, "a");
+    add(2, 1, "a");
+    add(3, 1, "a");
+
+    assertThat(sent).containsExactly(List.of(1), List.of(2));
+  }
+
+  @Test
   void add_deeperPipeline_firstItemsDoNotWaitAndTheNextAreBatched() {
     space = Batcher.PipelineDepth.SEVERAL;
     for (int i = 1; i <= space.items + 2; i++) {
@@ -90,7 +103,7 @@ class BatcherTest {
     List<Batcher.InFlightBatch> inFlightBatches = new ArrayList<>();
     lingering.add(
         new Batcher<>(
-            () -> Batcher.PipelineDepth.ONE_BATCH,
+            () -> Batcher.PipelineDepth.SHALLOW,
             Runnable::run,
             (batch, inFlight) -> {
               sent.add(batch.stream().map(TestItem::number).toList());
@@ -98,12 +111,15 @@ class BatcherTest {
             },
             () -> nanos,
             new BatchLinger(() -> 0, () -> lingering.get(0).add(returning.remove()))));
-    lingering.get(0).add(new TestItem(1, 1, "a"));
+    lingering
+        .get(0)
+        .addTogether(
+            () -> List.of(0, 1).forEach(i -> lingering.get(0).add(new TestItem(i, 1, "a"))));
     lingering.get(0).add(new TestItem(2, 1, "a"));
 
     inFlightBatches.get(0).expect(2);
     inFlightBatches.get(0).end();
-    assertThat(sent).containsExactly(List.of(1), List.of(2, 3, 4));
+    assertThat(sent).containsExactly(List.of(0, 1), List.of(2, 3, 4));
   }
 
   @Test
@@ -155,7 +171,7 @@ class BatcherTest {
     List<Integer> others = new ArrayList<>();
     Batcher<TestItem> failing =
         new Batcher<>(
-            () -> Batcher.PipelineDepth.ONE_BATCH,
+            () -> Batcher.PipelineDepth.SHALLOW,
             Runnable::run,
             (batch, inFlight) -> {
               if (batch.get(0).kind().equals("bad")) {
@@ -195,7 +211,7 @@ class BatcherTest {
     List<Batcher<TestItem>> starved = new ArrayList<>();
     starved.add(
         new Batcher<>(
-            () -> Batcher.PipelineDepth.ONE_BATCH,
+            () -> Batcher.PipelineDepth.SHALLOW,
             task -> {
               throw new OutOfMemoryError("unable to create native thread");
             },
@@ -218,7 +234,7 @@ class BatcherTest {
     int[] carriedOn = {0};
     Batcher<TestItem> rejected =
         new Batcher<>(
-            () -> Batcher.PipelineDepth.ONE_BATCH,
+            () -> Batcher.PipelineDepth.SHALLOW,
             task -> {
               throw new RejectedExecutionException();
             },
@@ -249,7 +265,7 @@ class BatcherTest {
     try {
       Batcher<TestItem> shared =
           new Batcher<>(
-              () -> Batcher.PipelineDepth.ONE_BATCH,
+              () -> Batcher.PipelineDepth.SHALLOW,
               pool,
               (batch, inFlight) -> {
                 for (TestItem one : batch) {

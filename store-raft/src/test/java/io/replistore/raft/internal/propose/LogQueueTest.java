@@ -27,6 +27,11 @@ class LogQueueTest {
    */
   private record RecordingListener(String name, List<String> reported)
       implements LogQueue.Listener {
+    @Override
+    public boolean isQuick(Outcome outcome) {
+      return isForCaller();
+    }
+
     private void recordCall() {
       reported.add(name);
       if (name.equals("bad")) {
@@ -92,7 +97,9 @@ class LogQueueTest {
   @Test
   void onAppliedInline_moreWork_defersToAnotherThread() {
     add("first");
-    add("second", "third");
+    add("second");
+    add("third", "fourth");
+
     assertThat(isNotifiedInline(ProposerFixture.OUTCOME))
         .as("other commands are waiting")
         .isFalse();
@@ -100,11 +107,11 @@ class LogQueueTest {
 
     port.lastProposal().applied(ProposerFixture.OUTCOME);
     assertThat(isNotifiedInline(ProposerFixture.OUTCOME, ProposerFixture.OUTCOME)).isFalse();
-    assertThat(reported).containsExactly("first");
+    assertThat(reported).containsExactly("second");
   }
 
   @Test
-  void onAppliedInline_noLocalCaller_defersToAnotherThread() {
+  void onAppliedInline_slowListener_defersToAnotherThread() {
     add("forwarded");
 
     assertThat(isNotifiedInline(ProposerFixture.OUTCOME)).isFalse();

@@ -35,9 +35,10 @@ class RaftProposerBatchTest {
   private final FakePort port = fixture.port;
   private final FakeCalls calls = fixture.calls;
 
-  /** Proposes one command, which makes the next ones wait, and then {@code more}. */
-  private List<CompletableFuture<Outcome>> proposeOneAnd(int more) {
+  /** Proposes two commands, which make the next ones wait, and then {@code more}. */
+  private List<CompletableFuture<Outcome>> proposeTwoAnd(int more) {
     RaftProposer busy = fixture.newProposer(100);
+    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
     assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
     return IntStream.range(0, more).mapToObj(i -> busy.propose(COMMAND, TIMEOUT)).toList();
   }
@@ -45,11 +46,11 @@ class RaftProposerBatchTest {
   @Test
   void propose_asABusyLeader_waitingCommandsShareTheNextEntry() {
     leadership.lead(3);
-    List<CompletableFuture<Outcome>> futures = proposeOneAnd(2);
-    assertThat(port.proposals).hasSize(1);
+    List<CompletableFuture<Outcome>> futures = proposeTwoAnd(2);
+    assertThat(port.proposals).hasSize(2);
     port.proposals.get(0).applied(OUTCOME);
 
-    assertThat(port.proposals).hasSize(2);
+    assertThat(port.proposals).hasSize(3);
     assertThat(CommandCodec.decodeEntry(port.lastProposal().command())).hasSize(2);
     Outcome rejected = new Outcome.Rejected(new NoSpaceException(2, 1));
     port.lastProposal().applied(OUTCOME, rejected);
@@ -61,6 +62,7 @@ class RaftProposerBatchTest {
   void propose_callersProposeAgainWhenNotified_allShareTheNextEntry() {
     leadership.lead(3);
     RaftProposer busy = fixture.newProposer(100);
+    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
     propose(busy);
     IntStream.range(0, 3).forEach(i -> propose(busy));
     port.lastProposal().applied(OUTCOME);
@@ -78,11 +80,11 @@ class RaftProposerBatchTest {
   @Test
   void propose_asABusyFollower_waitingCommandsShareAMessageAndHaveOwnResponses() {
     leadership.follow(OTHER, 3);
-    List<CompletableFuture<Outcome>> futures = proposeOneAnd(4);
-    assertThat(calls.calls).hasSize(1);
+    List<CompletableFuture<Outcome>> futures = proposeTwoAnd(4);
+    assertThat(calls.calls).hasSize(2);
     calls.last().done(OUTCOME);
 
-    assertThat(calls.calls).hasSize(2);
+    assertThat(calls.calls).hasSize(3);
     assertThat(calls.last().kind()).isEqualTo(PeerCall.PROPOSE_ALL);
     List<byte[]> sent = RpcCodec.decodeAll(calls.last().payload());
     calls
@@ -97,7 +99,7 @@ class RaftProposerBatchTest {
     assertThat(Failure.of(futures.get(1))).isInstanceOf(NoSpaceException.class);
     ticker.advance(Duration.ofMillis(5));
     // A command with an unknown outcome is retried alone.
-    assertThat(calls.calls.stream().skip(2))
+    assertThat(calls.calls.stream().skip(3))
         .anySatisfy(call -> assertThat(call.payload()).isEqualTo(sent.get(2)));
     assertThat(futures.get(2)).isNotDone();
     assertThat(futures.get(3)).isNotDone();
@@ -119,7 +121,7 @@ class RaftProposerBatchTest {
   @Test
   void propose_batchMessageIsLost_eachOutcomeIsUnknown() {
     leadership.follow(OTHER, 3);
-    List<CompletableFuture<Outcome>> futures = proposeOneAnd(2);
+    List<CompletableFuture<Outcome>> futures = proposeTwoAnd(2);
     calls.last().done(OUTCOME);
     calls.last().response().completeExceptionally(new IOException("closed"));
 

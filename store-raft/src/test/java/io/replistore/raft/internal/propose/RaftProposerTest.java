@@ -31,6 +31,8 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.wire.CommandCodec;
+import io.replistore.raft.internal.wire.CommitPoint;
+import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
@@ -83,7 +85,8 @@ class RaftProposerTest {
     Outcome ahead = ProposerFixture.outcomeAt(FakeContext.REVISION + 1);
     CompletableFuture<Outcome> future = fixture.propose();
     CompletableFuture<Outcome> next = fixture.propose();
-    calls.last().done(ahead);
+
+    calls.calls.get(0).done(ahead);
 
     assertThat(future).isNotDone();
     assertThat(Failure.of(fixture.propose())).isInstanceOf(OverloadedException.class);
@@ -97,12 +100,30 @@ class RaftProposerTest {
   @Test
   void propose_localApplyIsDelayed_stillSendsTheNext() {
     leadership.follow(OTHER, 3);
-    fixture.proposeTwo();
-    calls.last().done(ProposerFixture.outcomeAt(FakeContext.REVISION + 1));
-    assertThat(calls.calls).hasSize(1);
+    RaftProposer busy = fixture.newProposer(3);
+    for (int i = 0; i < 3; i++) {
+      assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
+    }
 
-    ticker.advance(ForwardQueue.UNREPORTED_MAX);
+    calls.last().done(ProposerFixture.outcomeAt(FakeContext.REVISION + 1));
     assertThat(calls.calls).hasSize(2);
+    ticker.advance(ForwardQueue.UNREPORTED_MAX);
+
+    assertThat(calls.calls).hasSize(3);
+  }
+
+  @Test
+  void propose_responseHasACommitIndex_passesItToTheNode() {
+    leadership.follow(OTHER, 3);
+    CompletableFuture<Outcome> future = fixture.propose();
+    CommitPoint commit = new CommitPoint(41, 3);
+    RpcCodec.Payload outcome = new RpcCodec.Payload(OutcomeCodec.encode(OUTCOME));
+    byte[] sent = RpcCodec.encode(new RpcCodec.Response.Done(outcome, commit));
+
+    calls.last().response().complete(RpcCodec.decodeResponse(sent));
+
+    assertThat(port.commits).containsExactly(commit);
+    assertThat(future).isCompletedWithValue(OUTCOME);
   }
 
   @Test
@@ -219,7 +240,8 @@ class RaftProposerTest {
     assertThat(small.propose(COMMAND, TIMEOUT)).isNotDone();
     assertThat(small.pendingCount()).isEqualTo(2);
 
-    port.lastProposal().applied(OUTCOME);
+    port.proposals.get(0).applied(OUTCOME);
+
     assertThat(larger).isCompletedWithValue(OUTCOME);
     assertThat(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)).isNotDone();
     assertThat(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)).isNotDone();

@@ -103,6 +103,22 @@ class CommitAnnouncerTest {
   }
 
   @Test
+  void announceIfIdle_streamOfWrites_announcesOnlyTheFirstAndTheLast() {
+    leadership.lead(1);
+    for (int i = 0; i < 20; i++) {
+      proposeAndApply();
+      announcer.announceIfIdle();
+      complete();
+      ticker.advance(CommitAnnouncer.FIRST.dividedBy(3));
+    }
+    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER);
+
+    ticker.advance(CommitAnnouncer.FIRST.multipliedBy(2));
+
+    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, FOLLOWER, LEARNER);
+  }
+
+  @Test
   void announceSoon_anotherEntryFollows_isLeftToThatEntry() {
     leadership.lead(1);
     proposeAndApply();

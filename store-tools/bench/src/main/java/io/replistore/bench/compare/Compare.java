@@ -59,6 +59,9 @@ public final class Compare {
           compare.run(word);
         }
       }
+    } catch (Exception e) {
+      e.printStackTrace();
+      System.exit(1); // also ends the child processes
     }
     System.exit(0); // third-party clients leave threads running
   }

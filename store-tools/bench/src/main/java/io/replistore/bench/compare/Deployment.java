@@ -138,6 +138,9 @@ final class Deployment implements AutoCloseable {
         Measurement measured = JSON.readValue(response, Measurement.class);
         perSecond += measured.perSecond();
         operations += measured.operations();
+        if (measured.failures() > 0) {
+          System.err.println(run + ": " + measured.failures() + " failures were retried");
+        }
       }
     }
     List<Activity> after = activities();

@@ -125,6 +125,9 @@ record DeploymentTable(Duration roundTrip, long settleTurns, long turns, long mi
     private String ratio(Row row, Kind kind) {
       double[] ours = values(row, kinds.get(0), Sample::perSecond);
       double[] theirs = values(row, kind, Sample::perSecond);
+      if (ours.length == 0) {
+        return "";
+      }
       return spread(
           "%.2f",
           IntStream.range(0, theirs.length)

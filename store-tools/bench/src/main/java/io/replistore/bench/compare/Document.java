@@ -28,6 +28,7 @@ final class Document {
    */
   static void write(Path root, Results results) throws IOException {
     Path all = root.resolve("store-tools/bench/RESULTS.md");
+    Path page = root.resolve("docs/reference/performance.md");
     String text = replace(Files.readString(all), "MACHINE", SystemMetrics.machine() + "\n");
     for (Table table : Table.values()) {
       List<Measurement> measurements = results.load(table);
@@ -35,26 +36,23 @@ final class Document {
         text = replace(text, table.name(), Report.markdown(table, measurements));
       }
     }
+    for (String table : List.of(DeploymentTable.NAME, DeploymentTable.DELAYED)) {
+      Optional<String> markdown = results.loadMarkdown(table);
+      if (markdown.isPresent()) {
+        // The first of the three tables has the rates, the second the ratios, the third the costs.
+        String[] parts = markdown.get().split("(?<=\\n)\\n", 3);
+        text = replace(text, table, parts[0] + "\n" + parts[2]);
+        rewrite(page, table, parts[1]);
+      }
+    }
     Files.writeString(all, text);
 
-    Path page = root.resolve("docs/reference/performance.md");
     for (String table : List.of(FootprintTable.NAME, OpenLoopTable.NAME)) {
       Optional<String> markdown = results.loadMarkdown(table);
       if (markdown.isPresent()) {
         rewrite(page, table, markdown.get());
       }
     }
-    List<Measurement> single = results.load(Table.SINGLE_CLIENT);
-    if (!single.isEmpty()) {
-      rewrite(
-          page,
-          Table.SINGLE_CLIENT.name(),
-          beside(
-              "one client, x ZooKeeper | on the leader | on a follower",
-              ratios(single, Target.LEADER, Target.ZOOKEEPER),
-              ratios(single, Target.FOLLOWER, Target.ZOOKEEPER)));
-    }
-
     List<Measurement> charted = new ArrayList<>();
     for (Table table : IN_CHART) {
       if (!charted.addAll(results.load(table))) {

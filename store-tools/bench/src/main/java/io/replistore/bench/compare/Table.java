@@ -43,12 +43,6 @@ enum Table {
       callers(Workload.LOCAL_GET, 64),
       callers(Workload.RANGE, 16),
       callers(Workload.LOCAL_RANGE, 16)),
-  SINGLE_CLIENT(
-      List.of(ZOOKEEPER, LEADER, FOLLOWER),
-      List.of(RATE, P99, CPU),
-      callers(Workload.PUT, 1),
-      callers(Workload.GET, 1),
-      callers(Workload.LOCK, 1)),
   COORDINATION(
       List.of(ETCD, ZOOKEEPER, LEADER, LEASED, FOLLOWER, THREE),
       List.of(RATE, P99, CPU),

@@ -21,7 +21,7 @@ final class MemberChannel extends NioSocketChannel {
   private static final int SEND_BYTES = 64 << 10;
   private static final int PARTS_MAX = 1_024;
 
-  /** Only event loops send, and they end with their member. */
+  /** Only event loops use it, and they end with their member. */
   private static final ThreadLocal<ByteBuffer> SENDING =
       ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(SEND_BYTES));
 
@@ -77,6 +77,15 @@ final class MemberChannel extends NioSocketChannel {
   /** See {@link Connection#movedBytes}. */
   long movedBytes() {
     return movedBytes.get();
+  }
+
+  /**
+   * Writes what the socket takes without blocking. Any thread, while Netty has nothing to write.
+   */
+  int writeNow(ByteBuffer bytes) throws IOException {
+    int written = javaChannel().write(bytes);
+    counts.onSent(written);
+    return written;
   }
 
   @Override

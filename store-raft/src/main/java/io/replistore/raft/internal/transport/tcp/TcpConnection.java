@@ -5,12 +5,18 @@ import io.replistore.raft.internal.transport.Frame;
 import io.replistore.raft.shaded.netty.buffer.ByteBuf;
 import io.replistore.raft.shaded.netty.buffer.Unpooled;
 import io.replistore.raft.shaded.netty.channel.Channel;
+import io.replistore.raft.shaded.netty.handler.ssl.SslHandler;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
-/** Sends frames to a channel, with a limit on unsent bytes. */
+/**
+ * Sends frames to a channel, with a limit on unsent bytes. Any thread writes a short frame to an
+ * idle, unencrypted socket itself, because waking the network thread would take longer.
+ */
 final class TcpConnection implements Connection {
   /** Frames up to this size, such as heartbeats and keep-alives, have extra space reserved. */
   private static final int SHORT_BYTES_MAX = 1 << 10;
@@ -27,14 +33,25 @@ final class TcpConnection implements Connection {
   /** The number of frames queued for the network thread and not written yet. */
   private final AtomicInteger queuedFrames = new AtomicInteger();
 
+  /** Holds a short frame; null if only Netty may write. Guarded by this. */
+  private final @Nullable ByteBuffer direct;
+
+  /** Whether Netty has written a frame, and so the handshake before it. */
+  private volatile boolean hasWritten;
+
   TcpConnection(Channel channel, TcpLimits limits) {
+    boolean isPlain =
+        channel instanceof MemberChannel && channel.pipeline().get(SslHandler.class) == null;
+    // With a heap buffer, the JDK would keep direct memory for each application thread.
+    direct = isPlain ? ByteBuffer.allocateDirect(Integer.BYTES + SHORT_BYTES_MAX) : null;
     this.channel = channel;
     this.limits = limits;
   }
 
   @Override
-  public boolean send(Frame frame) {
+  public synchronized boolean send(Frame frame) {
     int length = frame.length();
+    boolean isIdle = hasWritten && unsent.get() == 0;
     if (!channel.isActive() || length > limits.frameBytesMax() || !take(length)) {
       return false;
     }
@@ -44,8 +61,47 @@ final class TcpConnection implements Connection {
             .put(frame.head())
             .array();
     ByteBuf bytes = Unpooled.wrappedBuffer(head, frame.body());
-    writeInOrder(() -> Pipelines.send(channel, bytes, done -> unsent.addAndGet(-length)));
+    if (direct != null
+        && isIdle
+        && length <= SHORT_BYTES_MAX
+        && !channel.eventLoop().inEventLoop()) {
+      writeDirectly(direct.clear().put(head).put(frame.body()).flip(), bytes, length);
+    } else {
+      write(bytes, length);
+    }
     return true;
+  }
+
+  private void writeDirectly(ByteBuffer frame, ByteBuf same, int length) {
+    try {
+      int written = ((MemberChannel) channel).writeNow(frame);
+      if (frame.hasRemaining()) {
+        write(same.skipBytes(written), length);
+      } else {
+        unsent.addAndGet(-length);
+      }
+    } catch (IOException e) {
+      close(Causes.describe(e));
+    } catch (RuntimeException | Error e) {
+      close("a frame may be incomplete");
+      throw e;
+    }
+  }
+
+  private void write(ByteBuf bytes, int length) {
+    writeInOrder(
+        () ->
+            Pipelines.send(
+                channel,
+                bytes,
+                done -> {
+                  unsent.addAndGet(-length);
+                  hasWritten = true;
+                  if (!done.isSuccess()) {
+                    // Part of the frame may have been sent.
+                    close(Causes.describe(done.cause()));
+                  }
+                }));
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TcpConnectionTest {
@@ -36,6 +37,25 @@ class TcpConnectionTest {
 
       await().until(() -> responses.size() == 2);
       assertThat(responses).containsExactly("first", "second");
+    }
+  }
+
+  /** The socket fills up, so a caller's own write ends in the middle of a frame. */
+  @Test
+  void send_peerDoesNotReadForAWhile_shortFramesArriveWholeAndInOrder() {
+    try (TcpEnds ends = new TcpEnds()) {
+      Peers theirs = ends.open("b", there, Optional.empty());
+      Peers peers = ends.open("a", "127.0.0.1:" + TcpEnds.freePort(), Optional.empty());
+      assertThat(TcpEnds.call(peers, there, "connected")).isEqualTo("connected");
+      List<String> texts = IntStream.range(0, 6_000).mapToObj(i -> i + "x".repeat(990)).toList();
+      CompletableFuture<Void> isSent = new CompletableFuture<>();
+      theirs.ownThread().orElseThrow().execute(isSent::join);
+
+      texts.forEach(text -> send(peers, text));
+      isSent.complete(null);
+
+      await().until(() -> responses.size() == texts.size());
+      assertThat(responses).isEqualTo(texts);
     }
   }
 

@@ -1,0 +1,60 @@
+package io.replistore.raft.internal.jraft;
+
+import io.replistore.raft.internal.wire.CommitPoint;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * Commits a follower's entries as soon as it learns that a majority has synced them. jraft waits
+ * for a heartbeat, or until the follower has synced the next entry.
+ *
+ * <p>Only entries that the leader of a term has sent in that term count. By the Log Matching
+ * Property, this log equals that leader's up to any of them, and by Leader Completeness, that
+ * leader has all entries that were committed by then.
+ */
+final class ReceivedEntries {
+  private final LongUnaryOperator termAt;
+  private final LongSupplier committedIndex;
+  private final LongConsumer onCommitted;
+
+  /** The end of the last accepted append, and the term of its leader. */
+  private volatile LogId last = new LogId();
+
+  /** The last response's commit point, which may have overtaken its entry. */
+  private volatile CommitPoint reported = new CommitPoint(0, 0);
+
+  ReceivedEntries(LongUnaryOperator termAt, LongSupplier committedIndex, LongConsumer onCommitted) {
+    this.termAt = termAt;
+    this.committedIndex = committedIndex;
+    this.onCommitted = onCommitted;
+  }
+
+  /** The node has accepted the entries of {@code append}, and is writing them. */
+  void onAccepted(AppendEntriesRequest append) {
+    last = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
+    CommitPoint early = reported;
+    long index =
+        Math.max(append.getCommittedIndex(), early.term() == append.getTerm() ? early.index() : 0);
+    advanceTo(new CommitPoint(index, append.getTerm()));
+  }
+
+  /** The leader has reported {@code commit} in a response. */
+  void commit(CommitPoint commit) {
+    reported = commit;
+    advanceTo(commit);
+  }
+
+  private void advanceTo(CommitPoint commit) {
+    LogId received = last;
+    long index = Math.min(commit.index(), received.getIndex());
+    // A log that has failed accepts an append without taking its entries.
+    if (received.getTerm() == commit.term()
+        && index > committedIndex.getAsLong()
+        && termAt.applyAsLong(index) == commit.term()) {
+      onCommitted.accept(index);
+    }
+  }
+}
