@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Commits a follower's entries as soon as it learns that a majority has synced them. jraft waits
- * for a heartbeat, or until the follower has synced the next entry.
+ * Commits a follower's entries when the response to a forwarded write reports them as committed.
+ * jraft would wait for a heartbeat or the next entry.
  *
  * <p>Only entries that the leader of a term has sent in that term count. By the Log Matching
  * Property, this log equals that leader's up to any of them, and by Leader Completeness, that
@@ -35,10 +35,7 @@ final class ReceivedEntries {
   /** The node has accepted the entries of {@code append}, and is writing them. */
   void onAccepted(AppendEntriesRequest append) {
     last = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
-    CommitPoint early = reported;
-    long index =
-        Math.max(append.getCommittedIndex(), early.term() == append.getTerm() ? early.index() : 0);
-    advanceTo(new CommitPoint(index, append.getTerm()));
+    advanceTo(reported);
   }
 
   /** The leader has reported {@code commit} in a response. */

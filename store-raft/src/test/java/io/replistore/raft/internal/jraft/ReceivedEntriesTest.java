@@ -16,7 +16,7 @@ class ReceivedEntriesTest {
   private final ReceivedEntries entries =
       new ReceivedEntries(index -> log[(int) index], () -> committed, index -> committed = index);
 
-  private void accept(long term, long index, long leaderCommit) {
+  private void accept(long term, long index) {
     entries.onAccepted(
         AppendEntriesRequest.newBuilder()
             .setGroupId("test")
@@ -25,22 +25,15 @@ class ReceivedEntriesTest {
             .setTerm(term)
             .setPrevLogIndex(index - 1)
             .setPrevLogTerm(log[(int) index - 1])
-            .setCommittedIndex(leaderCommit)
+            .setCommittedIndex(1)
             .addEntries(EntryMeta.newBuilder().setTerm(term).setType(EntryType.ENTRY_TYPE_DATA))
             .build());
-  }
-
-  @Test
-  void onAccepted_appendHasACommitIndex_commitsUpToIt() {
-    accept(2, 4, 3);
-
-    assertThat(committed).isEqualTo(3);
   }
 
   /** Entry 5 may be left from another history. */
   @Test
   void commit_beyondWhatTheLeaderHasSent_commitsOnlyThat() {
-    accept(2, 4, 1);
+    accept(2, 4);
 
     entries.commit(new CommitPoint(5, 2));
 
@@ -51,7 +44,7 @@ class ReceivedEntriesTest {
   void commit_arrivesBeforeItsEntry_takesEffectWithTheEntry() {
     entries.commit(new CommitPoint(4, 2));
 
-    accept(2, 4, 3);
+    accept(2, 4);
 
     assertThat(committed).isEqualTo(4);
   }
@@ -59,7 +52,7 @@ class ReceivedEntriesTest {
   /** The next leader may have committed other entries at these indexes. */
   @Test
   void commit_ofALaterTerm_isIgnored() {
-    accept(2, 4, 1);
+    accept(2, 4);
 
     entries.commit(new CommitPoint(4, 3));
 
@@ -68,7 +61,7 @@ class ReceivedEntriesTest {
 
   @Test
   void commit_logHasNotTakenTheEntry_isIgnored() {
-    accept(3, 4, 1);
+    accept(3, 4);
 
     entries.commit(new CommitPoint(4, 3));
 
@@ -77,7 +70,8 @@ class ReceivedEntriesTest {
 
   @Test
   void commit_lateResponse_neverMovesBack() {
-    accept(2, 5, 4);
+    accept(2, 5);
+    entries.commit(new CommitPoint(4, 2));
 
     entries.commit(new CommitPoint(3, 2));
 

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends frames to a channel, with a limit on unsent bytes. Any thread writes a short frame to an
- * idle, unencrypted socket itself, because waking the network thread would take longer.
+ * Sends frames to a channel, with a limit on unsent bytes. A short frame for an idle, unencrypted
+ * socket is written directly, because waking the network thread would take longer.
  */
 final class TcpConnection implements Connection {
   /** Frames up to this size, such as heartbeats and keep-alives, have extra space reserved. */
@@ -61,10 +61,7 @@ final class TcpConnection implements Connection {
             .put(frame.head())
             .array();
     ByteBuf bytes = Unpooled.wrappedBuffer(head, frame.body());
-    if (direct != null
-        && isIdle
-        && length <= SHORT_BYTES_MAX
-        && !channel.eventLoop().inEventLoop()) {
+    if (direct != null && isIdle && length <= SHORT_BYTES_MAX) {
       writeDirectly(direct.clear().put(head).put(frame.body()).flip(), bytes, length);
     } else {
       write(bytes, length);
