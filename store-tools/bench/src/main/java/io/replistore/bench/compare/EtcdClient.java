@@ -44,10 +44,11 @@ final class EtcdClient implements Client {
   /** Creates a client that owns {@code servers}. Requests use jetcd's default round robin. */
   EtcdClient(EtcdServers servers) throws Exception {
     this.servers = servers;
-    leader(servers.endpoints()); // waits for a leader
+
     client = connect(servers.endpoints());
     operator = connect(servers.endpoints());
     kv = client.getKVClient();
+    await(kv.get(bytes(new byte[1]))); // waits for a leader
   }
 
   private static io.etcd.jetcd.Client connect(List<String> endpoints) {
