@@ -51,7 +51,7 @@ class ArchitectureTest {
           entry("read", Set.of("context", "wire")),
           entry("leader", Set.of("context", "propose", "read", "wire")),
           entry("membership", Set.of("context", "peers", "propose", "wire")),
-          entry("jraft", Set.of("context", "bootstrap", "corruption", "read")),
+          entry("jraft", Set.of("context", "bootstrap", "corruption", "read", "wire")),
           entry("disk", Set.of("bootstrap", "corruption", "jraft", "wire")),
           entry("memory", Set.of("bootstrap", "jraft", "wire")),
           entry("snapshot", Set.of("context", "disk", "jraft")),
