@@ -33,7 +33,7 @@ enum Table {
   WRITES(
       List.of(ETCD, ZOOKEEPER, LEADER, FOLLOWER, THREE),
       List.of(RATE, P99, CPU),
-      callers(Workload.PUT, 1, 16, 64, 256),
+      callers(Workload.PUT, 16, 64, 256),
       callers(Workload.SWAP, 64),
       callers(Workload.TXN, 64)),
   READS(
