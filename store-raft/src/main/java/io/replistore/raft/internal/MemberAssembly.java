@@ -346,6 +346,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
       return true;
     } catch (CorruptionException e) {
       state.fail(e);
+      standBy(incarnation);
       return false;
     }
   }
