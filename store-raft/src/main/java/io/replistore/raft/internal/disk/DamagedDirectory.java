@@ -49,6 +49,10 @@ public final class DamagedDirectory {
 
   private static final List<String> PARTS = List.of("log", "meta", "snapshot", "state");
 
+  /** What a member keeps beside its content, and a repair leaves in place. */
+  private static final List<String> SIDE_DIRECTORIES =
+      List.of(ASIDE, KeptData.NAME, DirectoryReplacement.OLD, "staging");
+
   private static final String FIRST_FILES =
       "(IDENTITY|REPAIRS)(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|meta/WITNESS|"
           + EtcdMarker.NAME;
@@ -86,8 +90,8 @@ public final class DamagedDirectory {
   private boolean hasOnlyItsFirstFiles() {
     try (Stream<Path> paths = Files.walk(root)) {
       return paths
-          .filter(path -> !Files.isDirectory(path) && !path.startsWith(aside))
-          .filter(path -> !path.startsWith(root.resolve(KeptData.NAME)))
+          .filter(path -> !Files.isDirectory(path))
+          .filter(path -> SIDE_DIRECTORIES.stream().map(root::resolve).noneMatch(path::startsWith))
           .map(path -> root.relativize(path).toString().replace('\\', '/'))
           .allMatch(name -> name.matches(FIRST_FILES));
     } catch (IOException | UncheckedIOException e) {

@@ -17,7 +17,7 @@ import java.nio.file.StandardCopyOption;
  */
 final class DirectoryReplacement {
   private static final String NEW = "recovery.committed";
-  private static final String OLD = "before-recovery";
+  static final String OLD = "before-recovery";
 
   private DirectoryReplacement() {}
 
