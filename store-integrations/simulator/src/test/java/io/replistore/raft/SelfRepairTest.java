@@ -26,6 +26,7 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.storage.DurableFiles;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,6 +164,26 @@ class SelfRepairTest extends SelfRepairFixture {
                 .founders("a", "b", "c")
                 .discover(() -> addresses)
                 .voters(3)
+                .dataDirectory(cluster.directory("c")));
+
+    awaitRepaired(store);
+    assertEqualHashes(store);
+  }
+
+  @Test
+  void onlyTheIdentityIsLeft_andAllConfiguredPeersAreRetired_repairsThroughTheLeader()
+      throws IOException {
+    open(o -> o);
+    for (String part : List.of("log", "meta", "snapshot", "state")) {
+      DurableFiles.deleteTree(cluster.directory("c").resolve(part));
+    }
+
+    ReplicatedStore store =
+        start(
+            RaftStoreConfig.builder()
+                .clusterName(cluster.any().cluster().name())
+                .self("c", cluster.address("c"))
+                .peers("c=" + cluster.address("c"), "x=127.0.0.1:1", "y=127.0.0.1:2")
                 .dataDirectory(cluster.directory("c")));
 
     awaitRepaired(store);

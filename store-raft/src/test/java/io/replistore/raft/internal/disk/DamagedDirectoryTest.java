@@ -198,6 +198,9 @@ class DamagedDirectoryTest {
     Files.createFile(root.resolve("member"));
     assertThat(directory.isOfMember()).isTrue();
 
+    Files.createFile(Files.createDirectory(root.resolve("before-recovery")).resolve("IDENTITY"));
+    assertThat(directory.isOfMember()).as("an earlier recovery left these").isTrue();
+
     Files.writeString(root.resolve("notes.txt"), "another program's");
     assertThat(directory.isOfMember()).isFalse();
   }
