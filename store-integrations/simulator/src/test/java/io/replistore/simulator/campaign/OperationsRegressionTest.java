@@ -31,10 +31,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scripted forms of the failures that the campaigns have found. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class OperationsRegressionTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
