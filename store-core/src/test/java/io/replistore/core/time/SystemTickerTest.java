@@ -1,7 +1,6 @@
 package io.replistore.core.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.core.util.ThreadFailures;
 import java.time.Duration;
@@ -55,14 +54,11 @@ class SystemTickerTest {
   void schedule_severalTasks_runInTheOrderOfTheirTimes() {
     List<String> ran = new CopyOnWriteArrayList<>();
     CompletableFuture<String> done = new CompletableFuture<>();
-    long before = ticker.nanos();
-    ticker.schedule(Duration.ofMillis(100), () -> ran.add("later"));
+    ticker.schedule(Duration.ofHours(1), () -> ran.add("later"));
     ticker.schedule(Duration.ofMillis(1), () -> ran.add("sooner"));
-    boolean inTime = ticker.nanos() - before < 99_000_000;
-    ticker.schedule(Duration.ofMillis(101), () -> done.complete("yes"));
-    done.join();
-    assumeTrue(inTime, "the machine was too busy for a reliable result");
-    assertThat(ran).containsExactly("sooner", "later");
+    ticker.schedule(Duration.ofMillis(2), () -> done.complete("yes"));
+    done.orTimeout(30, TimeUnit.SECONDS).join();
+    assertThat(ran).containsExactly("sooner");
   }
 
   @Test

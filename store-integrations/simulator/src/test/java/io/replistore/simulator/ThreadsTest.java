@@ -147,7 +147,7 @@ class ThreadsTest {
 
   @Test
   void virtualThreads_areSimulated() throws Exception {
-    assumeTrue(Runtime.version().feature() >= 21);
+    assumeTrue(Runtime.version().feature() >= 21, "needs a newer JRE version");
     ExecutorService executor =
         (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dreplistore.released=...} names a directory with a folder of jars for each release to start
  * from.
  */
+@Tag("slow")
 @EnabledIfSystemProperty(named = "replistore.released", matches = ".+")
 class RollingUpgradeTest {
   /** Each member is upgraded, and in between an upgraded member becomes the leader. */
