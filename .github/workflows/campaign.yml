@@ -1,0 +1,30 @@
+name: Nightly campaign
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  campaign:
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      # Starts at a random seed. A failure prints the command that repeats it.
+      - run: .ci/campaign 120
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: campaign
+          path: |
+            target/campaign
+            store-integrations/simulator/target/surefire-reports

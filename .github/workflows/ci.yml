@@ -1,0 +1,83 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  linux:
+    name: Linux, ${{ matrix.job }}
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [jdk17, jdk25, stress, windows]
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # .ci/run installs Debian's packages, and the disk tests mount loop devices.
+    container:
+      image: debian:12
+      options: --privileged --init
+      volumes:
+        - /dev:/dev
+    env:
+      LANG: C.UTF-8
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - name: Install the programs that .ci/run expects
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends bzip2 ca-certificates curl e2fsprogs gcc git iproute2 \
+            libc6-dev nodejs npm openjdk-17-jdk-headless openssl perl procps python3 systemd unzip
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # The upgrade tests build the earlier releases.
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: JAVA_HOME_25="$JAVA_HOME_25_X64" .ci/run --strict ${{ matrix.job }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.job }}
+          path: '**/target/*-reports'
+
+  # The jobs of .ci/run need Linux, so the other systems run the default build.
+  verify:
+    name: ${{ matrix.os }}, JDK ${{ matrix.java }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        java: [17, 25]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: ./mvnw -B verify
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.os }}-${{ matrix.java }}
+          path: '**/target/*-reports'
