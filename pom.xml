@@ -817,8 +817,7 @@
       </build>
     </profile>
 
-    <!-- Builds all artifacts that Maven Central requires into target/release; uploads nothing.
-         See CONTRIBUTING.md. -->
+    <!-- For .ci/release: builds and signs all artifacts into target/release; uploads nothing. -->
     <profile>
       <id>release</id>
       <properties>
