@@ -40,6 +40,26 @@ class TcpConnectionTest {
     }
   }
 
+  @Test
+  void send_shortFrameOnAnIdleConnection_doesNotNeedTheNetworkThread() {
+    try (TcpEnds ends = new TcpEnds();
+        TcpEnds others = new TcpEnds()) {
+      others.open("b", there, Optional.empty());
+      Peers peers = ends.open("a", "127.0.0.1:" + TcpEnds.freePort(), Optional.empty());
+      assertThat(TcpEnds.call(peers, there, "connected")).isEqualTo("connected");
+      CompletableFuture<Void> isReceived = new CompletableFuture<>();
+      peers.ownThread().orElseThrow().execute(isReceived::join);
+
+      try {
+        send(peers, "short");
+
+        await().until(() -> others.requests.get() == 2);
+      } finally {
+        isReceived.complete(null);
+      }
+    }
+  }
+
   /** The socket fills up, so a caller's own write ends in the middle of a frame. */
   @Test
   void send_peerDoesNotReadForAWhile_shortFramesArriveWholeAndInOrder() {

@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** TCP endpoints without stores, which echo each request. */
 final class TcpEnds implements AutoCloseable {
@@ -37,6 +38,9 @@ final class TcpEnds implements AutoCloseable {
 
   /** The log lines about rejected connections. */
   final Queue<String> rejections = new ConcurrentLinkedQueue<>();
+
+  /** The number of requests that the endpoints have received. */
+  final AtomicInteger requests = new AtomicInteger();
 
   private final SystemTicker ticker = new SystemTicker("test-clock");
   private final List<AutoCloseable> opened = new ArrayList<>();
@@ -108,7 +112,7 @@ final class TcpEnds implements AutoCloseable {
     ticker.close();
   }
 
-  private static final class Echo implements RequestHandler {
+  private final class Echo implements RequestHandler {
     @Override
     public Executor executorOf(int type, byte[] body) {
       return Runnable::run;
@@ -121,6 +125,7 @@ final class TcpEnds implements AutoCloseable {
 
     @Override
     public void handle(int type, byte[] body, Reply reply) {
+      requests.incrementAndGet();
       reply.respond(type, body);
     }
   }
