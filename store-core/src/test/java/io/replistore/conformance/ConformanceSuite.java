@@ -43,6 +43,11 @@ public abstract class ConformanceSuite {
     return Transcript.names();
   }
 
+  /** One recording with all kinds of requests, for the default build. */
+  protected static List<String> sample() {
+    return List.of("mixed-1");
+  }
+
   /** The recordings to replay through the asynchronous API as well: two of each kind. */
   protected List<String> asyncTranscripts() {
     return transcripts().stream().filter(name -> name.matches(".*-[12]")).toList();

@@ -8,22 +8,39 @@ import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.core.time.ManualTicker;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine on RocksDB conforms to etcd's recordings. */
-@Tag("heavy")
-class RocksDbConformanceTest extends ConformanceSuite {
-  @TempDir Path directory;
+class RocksDbConformanceTest {
+  @Nested
+  @Tag("heavy")
+  class All extends OnRocksDb {}
 
-  private final AtomicInteger number = new AtomicInteger();
+  @Nested
+  class Sample extends OnRocksDb {
+    @Override
+    protected List<String> transcripts() {
+      return sample();
+    }
+  }
 
-  @Override
-  protected ReplicatedStore open(StoreLimits limits) {
-    Path own = directory.resolve("store" + number.incrementAndGet());
-    return LocalStore.open(
-        RocksDbStorage.open(own, RocksDbOptions.DEFAULT), limits, Optional.of(new ManualTicker()));
+  abstract static class OnRocksDb extends ConformanceSuite {
+    @TempDir Path directory;
+
+    private final AtomicInteger number = new AtomicInteger();
+
+    @Override
+    protected ReplicatedStore open(StoreLimits limits) {
+      Path own = directory.resolve("store" + number.incrementAndGet());
+      return LocalStore.open(
+          RocksDbStorage.open(own, RocksDbOptions.DEFAULT),
+          limits,
+          Optional.of(new ManualTicker()));
+    }
   }
 }

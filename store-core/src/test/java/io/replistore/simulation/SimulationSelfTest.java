@@ -1,9 +1,11 @@
 package io.replistore.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +18,12 @@ class SimulationSelfTest {
   private static final int SEEDS_MAX = 300;
 
   @TempDir private Path directory;
+
+  /** A sample of {@link SimulationTest}, for the default build. */
+  @Test
+  void run_withoutABug_matchesTheModel() {
+    assertThatNoException().isThrownBy(() -> SeededRun.run(1, directory, new Coverage()));
+  }
 
   @ParameterizedTest
   @EnumSource
