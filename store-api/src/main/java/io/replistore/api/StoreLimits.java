@@ -1,10 +1,10 @@
 package io.replistore.api;
 
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.ResponseTooLargeException;
 import java.time.Duration;
 
 /**
@@ -32,7 +32,7 @@ public final class StoreLimits {
   private final int valueBytesMax;
   private final int requestBytesMax;
   private final int txnOpsMax;
-  private final long answerBytesMax;
+  private final long responseBytesMax;
   private final int pageBytesMax;
   private final int pageEntriesMax;
   private final long quotaBytes;
@@ -49,7 +49,7 @@ public final class StoreLimits {
     this.valueBytesMax = builder.valueBytesMax;
     this.requestBytesMax = builder.requestBytesMax;
     this.txnOpsMax = builder.txnOpsMax;
-    this.answerBytesMax = builder.answerBytesMax;
+    this.responseBytesMax = builder.responseBytesMax;
     this.pageBytesMax = builder.pageBytesMax;
     this.pageEntriesMax = builder.pageEntriesMax;
     this.quotaBytes = builder.quotaBytes;
@@ -74,7 +74,7 @@ public final class StoreLimits {
     builder.valueBytesMax = valueBytesMax;
     builder.requestBytesMax = requestBytesMax;
     builder.txnOpsMax = txnOpsMax;
-    builder.answerBytesMax = answerBytesMax;
+    builder.responseBytesMax = responseBytesMax;
     builder.pageBytesMax = pageBytesMax;
     builder.pageEntriesMax = pageEntriesMax;
     builder.quotaBytes = quotaBytes;
@@ -108,9 +108,23 @@ public final class StoreLimits {
     return txnOpsMax;
   }
 
-  /** The maximum response size, in bytes. */
+  /**
+   * The maximum response size, in bytes.
+   *
+   * @since 0.4.0
+   */
+  public long responseBytesMax() {
+    return responseBytesMax;
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #responseBytesMax}
+   */
+  @Deprecated(since = "0.4.0")
   public long answerBytesMax() {
-    return answerBytesMax;
+    return responseBytesMax;
   }
 
   /** The maximum page size of a stream, in bytes. */
@@ -177,7 +191,7 @@ public final class StoreLimits {
             "valueBytesMax=" + valueBytesMax,
             "requestBytesMax=" + requestBytesMax,
             "txnOpsMax=" + txnOpsMax,
-            "answerBytesMax=" + answerBytesMax,
+            "responseBytesMax=" + responseBytesMax,
             "pageBytesMax=" + pageBytesMax,
             "pageEntriesMax=" + pageEntriesMax,
             "quotaBytes=" + quotaBytes,
@@ -197,7 +211,7 @@ public final class StoreLimits {
     private int valueBytesMax = 1536 * 1024;
     private int requestBytesMax = 1536 * 1024;
     private int txnOpsMax = 128;
-    private long answerBytesMax = 64L << 20;
+    private long responseBytesMax = 64L << 20;
     private int pageBytesMax = 1 << 20;
     private int pageEntriesMax = 256;
     private long quotaBytes = 2L << 30;
@@ -251,16 +265,28 @@ public final class StoreLimits {
      * entries if they are to be sorted, deleted entries that were requested, values that the puts
      * of a transaction keep, and values that a transaction puts and then reads. A response with a
      * single entry is always allowed; any other that exceeds the limit is rejected with {@link
-     * AnswerTooLargeException}. {@code stream} has no such limit. Default 64 MiB.
+     * ResponseTooLargeException}. {@code stream} has no such limit. Default 64 MiB.
      *
      * <p>All responses that a member is building share a budget of 1/8 of its heap, which therefore
      * also limits a single response; the response to a write is limited to 1/16. A read that does
      * not fit in the remaining budget is rejected with {@link OverloadedException}. While a
      * response is sent from one member to another, it briefly takes a few times as much memory.
+     *
+     * @since 0.4.0
      */
-    public Builder answerBytesMax(long bytes) {
-      answerBytesMax = bytes;
+    public Builder responseBytesMax(long bytes) {
+      responseBytesMax = bytes;
       return this;
+    }
+
+    /**
+     * The former name.
+     *
+     * @deprecated use {@link #responseBytesMax}
+     */
+    @Deprecated(since = "0.4.0")
+    public Builder answerBytesMax(long bytes) {
+      return responseBytesMax(bytes);
     }
 
     /**
@@ -369,7 +395,7 @@ public final class StoreLimits {
       requirePositive("leasesPerExpiryMax", leasesPerExpiryMax);
       requirePositive("pageEntriesMax", pageEntriesMax);
       requirePositive("pageBytesMax", pageBytesMax);
-      requirePositive("answerBytesMax", answerBytesMax);
+      requirePositive("responseBytesMax", responseBytesMax);
       requirePositive("keyBytesMax", keyBytesMax);
       requirePositive("valueBytesMax", valueBytesMax);
       requirePositive("requestBytesMax", requestBytesMax);

@@ -86,7 +86,7 @@ public final class Backup {
   }
 
   /**
-   * Reads a whole incremental backup, as written by schedules with {@code changesEvery}, and
+   * Reads a whole incremental backup, as written by schedules with {@code incrementalEvery}, and
    * verifies its integrity. {@link BackupArchive} assembles full backups from such files.
    *
    * @throws InvalidBackupException if it is damaged, or is not an incremental backup

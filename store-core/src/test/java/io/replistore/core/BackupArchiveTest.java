@@ -52,7 +52,7 @@ class BackupArchiveTest {
     archive = new BackupArchive(target, "local");
     store
         .maintenance()
-        .scheduleBackups(target, o -> o.keepLast(2).keepDaily(0).changesEvery(MINUTE));
+        .scheduleBackups(target, o -> o.keepLast(2).keepDaily(0).incrementalEvery(MINUTE));
     clock.advance(Duration.ZERO);
   }
 

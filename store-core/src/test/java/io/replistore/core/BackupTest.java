@@ -162,11 +162,11 @@ class BackupTest {
   }
 
   @Test
-  void presentOnly_omitsTheHistory() {
+  void withoutHistory_omitsTheHistory() {
     Revision first = store.kv().put("a", "1").revision();
     store.kv().put("a", "2");
 
-    BackupResult result = store.maintenance().backup(file, o -> o.presentOnly());
+    BackupResult result = store.maintenance().backup(file, o -> o.withoutHistory());
 
     assertThat(result.summary().versions()).isEqualTo(1);
     Backup backup = Backup.open(file);

@@ -132,7 +132,7 @@ class SharedTargetTest {
     backup(nextId, 5, nextRevision);
 
     if (succeeds) {
-      assertThat(archive.assemble(file).header().founding()).as(story).contains(nextId);
+      assertThat(archive.assemble(file).header().clusterId()).as(story).contains(nextId);
     } else {
       assertThatThrownBy(() -> archive.assemble(file), story)
           .isInstanceOf(AmbiguousBackupException.class);

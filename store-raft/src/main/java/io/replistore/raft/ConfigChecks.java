@@ -64,7 +64,11 @@ final class ConfigChecks {
                     "voters", Integer.toString(number), "must be 1, 3, 5 or 7");
               }
             });
-    requireRange("patience", config.patience(), Duration.ofSeconds(1), Duration.ofDays(30));
+    requireRange(
+        "autopilotGracePeriod",
+        config.autopilotGracePeriod(),
+        Duration.ofSeconds(1),
+        Duration.ofDays(30));
     requireAtLeast("learnersMax", config.learnersMax(), 0);
     requireAtMost("learnersMax", config.learnersMax(), MemberTable.LEARNERS_MAX);
     if (!ZONE.matcher(config.zone()).matches()) {

@@ -82,14 +82,16 @@ record Founders(
         return Optional.empty();
       }
       throw new InvalidConfigException(
-          "founders", String.join(",", names), "need discover, or peers with their addresses");
+          "initialMembers",
+          String.join(",", names),
+          "need discover, or peers with their addresses");
     }
     Map<MemberId, String> founders = new LinkedHashMap<>();
     for (String name : all) {
       String address = isNamed ? name + selfAddress.substring(self.name().length()) : "";
       MemberId id = MemberId.of(name);
       if (founders.put(id, id.equals(self) ? selfAddress : address) != null) {
-        throw new InvalidConfigException("founders", name, "must be named once");
+        throw new InvalidConfigException("initialMembers", name, "must be named once");
       }
     }
     return Optional.of(founders);

@@ -3,6 +3,7 @@ package io.replistore.raft;
 import io.replistore.api.backup.BackupOptions;
 import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Remains;
 import io.replistore.api.error.BackupFailedException;
@@ -88,12 +89,23 @@ public final class RaftRecovery {
   /**
    * Summarizes the data directory of a member, which must not be open. If its log is damaged, this
    * and the other methods use its state and the readable entries that follow it; see {@link
-   * Remains#findings}.
+   * DirectorySummary#findings}.
    *
    * @throws InvalidConfigException if there is no data
+   * @since 0.4.0
    */
+  public static DirectorySummary summarize(Path directory) {
+    return ForceNewCluster.summarize(directory);
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #summarize}
+   */
+  @Deprecated(since = "0.4.0")
   public static Remains inspect(Path directory) {
-    return ForceNewCluster.inspect(directory);
+    return toRemains(summarize(directory));
   }
 
   /**
@@ -110,28 +122,66 @@ public final class RaftRecovery {
    * listens at its address. See also {@link RaftStoreConfig.Builder#forceNewCluster}.
    *
    * @param config the configuration of the new member; its data directory must be empty, or be
-   *     {@code left}, whose old content is then kept in the subdirectory {@code before-recovery}
-   * @param left the data directory of the surviving member, which must be closed; otherwise it is
-   *     not modified
-   * @return a summary of the data in {@code left}, and of what may be missing
+   *     {@code survivor}, whose old content is then kept in the subdirectory {@code
+   *     before-recovery}
+   * @param survivor the data directory of the surviving member, which must be closed; otherwise it
+   *     is not modified
+   * @return a summary of the data in {@code survivor}, and of what may be missing
    * @throws MajorityAliveException if a majority has or may have its data, a more up-to-date member
    *     responds, or a new cluster has already been bootstrapped
-   * @throws InvalidConfigException if the directory in {@code config} has data, or {@code left} has
-   *     none
+   * @throws InvalidConfigException if the directory in {@code config} has data, or {@code survivor}
+   *     has none
+   * @since 0.4.0
    */
-  public static Remains foundAnew(RaftStoreConfig config, Path left) {
-    return foundAnew(config, left, Set.of());
+  public static DirectorySummary forceNewCluster(RaftStoreConfig config, Path survivor) {
+    return forceNewCluster(config, survivor, Set.of());
   }
 
   /**
-   * Like {@link #foundAnew(RaftStoreConfig, Path)}, when machines are gone and connections to them
-   * time out.
+   * The former name.
+   *
+   * @deprecated use {@link #forceNewCluster(RaftStoreConfig, Path)}
+   */
+  @Deprecated(since = "0.4.0")
+  public static Remains foundAnew(RaftStoreConfig config, Path survivor) {
+    return toRemains(forceNewCluster(config, survivor));
+  }
+
+  /**
+   * Like {@link #forceNewCluster(RaftStoreConfig, Path)}, when machines are gone and connections to
+   * them time out.
    *
    * @param assumedLost the members that count as lost if they do not respond. If they are only
    *     partitioned, two clusters accept writes
-   * @since 0.3.0
+   * @since 0.4.0
    */
-  public static Remains foundAnew(RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
-    return ForceNewCluster.forceNewCluster(config, left, Set.copyOf(assumedLost));
+  public static DirectorySummary forceNewCluster(
+      RaftStoreConfig config, Path survivor, Set<MemberId> assumedLost) {
+    return ForceNewCluster.forceNewCluster(config, survivor, Set.copyOf(assumedLost));
+  }
+
+  /**
+   * The former name.
+   *
+   * @since 0.3.0
+   * @deprecated use {@link #forceNewCluster(RaftStoreConfig, Path, Set)}
+   */
+  @Deprecated(since = "0.4.0")
+  public static Remains foundAnew(
+      RaftStoreConfig config, Path survivor, Set<MemberId> assumedLost) {
+    return toRemains(forceNewCluster(config, survivor, assumedLost));
+  }
+
+  @SuppressWarnings("deprecation")
+  private static Remains toRemains(DirectorySummary summary) {
+    return new Remains(
+        summary.cluster(),
+        summary.member(),
+        summary.clusterId(),
+        summary.members(),
+        summary.lastTerm(),
+        summary.lastIndex(),
+        summary.revision(),
+        summary.findings());
   }
 }

@@ -67,11 +67,11 @@ public final class RaftStoreConfig {
   private final boolean leaderLeaseReads;
   private final boolean selfRepair;
   private final OptionalInt voters;
-  private final Duration patience;
+  private final Duration autopilotGracePeriod;
   private final String zone;
   private final boolean neverVotes;
   private final int learnersMax;
-  private final boolean neverFounds;
+  private final boolean neverBootstraps;
   private final Optional<String> forceNewCluster;
   private final Optional<BackupTarget> restoreFrom;
 
@@ -106,11 +106,11 @@ public final class RaftStoreConfig {
     this.leaderLeaseReads = builder.leaderLeaseReads;
     this.selfRepair = builder.selfRepair;
     this.voters = builder.voters;
-    this.patience = builder.patience;
+    this.autopilotGracePeriod = builder.autopilotGracePeriod;
     this.zone = builder.zone;
     this.neverVotes = builder.neverVotes;
     this.learnersMax = builder.learnersMax;
-    this.neverFounds = builder.neverFounds;
+    this.neverBootstraps = builder.neverBootstraps;
     this.forceNewCluster = builder.forceNewCluster;
     this.restoreFrom = builder.restoreFrom;
   }
@@ -303,10 +303,21 @@ public final class RaftStoreConfig {
   /**
    * The grace period: how long a member may be unreachable before the autopilot replaces it.
    *
-   * @since 0.2.0
+   * @since 0.4.0
    */
+  public Duration autopilotGracePeriod() {
+    return autopilotGracePeriod;
+  }
+
+  /**
+   * The former name.
+   *
+   * @since 0.2.0
+   * @deprecated use {@link #autopilotGracePeriod}
+   */
+  @Deprecated(since = "0.4.0")
   public Duration patience() {
-    return patience;
+    return autopilotGracePeriod;
   }
 
   /**
@@ -348,10 +359,21 @@ public final class RaftStoreConfig {
   /**
    * Whether this member never bootstraps a cluster, except from a restored backup.
    *
-   * @since 0.2.0
+   * @since 0.4.0
    */
+  public boolean neverBootstraps() {
+    return neverBootstraps;
+  }
+
+  /**
+   * The former name.
+   *
+   * @since 0.2.0
+   * @deprecated use {@link #neverBootstraps}
+   */
+  @Deprecated(since = "0.4.0")
   public boolean neverFounds() {
-    return neverFounds;
+    return neverBootstraps;
   }
 
   /**
@@ -401,12 +423,12 @@ public final class RaftStoreConfig {
             "leaderLeaseReads=" + leaderLeaseReads,
             "selfRepair=" + selfRepair,
             "voters=" + voters,
-            "patience=" + patience,
+            "autopilotGracePeriod=" + autopilotGracePeriod,
             "zone=" + zone,
             "neverVotes=" + neverVotes,
             "learnersMax=" + learnersMax,
             "forceNewCluster=" + forceNewCluster.orElse("none"),
-            "neverFounds=" + neverFounds,
+            "neverBootstraps=" + neverBootstraps,
             "restoreFrom=" + restoreFrom.isPresent())
         + "]";
   }
@@ -418,8 +440,8 @@ public final class RaftStoreConfig {
     private @Nullable String selfAddress;
     private List<String> peers = List.of();
     private List<String> contacts = List.of();
-    private List<String> founders = List.of();
-    private boolean neverFounds;
+    private List<String> initialMembers = List.of();
+    private boolean neverBootstraps;
     private Optional<String> forceNewCluster = Optional.empty();
     private Optional<BackupTarget> restoreFrom = Optional.empty();
     private @Nullable Path dataDirectory;
@@ -444,7 +466,7 @@ public final class RaftStoreConfig {
     private boolean leaderLeaseReads;
     private boolean selfRepair = true;
     private OptionalInt voters = OptionalInt.empty();
-    private Duration patience = Duration.ofMinutes(15);
+    private Duration autopilotGracePeriod = Duration.ofMinutes(15);
     private String zone = "";
     private boolean neverVotes;
     private int learnersMax = 100;
@@ -544,10 +566,10 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Names the founders: the initial members that bootstrap the cluster. Use this instead of
-     * {@link #peers} when {@link #discover} finds their addresses. Must be the same on all members.
-     * All of them must have been reachable once before anything is stored, so the cluster is never
-     * bootstrapped twice. All other members only join.
+     * Names the initial members, which bootstrap the cluster. Use this instead of {@link #peers}
+     * when {@link #discover} finds their addresses. Must be the same on all members. All of them
+     * must have been reachable once before anything is stored, so the cluster is never bootstrapped
+     * twice. All other members only join.
      *
      * <p>Default: if the name of this member ends in a number and {@link #voters} is set, that many
      * names, numbered from 0. So with {@code voters(3)}, the pods {@code orders-0}, {@code
@@ -555,32 +577,54 @@ public final class RaftStoreConfig {
      * member also begins with its name, the addresses of the other members are derived from it, and
      * no discovery is needed.
      *
-     * @since 0.2.0
+     * @since 0.4.0
      */
-    public Builder founders(String... names) {
-      founders = List.of(names);
+    public Builder initialMembers(String... names) {
+      initialMembers = List.of(names);
       return this;
     }
 
     /**
-     * Prevents this member from bootstrapping ("founding") an empty cluster. Once the cluster is
-     * running, set it on all members: then not even the loss of all disks at once creates a new
-     * cluster under the old name, unless you restore a backup. Default: the member bootstraps a
-     * cluster with the other initial members if all of them are new.
+     * The former name.
      *
      * @since 0.2.0
+     * @deprecated use {@link #initialMembers}
      */
-    public Builder neverFounds() {
-      neverFounds = true;
+    @Deprecated(since = "0.4.0")
+    public Builder founders(String... names) {
+      return initialMembers(names);
+    }
+
+    /**
+     * Prevents this member from bootstrapping an empty cluster. Once the cluster is running, set it
+     * on all members: then not even the loss of all disks at once creates a new cluster under the
+     * old name, unless you restore a backup. Default: the member bootstraps a cluster with the
+     * other initial members if all of them are new.
+     *
+     * @since 0.4.0
+     */
+    public Builder neverBootstraps() {
+      neverBootstraps = true;
       return this;
+    }
+
+    /**
+     * The former name.
+     *
+     * @since 0.2.0
+     * @deprecated use {@link #neverBootstraps}
+     */
+    @Deprecated(since = "0.4.0")
+    public Builder neverFounds() {
+      return neverBootstraps();
     }
 
     /**
      * Recovers from the permanent loss of a majority when this member is opened, as {@link
-     * RaftRecovery#foundAnew(RaftStoreConfig, Path)} does. <b>Writes that only the lost members had
-     * are gone.</b> The option is safe to set on all members and to leave set: it is ignored on
-     * other members, once the cluster has recovered or regained its quorum, and unless a majority
-     * of the voters responds without data. Opening waits up to 15 s for these responses.
+     * RaftRecovery#forceNewCluster(RaftStoreConfig, Path)} does. <b>Writes that only the lost
+     * members had are gone.</b> The option is safe to set on all members and to leave set: it is
+     * ignored on other members, once the cluster has recovered or regained its quorum, and unless a
+     * majority of the voters responds without data. Opening waits up to 15 s for these responses.
      *
      * @param point {@code member:clusterId:lastIndex}, as the surviving member reports it in its
      *     log and in {@code NoLeaderException}
@@ -599,9 +643,10 @@ public final class RaftStoreConfig {
      * finds a cluster does not read the target. Default: a new cluster starts empty.
      *
      * <p>If the target has no backup with this cluster's name, the cluster starts empty, unless
-     * {@link #neverFounds} is set. Otherwise all initial members must be running and find the same
-     * backup. While the target cannot be read, or has backups of several cluster IDs of which none
-     * succeeds the others, the member waits and reports why. A {@code BackupFolder} must exist.
+     * {@link #neverBootstraps} is set. Otherwise all initial members must be running and find the
+     * same backup. While the target cannot be read, or has backups of several cluster IDs of which
+     * none succeeds the others, the member waits and reports why. A {@code BackupFolder} must
+     * exist.
      *
      * @since 0.3.0
      */
@@ -807,9 +852,9 @@ public final class RaftStoreConfig {
     /**
      * How often the members compare hashes of their data. They also do so shortly after a member
      * has started, and before a scheduled full backup. A member that differs from a majority of
-     * voters is stopped; without such a majority, {@link io.replistore.api.cluster.Alarm#CORRUPT}
-     * is raised. From 100 ms to 30 days, or zero for no checks at all; default 1 hour; should be
-     * the same on all members.
+     * voters {@linkplain #selfRepair repairs itself}; without such a majority, {@link
+     * io.replistore.api.cluster.Alarm#CORRUPT} is raised. From 100 ms to 30 days, or zero for no
+     * checks at all; default 1 hour; should be the same on all members.
      *
      * @since 0.3.0
      */
@@ -861,9 +906,10 @@ public final class RaftStoreConfig {
     /**
      * Enables the autopilot, which maintains this number of voters: 1, 3, 5 or 7. It adds instances
      * that {@link #join} as learners, promotes one to replace a voter that is unreachable for
-     * longer than {@link #patience}, and removes learners that are gone. Must be the same on all
-     * members; while it is not, as during a rolling update, the autopilot makes no changes.
-     * Default: the membership only changes through {@link io.replistore.api.cluster.Membership}.
+     * longer than {@link #autopilotGracePeriod}, and removes learners that are gone. Must be the
+     * same on all members; while it is not, as during a rolling update, the autopilot makes no
+     * changes. Default: the membership only changes through {@link
+     * io.replistore.api.cluster.Membership}.
      *
      * @since 0.2.0
      */
@@ -878,11 +924,22 @@ public final class RaftStoreConfig {
      * member that returns in time keeps its role. Only used with {@link #voters}, and must then be
      * the same on all members. The autopilot also waits 1/15 of it after every change.
      *
-     * @since 0.2.0
+     * @since 0.4.0
      */
-    public Builder patience(Duration duration) {
-      patience = Objects.requireNonNull(duration, "duration");
+    public Builder autopilotGracePeriod(Duration duration) {
+      autopilotGracePeriod = Objects.requireNonNull(duration, "duration");
       return this;
+    }
+
+    /**
+     * The former name.
+     *
+     * @since 0.2.0
+     * @deprecated use {@link #autopilotGracePeriod}
+     */
+    @Deprecated(since = "0.4.0")
+    public Builder patience(Duration duration) {
+      return autopilotGracePeriod(duration);
     }
 
     /**
@@ -952,7 +1009,7 @@ public final class RaftStoreConfig {
       MemberId self = nameOrDefault();
       String address = addressOrDefault();
       Founders known =
-          new Founders(peers, contacts, founders, voters, discovery.isPresent(), neverVotes);
+          new Founders(peers, contacts, initialMembers, voters, discovery.isPresent(), neverVotes);
       RaftStoreConfig config =
           new RaftStoreConfig(this, self, address, known.originOf(self, address));
       ConfigChecks.requireRanges(config);

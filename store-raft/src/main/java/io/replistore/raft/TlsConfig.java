@@ -64,10 +64,10 @@ public final class TlsConfig {
    * @param certificates the certificate of this member and its intermediate certificates, if any,
    *     in any order. Unrelated certificates are ignored, and the file may also contain the key
    * @param privateKey the private key of this member, without a password: RSA, EC or EdDSA
-   * @param authorities the certificates of the CAs that issue certificates for members
+   * @param trustedCa the certificates of the CAs that issue certificates for members
    */
-  public static TlsConfig pemFiles(Path certificates, Path privateKey, Path authorities) {
-    return pemFiles(new PemFiles(certificates, privateKey, authorities, Optional.empty()));
+  public static TlsConfig pemFiles(Path certificates, Path privateKey, Path trustedCa) {
+    return pemFiles(new PemFiles(certificates, privateKey, trustedCa, Optional.empty()));
   }
 
   /**
@@ -78,8 +78,8 @@ public final class TlsConfig {
    * @since 0.2.0
    */
   public static TlsConfig pemFiles(
-      Path certificates, Path privateKey, Path authorities, Path revoked) {
-    return pemFiles(new PemFiles(certificates, privateKey, authorities, Optional.of(revoked)));
+      Path certificates, Path privateKey, Path trustedCa, Path revoked) {
+    return pemFiles(new PemFiles(certificates, privateKey, trustedCa, Optional.of(revoked)));
   }
 
   private static TlsConfig pemFiles(PemFiles files) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.testing.MemberStateException;
@@ -67,11 +67,11 @@ class AutopilotUnderFaultsTest {
         o ->
             o.size(1)
                 .seed(seed)
-                .patience(LONG)
+                .awaitTimeout(LONG)
                 .config(
                     c ->
                         c.voters(3)
-                            .patience(TIMEOUT)
+                            .autopilotGracePeriod(TIMEOUT)
                             .requestTimeout(Duration.ofSeconds(5))
                             .electionTimeout(Duration.ofMillis(300))));
   }
@@ -123,16 +123,16 @@ class AutopilotUnderFaultsTest {
     cluster.awaitConverged();
   }
 
-  private static Arrangement arrangement(TestCluster cluster) {
-    return cluster.leader().store().cluster().membership().arrangement();
+  private static AutopilotStatus autopilotStatus(TestCluster cluster) {
+    return cluster.leader().store().cluster().membership().autopilotStatus();
   }
 
   private static void assertMembers(TestCluster cluster, int number) {
-    assertThat(arrangement(cluster).members()).hasSize(number);
+    assertThat(autopilotStatus(cluster).members()).hasSize(number);
   }
 
   private static void assertVoters(TestCluster cluster, Set<String> names) {
-    assertThat(arrangement(cluster).members())
+    assertThat(autopilotStatus(cluster).members())
         .filteredOn(Member::voter)
         .extracting(member -> member.id().name())
         .containsExactlyInAnyOrderElementsOf(names);

@@ -6,13 +6,14 @@ import io.replistore.core.recipes.Proxies;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /** The leader and a follower of a three-member cluster respond as etcd does. */
-@Tag("slow")
 class ClusterConformanceTest {
   @Nested
+  @Tag("slow")
   class Leader extends OfThree {
     @Override
     TestMember choose(TestCluster cluster) {
@@ -21,10 +22,29 @@ class ClusterConformanceTest {
   }
 
   @Nested
+  @Tag("slow")
   class Follower extends OfThree {
     @Override
     TestMember choose(TestCluster cluster) {
       return cluster.followers().get(0);
+    }
+  }
+
+  @Nested
+  class Sample extends OfThree {
+    @Override
+    TestMember choose(TestCluster cluster) {
+      return cluster.followers().get(0);
+    }
+
+    @Override
+    protected List<String> transcripts() {
+      return sample();
+    }
+
+    @Override
+    protected List<String> asyncTranscripts() {
+      return List.of();
     }
   }
 
@@ -35,7 +55,8 @@ class ClusterConformanceTest {
     @Override
     protected ReplicatedStore open(StoreLimits limits) {
       TestCluster cluster =
-          TestCluster.open(o -> o.patience(Duration.ofMinutes(1)).config(c -> c.limits(limits)));
+          TestCluster.open(
+              o -> o.awaitTimeout(Duration.ofMinutes(1)).config(c -> c.limits(limits)));
       ReplicatedStore store = choose(cluster).store();
       return Proxies.of(
           ReplicatedStore.class,

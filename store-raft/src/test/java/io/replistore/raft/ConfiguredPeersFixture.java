@@ -54,8 +54,8 @@ abstract class ConfiguredPeersFixture {
   ReplicatedStore startAlone(int number) {
     ReplicatedStore store = start(number, config -> config);
     await().ignoreExceptions().until(() -> store.kv().put("by", "n" + number) != null);
-    await().ignoreExceptions().until(() -> store.cluster().membership().holdArranging() != null);
-    store.cluster().membership().resumeArranging();
+    await().ignoreExceptions().until(() -> store.cluster().membership().pauseAutopilot() != null);
+    store.cluster().membership().resumeAutopilot();
     return store;
   }
 

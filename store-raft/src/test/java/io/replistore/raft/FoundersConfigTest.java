@@ -39,7 +39,7 @@ class FoundersConfigTest {
     assertThat(named("web-x2").voters(3).neverVotes().build().peers())
         .as("a name that ends in a number by chance")
         .isEmpty();
-    assertThat(named("b").founders("a", "b").build().peers())
+    assertThat(named("b").initialMembers("a", "b").build().peers())
         .containsEntry(MemberId.of("a"), "a.orders.prod.svc:7400");
   }
 
@@ -50,7 +50,7 @@ class FoundersConfigTest {
                 RaftStoreConfig.builder()
                     .clusterName("orders")
                     .self("a", "127.0.0.1:7400")
-                    .founders("a", "b")
+                    .initialMembers("a", "b")
                     .dataDirectory(root)
                     .build())
         .isInstanceOf(InvalidConfigException.class)

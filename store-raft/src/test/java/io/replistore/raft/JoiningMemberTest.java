@@ -69,7 +69,7 @@ class JoiningMemberTest {
     UnaryOperator<RaftStoreConfig.Builder> options =
         o ->
             o.voters(1)
-                .patience(Duration.ofSeconds(3))
+                .autopilotGracePeriod(Duration.ofSeconds(3))
                 .tls(TestCertificates.config("member", "ca"));
     try (TcpCluster cluster = TcpCluster.open(root, 1, options)) {
       cluster.get("a").kv().put("k", "v");

@@ -31,7 +31,7 @@ enum LeftSetOption {
         // The worst value: it names this member and its cluster, and no log has passed its index.
         case FORCE_NEW_CLUSTER ->
             config.forceNewCluster(config.build().self() + ":" + clusterIdIn(root) + ":1000000");
-        case NEVER_FOUNDS -> config.neverFounds();
+        case NEVER_FOUNDS -> config.neverBootstraps();
       };
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -43,6 +43,6 @@ class LoneVoterTest {
 
   @Test
   void inspect_onlyTheLearnerIsLeft_includesItsWholeLog() {
-    assertThat(RaftRecovery.inspect(root.resolve("b")).revision()).isEqualTo(last);
+    assertThat(RaftRecovery.summarize(root.resolve("b")).revision()).isEqualTo(last);
   }
 }

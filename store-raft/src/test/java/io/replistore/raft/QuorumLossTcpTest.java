@@ -36,19 +36,19 @@ class QuorumLossTcpTest {
   }
 
   @Test
-  void foundAnew_memberDoesNotRespond_isRejectedUnlessAssumedLost() throws IOException {
+  void forceNewCluster_memberDoesNotRespond_isRejectedUnlessAssumedLost() throws IOException {
     cluster.close();
     RaftStoreConfig config = cluster.config("c").build();
     Path data = cluster.directory("c");
     int port = Addresses.portOf(cluster.address("a"));
     try (ServerSocket silent = new ServerSocket(port, 5, InetAddress.getByName("127.0.0.1"))) {
-      assertThatThrownBy(() -> RaftRecovery.foundAnew(config, data))
+      assertThatThrownBy(() -> RaftRecovery.forceNewCluster(config, data))
           .isInstanceOf(MajorityAliveException.class)
           .hasMessageContainingAll(
               silent.getLocalPort() + " did not respond", "is not running", "--assume-lost");
 
       List<String> findings =
-          RaftRecovery.foundAnew(config, data, Set.of(MemberId.of("a"))).findings();
+          RaftRecovery.forceNewCluster(config, data, Set.of(MemberId.of("a"))).findings();
 
       assertThat(findings.toString())
           .contains("voter a", "assumed lost", "voter b", "writes after revision 2");

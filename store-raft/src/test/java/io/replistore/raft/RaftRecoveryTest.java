@@ -8,9 +8,9 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.cluster.Remains;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.CorruptionException;
@@ -81,20 +81,21 @@ class RaftRecoveryTest {
 
   @Test
   @Tag("slow")
-  void foundAnew_majorityIsLost_continuesWithTheSurvivorAndReadmitsTheOthers() throws IOException {
+  void forceNewCluster_majorityIsLost_continuesWithTheSurvivorAndReadmitsTheOthers()
+      throws IOException {
     cluster.close();
     loseDirectory("a");
     loseDirectory("b");
-    Remains remains = RaftRecovery.inspect(cluster.directory("c"));
-    assertThat(remains.revision()).isEqualTo(last);
-    assertThat(remains.members()).hasSize(3);
+    DirectorySummary summary = RaftRecovery.summarize(cluster.directory("c"));
+    assertThat(summary.revision()).isEqualTo(last);
+    assertThat(summary.members()).hasSize(3);
 
     Path old = cluster.directory("c");
     Path kept = Files.move(old, root.resolve("c-before"));
-    assertThat(RaftRecovery.foundAnew(cluster.config("c").build(), kept))
+    assertThat(RaftRecovery.forceNewCluster(cluster.config("c").build(), kept))
         .usingRecursiveComparison()
         .ignoringFields("findings")
-        .isEqualTo(remains);
+        .isEqualTo(summary);
     assertContinues(cluster.start("c"));
 
     for (String member : List.of("a", "b")) {
@@ -112,14 +113,14 @@ class RaftRecoveryTest {
   }
 
   @Test
-  void foundAnew_peersHaveTheData_isRejected() throws IOException {
+  void forceNewCluster_peersHaveTheData_isRejected() throws IOException {
     cluster.stop("c");
     Path kept = Files.move(cluster.directory("c"), root.resolve("c-before"));
 
-    assertThatThrownBy(() -> RaftRecovery.foundAnew(cluster.config("c").build(), kept))
+    assertThatThrownBy(() -> RaftRecovery.forceNewCluster(cluster.config("c").build(), kept))
         .isInstanceOf(MajorityAliveException.class)
         .hasMessageContaining("[a, b]");
-    assertThat(RaftRecovery.inspect(kept).member()).isEqualTo(MemberId.of("c"));
+    assertThat(RaftRecovery.summarize(kept).member()).isEqualTo(MemberId.of("c"));
   }
 
   /** Its last writes are only in the log. */
@@ -134,7 +135,7 @@ class RaftRecoveryTest {
     assertThat(summary.keys()).isEqualTo(100);
     assertThat(summary.header().member()).isEqualTo(MemberId.of("c"));
     assertThat(Backup.open(file).verify()).isEqualTo(summary);
-    assertThat(RaftRecovery.inspect(cluster.directory("c")).revision()).isEqualTo(last);
+    assertThat(RaftRecovery.summarize(cluster.directory("c")).revision()).isEqualTo(last);
   }
 
   @Test
@@ -182,7 +183,11 @@ class RaftRecoveryTest {
         new TcpCluster(
             root.resolve("new"),
             3,
-            o -> o.peers().founders("a", "b", "c").discover(this::addresses).neverFounds());
+            o ->
+                o.peers()
+                    .initialMembers("a", "b", "c")
+                    .discover(this::addresses)
+                    .neverBootstraps());
     for (String member : cluster.names()) {
       RaftRecovery.restore(cluster.config(member).build(), backup);
     }
@@ -213,7 +218,7 @@ class RaftRecoveryTest {
       loseDirectory(member);
     }
     RaftRecovery.restore(cluster.config("a").build(), backup);
-    Remains restored = RaftRecovery.inspect(cluster.directory("a"));
+    DirectorySummary restored = RaftRecovery.summarize(cluster.directory("a"));
     assertThat(restored.members()).as("it was never open").hasSize(3);
     assertThat(restored.revision().value()).isGreaterThan(last.value());
 
@@ -230,7 +235,7 @@ class RaftRecoveryTest {
     Path backup = root.resolve("backup");
     cluster.get("b").maintenance().backup(backup);
     cluster.close();
-    cluster = new TcpCluster(root.resolve("new"), 1, o -> o.neverFounds());
+    cluster = new TcpCluster(root.resolve("new"), 1, o -> o.neverBootstraps());
     RaftRecovery.restore(cluster.config("a").build(), backup);
     Path index = cluster.directory("a").resolve("snapshot/snapshot_1/__raft_snapshot_meta");
     byte[] content = Files.readAllBytes(index);

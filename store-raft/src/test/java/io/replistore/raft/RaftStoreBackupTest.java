@@ -66,7 +66,7 @@ class RaftStoreBackupTest {
                       .backup(OutputStream.nullOutputStream(), o -> o)
                       .summary()
                       .header()
-                      .founding()
+                      .clusterId()
                       .isPresent());
       for (int i = 0; i < 20; i++) {
         Revision written = leader.kv().put("k" + i, "v").revision();
@@ -77,7 +77,7 @@ class RaftStoreBackupTest {
           assertThat(result.revision()).isEqualTo(written);
           assertThat(entries(Backup.open(file))).hasSize(i + 1);
           assertThat(result.summary().header().member().name()).isEqualTo(member.name());
-          assertThat(result.summary().header().founding()).isPresent();
+          assertThat(result.summary().header().clusterId()).isPresent();
         }
       }
     }

@@ -123,14 +123,14 @@ class RaftStoreConfigTest {
   @Test
   void build_autopilot_isOffUntilVotersAreGiven() {
     assertThat(valid().build().voters()).isEmpty();
-    assertThat(valid().build().patience()).isEqualTo(Duration.ofMinutes(15));
+    assertThat(valid().build().autopilotGracePeriod()).isEqualTo(Duration.ofMinutes(15));
     assertThat(valid().build().learnersMax()).isEqualTo(100);
     assertThat(valid().voters(3).zone("eu/1").neverVotes().build().voters()).hasValue(3);
 
     assertRejected("voters", o -> o.voters(2));
     assertRejected("voters", o -> o.voters(9));
     assertRejected("voters", o -> o.voters(-1));
-    assertRejected("patience", o -> o.patience(Duration.ofMillis(999)));
+    assertRejected("autopilotGracePeriod", o -> o.autopilotGracePeriod(Duration.ofMillis(999)));
     assertRejected("zone", o -> o.zone("Zürich"));
     assertRejected("learnersMax", o -> o.learnersMax(101));
   }

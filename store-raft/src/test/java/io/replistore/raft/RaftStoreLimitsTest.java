@@ -10,8 +10,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.Op;
 import io.replistore.raft.testing.TestCluster;
@@ -27,7 +27,7 @@ class RaftStoreLimitsTest {
   private static final int RESPONSE = 8_000;
 
   private static TestCluster open(int size) {
-    StoreLimits limits = StoreLimits.builder().quotaBytes(QUOTA).answerBytesMax(RESPONSE).build();
+    StoreLimits limits = StoreLimits.builder().quotaBytes(QUOTA).responseBytesMax(RESPONSE).build();
     return TestCluster.open(o -> o.size(size).config(c -> c.limits(limits)));
   }
 
@@ -110,15 +110,15 @@ class RaftStoreLimitsTest {
         assertThatThrownBy(
                 () -> store.txn().then(Op.put("x", "y"), Op.range(KeyRange.all())).commit())
             .isInstanceOfSatisfying(
-                AnswerTooLargeException.class,
+                ResponseTooLargeException.class,
                 e -> {
                   assertThat(e.maximumBytes()).isEqualTo(RESPONSE);
                   assertThat(e.atLeastBytes()).isBetween((long) RESPONSE, RESPONSE + 2_000L);
                 });
         assertThatThrownBy(() -> store.kv().delete(KeyRange.all(), DeleteOptions::withPrevious))
-            .isInstanceOf(AnswerTooLargeException.class);
+            .isInstanceOf(ResponseTooLargeException.class);
         assertThatThrownBy(() -> store.kv().range(KeyRange.all()))
-            .isInstanceOf(AnswerTooLargeException.class);
+            .isInstanceOf(ResponseTooLargeException.class);
         assertThat(store.kv().stream(KeyRange.all())).hasSize(10);
         assertThat(store.kv().get("k0").revision()).isEqualTo(before);
       }

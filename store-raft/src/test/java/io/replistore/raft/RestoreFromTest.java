@@ -75,7 +75,7 @@ class RestoreFromTest {
   private void backUp(ReplicatedStore store, String value) {
     await().ignoreExceptions().until(() -> store.kv().put("key", value) != null);
     // Also waits until the cluster has its ID.
-    await().ignoreExceptions().until(() -> store.cluster().membership().resumeArranging() != null);
+    await().ignoreExceptions().until(() -> store.cluster().membership().resumeAutopilot() != null);
     BackupFolder target = new BackupFolder(backups);
     List<ScheduledBackups> schedules =
         open.stream()

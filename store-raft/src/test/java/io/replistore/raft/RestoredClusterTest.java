@@ -37,7 +37,7 @@ class RestoredClusterTest {
   }
 
   private TcpCluster cluster(String name, int size) {
-    return new TcpCluster(root.resolve(name), size, RaftStoreConfig.Builder::neverFounds);
+    return new TcpCluster(root.resolve(name), size, RaftStoreConfig.Builder::neverBootstraps);
   }
 
   private static Header put(ReplicatedStore store) {
@@ -108,7 +108,7 @@ class RestoredClusterTest {
       assertThatThrownBy(() -> RaftRecovery.restore(config, backup))
           .isInstanceOf(InvalidConfigException.class)
           .hasMessageContainingAll("must be empty", "revision 3");
-      assertThat(RaftRecovery.inspect(crashed).revision()).isEqualTo(Revision.of(3));
+      assertThat(RaftRecovery.summarize(crashed).revision()).isEqualTo(Revision.of(3));
     }
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Remains;
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import java.io.IOException;
@@ -62,7 +62,8 @@ class SalvageTest {
     assertThatThrownBy(() -> RaftStore.open(config)).isInstanceOf(CorruptionException.class);
 
     assertThat(RaftRecovery.backup(data, root.resolve("backup"), o -> o).keys()).isEqualTo(KEYS);
-    assertThat(RaftRecovery.foundAnew(config, data).findings().get(0)).contains("damaged", ".log");
+    assertThat(RaftRecovery.forceNewCluster(config, data).findings().get(0))
+        .contains("damaged", ".log");
 
     try (ReplicatedStore store = RaftStore.open(config)) {
       assertThat(store.kv().get("key-39").exists()).isTrue();
@@ -75,18 +76,18 @@ class SalvageTest {
     Files.move(root.resolve("earlier"), data.resolve("state"));
     damageEntryOf("key-25");
 
-    Remains remains = RaftRecovery.inspect(data);
+    DirectorySummary summary = RaftRecovery.summarize(data);
 
-    assertThat(remains.revision().value()).isEqualTo(1 + 25);
-    assertThat(remains.findings()).singleElement().asString().contains("had reached at least");
+    assertThat(summary.revision().value()).isEqualTo(1 + 25);
+    assertThat(summary.findings()).singleElement().asString().contains("had reached at least");
   }
 
   @Test
-  void foundAnew_stateDoesNotOpen_rebuildsItFromTheLog() throws IOException {
+  void forceNewCluster_stateDoesNotOpen_rebuildsItFromTheLog() throws IOException {
     Files.writeString(data.resolve("state/db/CURRENT"), "garbage");
     RaftStoreConfig config = cluster.config("a").build();
 
-    assertThat(RaftRecovery.foundAnew(config, data).findings().get(0)).contains("damaged");
+    assertThat(RaftRecovery.forceNewCluster(config, data).findings().get(0)).contains("damaged");
 
     try (ReplicatedStore store = RaftStore.open(config)) {
       assertThat(store.kv().get("key-39").exists()).isTrue();
@@ -97,12 +98,12 @@ class SalvageTest {
   void backup_identityIsUnreadable_savesEverything() throws IOException {
     Files.writeString(data.resolve("IDENTITY"), "garbage");
 
-    assertThat(RaftRecovery.inspect(data).findings())
+    assertThat(RaftRecovery.summarize(data).findings())
         .singleElement()
         .asString()
         .contains("IDENTITY");
     assertThat(RaftRecovery.backup(data, root.resolve("backup"), o -> o).keys()).isEqualTo(KEYS);
-    assertThatThrownBy(() -> RaftRecovery.foundAnew(cluster.config("a").build(), data))
+    assertThatThrownBy(() -> RaftRecovery.forceNewCluster(cluster.config("a").build(), data))
         .isInstanceOf(CorruptionException.class)
         .hasMessageContaining("replistore backup");
     assertThat(data.resolve("IDENTITY")).hasContent("garbage");
@@ -111,9 +112,9 @@ class SalvageTest {
   @Test
   void inspect_logIsMissing_usesTheState_butNotAnEmptyOne() throws IOException {
     TestFiles.deleteAll(data.resolve("log"));
-    assertThat(RaftRecovery.inspect(data).revision().value()).isEqualTo(1 + KEYS);
+    assertThat(RaftRecovery.summarize(data).revision().value()).isEqualTo(1 + KEYS);
 
     TestFiles.deleteAll(data.resolve("state"));
-    assertThatThrownBy(() -> RaftRecovery.inspect(data)).isInstanceOf(StoreException.class);
+    assertThatThrownBy(() -> RaftRecovery.summarize(data)).isInstanceOf(StoreException.class);
   }
 }

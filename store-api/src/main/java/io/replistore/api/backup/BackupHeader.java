@@ -11,9 +11,7 @@ import java.util.Optional;
  *
  * @param format the format version
  * @param cluster the name of the cluster
- * @param founding the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits;
- *     empty if the cluster has none. A cluster that was bootstrapped again under the same name has
- *     a different ID
+ * @param founding see {@link #clusterId}
  * @param member the member that wrote the backup
  * @param revision the revision of the backup: it contains every write up to this one, and none
  *     after it
@@ -37,6 +35,27 @@ public record BackupHeader(
     long liveBytes,
     Instant createdAt,
     String release) {
+
+  /**
+   * The cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits; empty if the
+   * cluster has none. A cluster that was bootstrapped again under the same name has a different ID.
+   *
+   * @since 0.4.0
+   */
+  public Optional<String> clusterId() {
+    return founding;
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #clusterId}
+   */
+  @Deprecated(since = "0.4.0")
+  @Override
+  public Optional<String> founding() {
+    return founding;
+  }
 
   /** Whether the store as it was at {@code wanted} can be read from the backup. */
   public boolean isReadableAt(Revision wanted) {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * Options for a backup: its content and its rate limit.
  *
  * <pre>{@code
- * store.maintenance().backup(file, o -> o.presentOnly().bytesPerSecondMax(20 << 20));
+ * store.maintenance().backup(file, o -> o.withoutHistory().bytesPerSecondMax(20 << 20));
  * }</pre>
  *
  * @param withHistory whether to include the earlier versions of keys that are not compacted
@@ -48,9 +48,21 @@ public record BackupOptions(
   /**
    * Omits the history: each key has only its latest version. The backup is smaller, and can only be
    * restored at its own revision.
+   *
+   * @since 0.4.0
    */
-  public BackupOptions presentOnly() {
+  public BackupOptions withoutHistory() {
     return new BackupOptions(false, bytesPerSecondMax, timeout);
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #withoutHistory}
+   */
+  @Deprecated(since = "0.4.0")
+  public BackupOptions presentOnly() {
+    return withoutHistory();
   }
 
   /**

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  * @param keepWeekly the number of weeks for which the last backup of the week is kept, counting
  *     only weeks that have one
  * @param options the content and rate limit of the backups
- * @param changesEvery the interval of incremental backups; empty for none
+ * @param changesEvery see {@link #incrementalEvery()}
  * @since 0.2.0
  */
 public record BackupSchedule(
@@ -48,7 +48,7 @@ public record BackupSchedule(
    */
   public BackupSchedule {
     check("every", every);
-    changesEvery.ifPresent(interval -> check("changesEvery", interval));
+    changesEvery.ifPresent(interval -> check("incrementalEvery", interval));
     requireAtLeast("keepLast", keepLast, 1);
     requireAtLeast("keepDaily", keepDaily, 0);
     requireAtLeast("keepWeekly", keepWeekly, 0);
@@ -99,9 +99,41 @@ public record BackupSchedule(
    * the oldest of the {@code keepLast} newest backups; see {@code BackupArchive} in store-core. If
    * the changes were compacted before they could be archived, a full backup is made instead, and
    * the revisions in between are missing. So keep the history for longer than {@code interval}.
+   *
+   * @since 0.4.0
    */
-  public BackupSchedule changesEvery(Duration interval) {
+  public BackupSchedule incrementalEvery(Duration interval) {
     return new BackupSchedule(
         every, keepLast, keepDaily, keepWeekly, options, Optional.of(interval));
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #incrementalEvery(Duration)}
+   */
+  @Deprecated(since = "0.4.0")
+  public BackupSchedule changesEvery(Duration interval) {
+    return incrementalEvery(interval);
+  }
+
+  /**
+   * The interval of incremental backups; empty for none.
+   *
+   * @since 0.4.0
+   */
+  public Optional<Duration> incrementalEvery() {
+    return changesEvery;
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #incrementalEvery()}
+   */
+  @Deprecated(since = "0.4.0")
+  @Override
+  public Optional<Duration> changesEvery() {
+    return changesEvery;
   }
 }

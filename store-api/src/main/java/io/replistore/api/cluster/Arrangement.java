@@ -6,28 +6,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The status of the autopilot, as the leader sees it: the voters, the next automatic membership
- * change, and the reason for it. (The API calls the autopilot's work "arranging".)
+ * The former {@link AutopilotStatus}, with the same components in the same order.
  *
- * <pre>{@code
- * Arrangement now = store.cluster().membership().arrangement();
- * System.out.println(now.canLose() + " more voters may fail; next: " + now.next() + ", " + now.reason());
- * }</pre>
- *
- * @param members the members, sorted by name. A learner does not indicate a fault: it is a standby
- *     that replaces a voter when needed
- * @param votersWanted the target number of voters; empty if membership is managed manually
- * @param canLose the failure tolerance: how many more voters may fail before the quorum is lost. 1
- *     for three reachable voters, 0 while one of them is down. In a rolling restart, wait until it
- *     is back at its previous value
- * @param waiting instances that are waiting to become members
- * @param heldBy the member on which {@link Membership#holdArranging} was called; empty if the
- *     autopilot is not paused
- * @param next the step that the leader is executing; empty if it is idle
- * @param reason a human-readable reason for the step, or for being idle
- * @param steps counters of the steps so far
  * @since 0.2.0
+ * @deprecated use {@link AutopilotStatus}
  */
+@Deprecated(since = "0.4.0")
 public record Arrangement(
     List<Member> members,
     OptionalInt votersWanted,
@@ -44,18 +28,37 @@ public record Arrangement(
     waiting = List.copyOf(waiting);
   }
 
-  /** The status of a store without an autopilot, all of whose members are reachable. */
-  static Arrangement ofPeople(List<Member> members) {
-    int voters = (int) members.stream().filter(Member::voter).count();
+  /**
+   * Converts {@code status}, for implementations of the deprecated methods.
+   *
+   * @since 0.4.0
+   */
+  public static Arrangement of(AutopilotStatus status) {
+    AutopilotStatus.Steps steps = status.steps();
     return new Arrangement(
+        status.members(),
+        status.targetVoters(),
+        status.failureTolerance(),
+        status.waiting(),
+        status.pausedBy(),
+        status
+            .next()
+            .map(step -> new Step(Action.values()[step.action().ordinal()], step.member())),
+        status.reason(),
+        new Steps(steps.done(), steps.failed(), steps.sinceLast()));
+  }
+
+  AutopilotStatus toStatus() {
+    AutopilotStatus.Action[] actions = AutopilotStatus.Action.values();
+    return new AutopilotStatus(
         members,
-        OptionalInt.empty(),
-        voters - (voters / 2 + 1),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        "membership is managed manually",
-        Steps.NONE);
+        votersWanted,
+        canLose,
+        waiting,
+        heldBy,
+        next.map(step -> new AutopilotStatus.Step(actions[step.action().ordinal()], step.member())),
+        reason,
+        new AutopilotStatus.Steps(steps.done(), steps.failed(), steps.sinceLast()));
   }
 
   /** A kind of automatic membership change. */

@@ -33,7 +33,7 @@ import java.util.Set;
  * store retries the request, and the change is still made only once.
  *
  * <p><b>Autopilot.</b> If the members are configured with {@code voters}, the cluster maintains
- * that number of voters automatically; see {@link #arrangement}.
+ * that number of voters automatically; see {@link #autopilotStatus}.
  *
  * <p>Calls block: those with a timeout for at most that time, all others for at most the store's
  * request timeout. None of them affects keys, revisions or watches.
@@ -155,29 +155,64 @@ public interface Membership {
    * leader, and blocks for at most the request timeout.
    *
    * @throws io.replistore.api.error.UnavailableException if no leader responds in time
-   * @since 0.2.0
+   * @since 0.4.0
    */
-  default Arrangement arrangement() {
-    return Arrangement.ofPeople(list());
+  @SuppressWarnings("deprecation")
+  default AutopilotStatus autopilotStatus() {
+    // The new names default to the former ones, which existing implementations override.
+    return arrangement().toStatus();
   }
 
   /**
-   * Pauses the autopilot until {@link #resumeArranging} is called on any member. The pause survives
+   * The former name.
+   *
+   * @since 0.2.0
+   * @deprecated use {@link #autopilotStatus}
+   */
+  @Deprecated(since = "0.4.0")
+  default Arrangement arrangement() {
+    return Arrangement.of(AutopilotStatus.manual(list()));
+  }
+
+  /**
+   * Pauses the autopilot until {@link #resumeAutopilot} is called on any member. The pause survives
    * leader changes and a restart of all members. A step that is in progress is completed. Manual
    * changes through this interface still work.
    *
    * @return the current members
-   * @since 0.2.0
+   * @since 0.4.0
    */
+  default List<Member> pauseAutopilot() {
+    return holdArranging();
+  }
+
+  /**
+   * The former name.
+   *
+   * @since 0.2.0
+   * @deprecated use {@link #pauseAutopilot}
+   */
+  @Deprecated(since = "0.4.0")
   default List<Member> holdArranging() {
     return list();
   }
 
   /**
-   * Resumes the autopilot after {@link #holdArranging}.
+   * Resumes the autopilot after {@link #pauseAutopilot}.
+   *
+   * @since 0.4.0
+   */
+  default List<Member> resumeAutopilot() {
+    return resumeArranging();
+  }
+
+  /**
+   * The former name.
    *
    * @since 0.2.0
+   * @deprecated use {@link #resumeAutopilot}
    */
+  @Deprecated(since = "0.4.0")
   default List<Member> resumeArranging() {
     return list();
   }

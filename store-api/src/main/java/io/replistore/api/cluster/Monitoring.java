@@ -99,8 +99,21 @@ public interface Monitoring {
 
   /**
    * On the leader, the status of the autopilot; empty on all other members. {@link
-   * Membership#arrangement} queries the leader instead.
+   * Membership#autopilotStatus} queries the leader instead.
+   *
+   * @since 0.4.0
    */
+  @SuppressWarnings("deprecation")
+  default Optional<AutopilotStatus> autopilotStatus() {
+    return arrangement().map(status -> status.toStatus());
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #autopilotStatus}
+   */
+  @Deprecated(since = "0.4.0")
   default Optional<Arrangement> arrangement() {
     return Optional.empty();
   }

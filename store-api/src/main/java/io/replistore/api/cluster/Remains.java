@@ -6,22 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A summary of the data that survives in the data directory of a member, for disaster recovery.
- * Among the surviving members of a cluster, the one with the highest term is the most up to date;
- * for equal terms, the one with the highest index.
+ * The former {@link DirectorySummary}, with the same components in the same order.
  *
- * @param cluster the name of the cluster
- * @param member the member
- * @param founding the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits;
- *     empty if the cluster has none
- * @param members the membership, as far as this member knows
- * @param lastTerm the term of its last log entry
- * @param lastIndex the index of its last log entry
- * @param revision the revision of its data after applying that entry
- * @param findings what may be missing, as sentences for the operator: damage in the directory, and
- *     after a recovery the state of each other member
  * @since 0.2.0
+ * @deprecated use {@link DirectorySummary}
  */
+@Deprecated(since = "0.4.0")
 public record Remains(
     String cluster,
     MemberId member,

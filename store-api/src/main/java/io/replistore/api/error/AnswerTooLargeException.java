@@ -1,11 +1,12 @@
 package io.replistore.api.error;
 
 /**
- * The response would be larger than {@link io.replistore.api.StoreLimits#answerBytesMax()}, the
- * maximum response size. Nothing was changed. Request less: paginate with {@code limit}, read keys
- * only, read with {@code stream}, or do not request previous values.
+ * The former name of {@link ResponseTooLargeException}, which the store throws.
+ *
+ * @deprecated use {@link ResponseTooLargeException}
  */
-public final class AnswerTooLargeException extends RequestException {
+@Deprecated(since = "0.4.0")
+public class AnswerTooLargeException extends RequestException {
   private static final long serialVersionUID = 1L;
 
   private final long maximumBytes;
@@ -14,7 +15,7 @@ public final class AnswerTooLargeException extends RequestException {
   /** Reports a response of {@code atLeastBytes} or more, where {@code maximumBytes} are allowed. */
   public AnswerTooLargeException(long maximumBytes, long atLeastBytes) {
     super(
-        "the response exceeds answerBytesMax or its share of memoryBytes; paginate or stream it: at least "
+        "the response exceeds responseBytesMax or its share of memoryBytes; paginate or stream it: at least "
             + atLeastBytes
             + " is over "
             + maximumBytes);

@@ -4,7 +4,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.FutureRevisionException;
@@ -14,6 +13,7 @@ import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import java.util.function.UnaryOperator;
@@ -119,8 +119,8 @@ public interface KeyValueStore {
    * limited. To read a large range, use {@link #stream}, or paginate with a limit and read all
    * pages at the revision of the first one.
    *
-   * @throws AnswerTooLargeException if the response is larger than {@link
-   *     io.replistore.api.StoreLimits#answerBytesMax()}. If the options sort by anything but the
+   * @throws ResponseTooLargeException if the response is larger than {@link
+   *     io.replistore.api.StoreLimits#responseBytesMax()}. If the options sort by anything but the
    *     key, all entries that match count, not only those within the limit of the options
    * @throws CompactedException if the options name a revision below the compact revision
    * @throws FutureRevisionException if the options name a revision above the current one
@@ -179,8 +179,9 @@ public interface KeyValueStore {
    * Deletes all keys in a range in one revision. If there is no key in the range, no revision is
    * created.
    *
-   * @throws AnswerTooLargeException if the options ask for the deleted entries, and these are
-   *     larger than {@link io.replistore.api.StoreLimits#answerBytesMax()}; nothing is deleted then
+   * @throws ResponseTooLargeException if the options ask for the deleted entries, and these are
+   *     larger than {@link io.replistore.api.StoreLimits#responseBytesMax()}; nothing is deleted
+   *     then
    */
   DeleteResult delete(KeyRange range, UnaryOperator<DeleteOptions> options);
 

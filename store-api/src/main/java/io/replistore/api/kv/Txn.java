@@ -1,6 +1,5 @@
 package io.replistore.api.kv;
 
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.DuplicateKeyException;
 import io.replistore.api.error.FutureRevisionException;
@@ -9,6 +8,7 @@ import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.UnavailableException;
 import java.util.function.UnaryOperator;
 
@@ -61,8 +61,8 @@ public interface Txn {
    *     compact revision
    * @throws FutureRevisionException if a read in the branch that is taken has a revision above the
    *     current one
-   * @throws AnswerTooLargeException if the response, together with the values that puts keep, is
-   *     larger than {@link io.replistore.api.StoreLimits#answerBytesMax()}
+   * @throws ResponseTooLargeException if the response, together with the values that puts keep, is
+   *     larger than {@link io.replistore.api.StoreLimits#responseBytesMax()}
    * @throws NoSpaceException if the store is full, and either branch has a put
    * @throws UnavailableException if the transaction was definitely not executed
    * @throws IndeterminateException if it is not known whether the transaction was executed

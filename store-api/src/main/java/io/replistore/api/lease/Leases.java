@@ -1,7 +1,6 @@
 package io.replistore.api.lease;
 
 import io.replistore.api.KeyRange;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidDurationException;
@@ -10,6 +9,7 @@ import io.replistore.api.error.LeaseKeysOutsideException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import java.time.Duration;
@@ -104,8 +104,8 @@ public interface Leases {
    * Returns how much time a lease has left, and which keys are attached to it.
    *
    * @throws LeaseNotFoundException if there is no such lease
-   * @throws AnswerTooLargeException if its keys together are larger than {@link
-   *     io.replistore.api.StoreLimits#answerBytesMax()}
+   * @throws ResponseTooLargeException if its keys together are larger than {@link
+   *     io.replistore.api.StoreLimits#responseBytesMax()}
    */
   LeaseStatus timeToLive(LeaseId id);
 

@@ -1,9 +1,9 @@
 package io.replistore.api.watch;
 
 import io.replistore.api.KeyRange;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.InvalidRangeException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.view.LiveView;
@@ -80,8 +80,8 @@ public interface Watches {
    * before this returns.
    *
    * @throws InvalidRangeException if {@code range} is empty
-   * @throws AnswerTooLargeException if the content of the range is larger than {@link
-   *     io.replistore.api.StoreLimits#answerBytesMax()}; nothing is watched then
+   * @throws ResponseTooLargeException if the content of the range is larger than {@link
+   *     io.replistore.api.StoreLimits#responseBytesMax()}; nothing is watched then
    * @throws UnavailableException if the range could not be read; nothing is watched then
    * @throws StoreClosedException if the store is closed
    */

@@ -88,10 +88,10 @@ final class CommandApplier {
     }
     if (command instanceof Command.Txn txn) {
       space.admit(txn, txn.quotaBytes());
-      return requests.txn(txn.request(), txn.answerBytesMax());
+      return requests.txn(txn.request(), txn.responseBytesMax());
     }
     if (command instanceof Command.Delete delete) {
-      return requests.delete(delete.op(), delete.answerBytesMax());
+      return requests.delete(delete.op(), delete.responseBytesMax());
     }
     if (command instanceof Command.Compact compact) {
       return compact(compact.revision());

@@ -26,7 +26,7 @@ public final class MvccStateMachine implements StateMachine {
   private final MemberApplier members;
   private final Deduplicator deduplicator;
   private final Compactor compactor;
-  private final long answerBytesMax;
+  private final long responseBytesMax;
 
   private volatile long appliedIndex;
   private volatile long appliedTerm;
@@ -34,7 +34,7 @@ public final class MvccStateMachine implements StateMachine {
   /**
    * A state machine that resumes from the current state of {@code store}.
    *
-   * @param answerBytesMax the size limit for all responses of a batch
+   * @param responseBytesMax the size limit for all responses of a batch
    */
   public MvccStateMachine(
       MemberId self,
@@ -42,8 +42,9 @@ public final class MvccStateMachine implements StateMachine {
       LeaseTable leases,
       Compactor compactor,
       LeaseListener leaseListener,
-      long answerBytesMax) {
-    this(self, store, leases, compactor, leaseListener, answerBytesMax, OutcomeTable.OUTCOMES_MAX);
+      long responseBytesMax) {
+    this(
+        self, store, leases, compactor, leaseListener, responseBytesMax, OutcomeTable.OUTCOMES_MAX);
   }
 
   /** For tests: remembers {@code outcomesMax} outcomes. */
@@ -53,7 +54,7 @@ public final class MvccStateMachine implements StateMachine {
       LeaseTable leases,
       Compactor compactor,
       LeaseListener leaseListener,
-      long answerBytesMax,
+      long responseBytesMax,
       int outcomesMax) {
     this.self = self;
     this.store = store;
@@ -61,7 +62,7 @@ public final class MvccStateMachine implements StateMachine {
     this.members = new MemberApplier(store);
     this.deduplicator = new Deduplicator(store, new ResponseReplayer(self, store), outcomesMax);
     this.compactor = compactor;
-    this.answerBytesMax = answerBytesMax;
+    this.responseBytesMax = responseBytesMax;
     resumeAt(store.meta());
   }
 
@@ -96,7 +97,7 @@ public final class MvccStateMachine implements StateMachine {
       store.jumpTo(JumpTarget.at(store.meta().jump(), entries.get(0).term(), store.revision()));
     }
     List<Outcome> outcomes = new ArrayList<>(entries.size());
-    BatchResponseLimit responses = new BatchResponseLimit(answerBytesMax);
+    BatchResponseLimit responses = new BatchResponseLimit(responseBytesMax);
     MvccWriter writer = store.newWriter();
     try {
       for (int i = 0; i < entries.size(); i++) {

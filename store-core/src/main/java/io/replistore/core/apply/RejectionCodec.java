@@ -1,7 +1,6 @@
 package io.replistore.core.apply;
 
 import io.replistore.api.Revision;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.FutureRevisionException;
@@ -9,6 +8,7 @@ import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseExistsException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
@@ -38,9 +38,9 @@ final class RejectionCodec {
       long current = e.current().value();
       return rejection(id, entry, revision, Kind.FUTURE_REVISION, e.requested().value(), current);
     }
-    if (reason instanceof AnswerTooLargeException e) {
+    if (reason instanceof ResponseTooLargeException e) {
       long atLeast = e.atLeastBytes();
-      return rejection(id, entry, revision, Kind.ANSWER_TOO_LARGE, e.maximumBytes(), atLeast);
+      return rejection(id, entry, revision, Kind.RESPONSE_TOO_LARGE, e.maximumBytes(), atLeast);
     }
     if (reason instanceof NoSpaceException e) {
       return rejection(id, entry, revision, Kind.NO_SPACE, e.usedBytes(), e.quotaBytes());
@@ -65,7 +65,7 @@ final class RejectionCodec {
       case LEASE_EXISTS -> new LeaseExistsException(LeaseId.of(first));
       case COMPACTED -> new CompactedException(Revision.of(first), Revision.of(second));
       case FUTURE_REVISION -> new FutureRevisionException(Revision.of(first), Revision.of(second));
-      case ANSWER_TOO_LARGE -> new AnswerTooLargeException(first, second);
+      case RESPONSE_TOO_LARGE -> new ResponseTooLargeException(first, second);
       case NO_SPACE -> new NoSpaceException(first, second);
       case CONDITION_FAILED -> new ConditionFailedException();
       case KEY_NOT_FOUND, REJECTED ->

@@ -57,11 +57,11 @@ final class RequestApplier extends TxnRunner {
   }
 
   /** Executes a transaction, or rejects it before it changes anything. */
-  Result txn(TxnRequest request, long answerBytesMax) {
+  Result txn(TxnRequest request, long responseBytesMax) {
     Path path = decide(request);
     List<Op> ops = path.ops();
     ops.forEach(this::check);
-    ResponseSizer.check(writer, ops, answerBytesMax);
+    ResponseSizer.check(writer, ops, responseBytesMax);
     if (awaited) {
       return execute(path);
     }
@@ -142,10 +142,12 @@ final class RequestApplier extends TxnRunner {
     };
   }
 
-  DeleteResult delete(Op.Delete delete, long answerBytesMax) {
+  DeleteResult delete(Op.Delete delete, long responseBytesMax) {
     return delete(
         delete,
-        delete.options().previous() ? new ResponseSize(answerBytesMax) : ResponseSize.unlimited());
+        delete.options().previous()
+            ? new ResponseSize(responseBytesMax)
+            : ResponseSize.unlimited());
   }
 
   private DeleteResult delete(Op.Delete delete, ResponseSize meter) {

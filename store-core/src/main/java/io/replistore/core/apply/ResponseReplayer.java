@@ -89,10 +89,10 @@ record ResponseReplayer(MemberId self, MvccStore store) {
       return requests.put(put.op());
     }
     if (command instanceof Command.Delete delete) {
-      return requests.delete(delete.op(), delete.answerBytesMax());
+      return requests.delete(delete.op(), delete.responseBytesMax());
     }
     if (command instanceof Command.Txn txn) {
-      return requests.txn(txn.request(), txn.answerBytesMax());
+      return requests.txn(txn.request(), txn.responseBytesMax());
     }
     throw new IllegalStateException("unexpected duplicate of " + command);
   }

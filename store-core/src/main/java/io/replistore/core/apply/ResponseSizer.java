@@ -39,7 +39,7 @@ final class ResponseSizer {
   /**
    * Checks that the response to {@code ops}, given in execution order, is at most {@code bytesMax}.
    *
-   * @throws io.replistore.api.error.AnswerTooLargeException if it is larger
+   * @throws io.replistore.api.error.ResponseTooLargeException if it is larger
    */
   static void check(MvccWriter writer, List<Op> ops, long bytesMax) {
     if (isAtMostOneEntry(ops)) {

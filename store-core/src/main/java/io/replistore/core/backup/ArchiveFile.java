@@ -46,7 +46,7 @@ public record ArchiveFile(BackupName name, FileHeader fileHeader, BackupSource s
 
   /** The cluster ID, or {@code none}. */
   public String clusterId() {
-    return header().founding().orElse("none");
+    return header().clusterId().orElse("none");
   }
 
   public boolean isFull() {

@@ -127,7 +127,7 @@ public record BackupCatalog(String name, List<ArchiveFiles> clusters, List<Unrea
    */
   private static boolean isSameClusterWithNewId(ArchiveFiles later, ArchiveFiles earlier) {
     ArchiveFile last = earlier.files().get(0);
-    return last.header().founding().isEmpty()
+    return last.header().clusterId().isEmpty()
         && !later.oldest().isBefore(last.revision())
         && (later.summary().id().matches(".*[02468ace]") || earlier.isRestored());
   }

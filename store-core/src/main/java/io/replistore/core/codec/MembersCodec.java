@@ -97,8 +97,8 @@ public final class MembersCodec {
     if (table.clusterId() != 0) {
       out.putLong(table.clusterId());
       putIncarnations(out, table);
-      putFlag(out, table.heldBy().isPresent());
-      table.heldBy().ifPresent(id -> putText(out, id.name()));
+      putFlag(out, table.pausedBy().isPresent());
+      table.pausedBy().ifPresent(id -> putText(out, id.name()));
     }
     byte[] value = new byte[out.position()];
     out.flip().get(value);
@@ -286,14 +286,14 @@ public final class MembersCodec {
     for (int left = takeCount(in); left > 0; left--) {
       replaced.add(new Incarnation(takeId(in), in.getInt()));
     }
-    Optional<MemberId> heldBy = takeFlag(in) ? Optional.of(takeId(in)) : Optional.empty();
+    Optional<MemberId> pausedBy = takeFlag(in) ? Optional.of(takeId(in)) : Optional.empty();
     return new MemberTable(
         members,
         table.removed(),
         table.pending(),
         table.settled(),
         table.clusterId(),
-        heldBy,
+        pausedBy,
         replaced,
         version);
   }

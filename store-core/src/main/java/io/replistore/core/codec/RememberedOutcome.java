@@ -59,7 +59,7 @@ public record RememberedOutcome(
     /** A revision did not exist yet. Details: the requested and the current revision. */
     FUTURE_REVISION(8, true),
     /** The response was too large. Details: the limit and a lower bound of the size. */
-    ANSWER_TOO_LARGE(9, true),
+    RESPONSE_TOO_LARGE(9, true),
     /** The quota was exceeded. Details: the size of the store and the quota. */
     NO_SPACE(10, true),
     /** The condition of a conditional write did not hold. Since format 3. */

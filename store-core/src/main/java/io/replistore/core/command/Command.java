@@ -66,11 +66,11 @@ public sealed interface Command {
    * Deletes a range.
    *
    * @param op the operation
-   * @param answerBytesMax the size limit of the deleted entries, if they are requested; positive
+   * @param responseBytesMax the size limit of the deleted entries, if they are requested; positive
    */
-  record Delete(Op.Delete op, long answerBytesMax) implements Command {
+  record Delete(Op.Delete op, long responseBytesMax) implements Command {
     public Delete {
-      require(answerBytesMax > 0, "answerBytesMax must be positive");
+      require(responseBytesMax > 0, "responseBytesMax must be positive");
     }
   }
 
@@ -78,13 +78,13 @@ public sealed interface Command {
    * Executes a transaction with a write in at least one branch.
    *
    * @param request the transaction
-   * @param answerBytesMax the response size limit; positive
+   * @param responseBytesMax the response size limit; positive
    * @param quotaBytes the quota to enforce; 0 for none
    */
-  record Txn(TxnRequest request, long answerBytesMax, long quotaBytes) implements Command {
+  record Txn(TxnRequest request, long responseBytesMax, long quotaBytes) implements Command {
     public Txn {
       requireQuota(quotaBytes);
-      require(answerBytesMax > 0, "answerBytesMax must be positive");
+      require(responseBytesMax > 0, "responseBytesMax must be positive");
     }
   }
 

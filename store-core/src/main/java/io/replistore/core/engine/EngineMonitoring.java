@@ -3,6 +3,7 @@ package io.replistore.core.engine;
 import io.replistore.api.Bytes;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.CertificateStatus;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.PeerTraffic;
@@ -78,8 +79,14 @@ record EngineMonitoring(
   }
 
   @Override
+  public Optional<AutopilotStatus> autopilotStatus() {
+    return cluster.autopilotStatus();
+  }
+
+  @Deprecated
+  @Override
   public Optional<Arrangement> arrangement() {
-    return cluster.arrangement();
+    return autopilotStatus().map(Arrangement::of);
   }
 
   @Override

@@ -48,7 +48,7 @@ import java.util.TreeSet;
  * @param settled the most recent changes, oldest first
  * @param clusterId the random cluster ID; 0 if the cluster has none yet because an older release
  *     bootstrapped it
- * @param heldBy the member that paused autopilot; empty if it is not paused
+ * @param pausedBy the member that paused autopilot; empty if it is not paused
  * @param replaced the most recently replaced incarnations, oldest first
  * @param version the release that all members run; 0.1.0 exactly if there is no cluster ID
  */
@@ -58,7 +58,7 @@ public record MemberTable(
     Optional<Pending> pending,
     List<Settled> settled,
     long clusterId,
-    Optional<MemberId> heldBy,
+    Optional<MemberId> pausedBy,
     List<Incarnation> replaced,
     ClusterVersion version) {
   /** The maximum number of learners. */
@@ -204,7 +204,7 @@ public record MemberTable(
         change instanceof MemberChange.AddLearner add ? with(plus(add), removed) : this;
     Pending next = new Pending(number, change);
     return new MemberTable(
-        begun.members, removed, Optional.of(next), settled, clusterId, heldBy, replaced, version);
+        begun.members, removed, Optional.of(next), settled, clusterId, pausedBy, replaced, version);
   }
 
   /** The table after {@code bootstrap}; empty if that changes nothing. */
@@ -216,7 +216,7 @@ public record MemberTable(
     long id = clusterId == 0 ? bootstrap.clusterId() : clusterId;
     return Optional.of(
         new MemberTable(
-            present, removed, pending, settled, id, heldBy, replaced, bootstrap.version()));
+            present, removed, pending, settled, id, pausedBy, replaced, bootstrap.version()));
   }
 
   /** Throws if {@code change} cannot begin in this state. */
@@ -319,7 +319,7 @@ public record MemberTable(
 
   private MemberTable with(List<MemberEntry> newMembers, Set<MemberId> newRemoved) {
     return new MemberTable(
-        newMembers, newRemoved, pending, settled, clusterId, heldBy, replaced, version);
+        newMembers, newRemoved, pending, settled, clusterId, pausedBy, replaced, version);
   }
 
   /**
@@ -364,7 +364,7 @@ public record MemberTable(
         pending,
         settled,
         clusterId,
-        heldBy,
+        pausedBy,
         known,
         version);
   }
@@ -373,7 +373,7 @@ public record MemberTable(
   private MemberTable over(long number, boolean done) {
     Optional<Pending> other = pending.filter(one -> one.number() != number);
     List<Settled> kept = newest(settled, new Settled(number, done), SETTLED_MAX);
-    return new MemberTable(members, removed, other, kept, clusterId, heldBy, replaced, version);
+    return new MemberTable(members, removed, other, kept, clusterId, pausedBy, replaced, version);
   }
 
   private static <T> List<T> newest(List<T> before, T added, int max) {

@@ -87,7 +87,7 @@ public final class LeaseTable {
   /**
    * The keys attached to lease {@code id} in {@code view}, in order.
    *
-   * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} rejects them
+   * @throws io.replistore.api.error.ResponseTooLargeException if {@code meter} rejects them
    */
   public static List<Bytes> keys(ReadView view, LeaseId id, ResponseSize meter) {
     List<Bytes> keys = new ArrayList<>();

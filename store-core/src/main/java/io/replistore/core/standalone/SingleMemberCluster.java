@@ -1,7 +1,7 @@
 package io.replistore.core.standalone;
 
 import io.replistore.api.Term;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
 import io.replistore.api.cluster.LeadershipListener;
@@ -104,8 +104,8 @@ final class SingleMemberCluster implements ClusterState {
   }
 
   @Override
-  public Optional<Arrangement> arrangement() {
-    return Optional.of(membership().arrangement());
+  public Optional<AutopilotStatus> autopilotStatus() {
+    return Optional.of(membership().autopilotStatus());
   }
 
   @Override

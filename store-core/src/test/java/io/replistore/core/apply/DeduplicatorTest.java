@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.KeyNotFoundException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.DeleteOptions;
@@ -293,7 +293,7 @@ class DeduplicatorTest {
       assertThat(apply(member, rejected, requestId(1, 1)))
           .isInstanceOfSatisfying(
               Outcome.Rejected.class,
-              r -> assertThat(r.reason()).isInstanceOf(AnswerTooLargeException.class));
+              r -> assertThat(r.reason()).isInstanceOf(ResponseTooLargeException.class));
     }
   }
 

@@ -46,7 +46,9 @@ final class ReleasedBackup {
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
       fill(store);
-      store.maintenance().scheduleBackups(new BackupFolder(folder), o -> o.changesEvery(MINUTE));
+      store
+          .maintenance()
+          .scheduleBackups(new BackupFolder(folder), o -> o.incrementalEvery(MINUTE));
       clock.advance(Duration.ZERO);
       store.coordination().counter("count").addAndGet(1);
       clock.advance(MINUTE);

@@ -57,7 +57,7 @@ class OutcomesCodecTest {
             "6LEASE_EXISTS",
             "7COMPACTED",
             "8FUTURE_REVISION",
-            "9ANSWER_TOO_LARGE",
+            "9RESPONSE_TOO_LARGE",
             "10NO_SPACE",
             "11CONDITION_FAILED");
   }

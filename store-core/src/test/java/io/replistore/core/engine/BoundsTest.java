@@ -7,8 +7,8 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.InMemoryStore;
@@ -96,7 +96,7 @@ class BoundsTest {
 
   @Test
   void timeToLive_ofALeaseWithTooManyKeys_isRejected() {
-    try (ReplicatedStore store = open(o -> o.answerBytesMax(1000))) {
+    try (ReplicatedStore store = open(o -> o.responseBytesMax(1000))) {
       Lease lease = store.leases().grant(TTL);
       for (int i = 0; i < 7; i++) {
         store.kv().put("k" + i, "", o -> o.lease(lease.id()));
@@ -105,7 +105,7 @@ class BoundsTest {
       store.kv().put("k7", "", o -> o.lease(lease.id()));
 
       assertThatThrownBy(() -> store.leases().timeToLive(lease.id()))
-          .isInstanceOf(AnswerTooLargeException.class);
+          .isInstanceOf(ResponseTooLargeException.class);
       store.leases().revoke(lease.id());
     }
   }

@@ -9,7 +9,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.error.AnswerTooLargeException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.Op;
@@ -50,7 +50,7 @@ abstract class ResponseLimitContract {
     store =
         LocalStore.open(
             newStorage(),
-            StoreLimits.builder().answerBytesMax(LIMIT).pageBytesMax(5000).build(),
+            StoreLimits.builder().responseBytesMax(LIMIT).pageBytesMax(5000).build(),
             Optional.of(new ManualTicker()));
     for (int i = 0; i < 10; i++) {
       store.kv().put(key(i), value());
@@ -74,7 +74,7 @@ abstract class ResponseLimitContract {
     Revision before = store.status().revision();
     assertThatThrownBy(request)
         .isInstanceOfSatisfying(
-            AnswerTooLargeException.class,
+            ResponseTooLargeException.class,
             e -> {
               assertThat(e.maximumBytes()).isEqualTo(LIMIT);
               // The scan stops at the first entry over the limit.
@@ -188,7 +188,7 @@ abstract class ResponseLimitContract {
       ops.add(ALL);
     }
     assertThatThrownBy(() -> store.txn().then(ops.toArray(Op[]::new)).commit())
-        .isInstanceOf(AnswerTooLargeException.class);
+        .isInstanceOf(ResponseTooLargeException.class);
     assertThat(count()).isZero();
     assertThat(store.txn().then(ops.subList(0, 5).toArray(Op[]::new)).commit().succeeded())
         .isTrue();
@@ -235,7 +235,7 @@ abstract class ResponseLimitContract {
   private void assertTxnRejected(Op... ops) {
     Revision before = store.status().revision();
     assertThatThrownBy(() -> store.txn().then(ops).commit())
-        .isInstanceOf(AnswerTooLargeException.class);
+        .isInstanceOf(ResponseTooLargeException.class);
     assertThat(store.status().revision()).isEqualTo(before);
   }
 

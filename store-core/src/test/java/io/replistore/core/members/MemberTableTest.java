@@ -229,10 +229,10 @@ class MemberTableTest {
     MemberTable table =
         bootstrapped.begin(3, new MemberChange.Remove(C)).begin(4, new MemberChange.Hold(B, true));
 
-    assertThat(table.heldBy()).contains(B);
+    assertThat(table.pausedBy()).contains(B);
     assertThat(table.isPending(3)).isTrue();
-    assertThat(table.settle(3, true).heldBy()).contains(B);
-    assertThat(table.begin(5, new MemberChange.Hold(A, false)).heldBy()).isEmpty();
+    assertThat(table.settle(3, true).pausedBy()).contains(B);
+    assertThat(table.begin(5, new MemberChange.Hold(A, false)).pausedBy()).isEmpty();
   }
 
   @Test

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.memory.MemoryBudget.Row;
 import java.util.OptionalLong;
@@ -106,7 +106,7 @@ class MemoryBudgetTest {
       }
 
       assertThatThrownBy(() -> store.kv().range(KeyRange.all()))
-          .isInstanceOf(AnswerTooLargeException.class);
+          .isInstanceOf(ResponseTooLargeException.class);
       assertThat(store.monitoring().gatewayMemoryBytes()).isEqualTo(12 * MIB);
     }
   }

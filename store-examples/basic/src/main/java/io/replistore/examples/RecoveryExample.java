@@ -1,7 +1,7 @@
 package io.replistore.examples;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Remains;
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.core.Backup;
 import io.replistore.core.InMemoryStore;
 import io.replistore.raft.Discovery;
@@ -28,8 +28,9 @@ final class RecoveryExample {
 
   /** Recovers from the data of a surviving member. */
   static ReplicatedStore recover(RaftStoreConfig config, Path survivor) {
-    Remains remains = RaftRecovery.foundAnew(config, survivor); // config names an empty directory
-    System.out.println("recovered at revision " + remains.revision());
+    // config names an empty directory.
+    DirectorySummary summary = RaftRecovery.forceNewCluster(config, survivor);
+    System.out.println("recovered at revision " + summary.revision());
     return RaftStore.open(config);
   }
 

@@ -1,7 +1,7 @@
 package io.replistore.examples;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.RaftStore;
@@ -33,7 +33,9 @@ public final class ScalingExample {
       print("four instances", await(last, now -> now.members().size() == 4));
 
       instances.remove(1).close();
-      print("one is gone", await(last, now -> now.members().size() == 3 && now.canLose() == 1));
+      print(
+          "one is gone",
+          await(last, now -> now.members().size() == 3 && now.failureTolerance() == 1));
     } finally {
       instances.forEach(ReplicatedStore::close);
     }
@@ -46,21 +48,21 @@ public final class ScalingExample {
             .self("orders-" + number, "127.0.0.1:742" + number)
             .discover(SEEDS) // or Discovery.dns(...)
             .voters(3) // 1, 3, 5 or 7
-            .patience(Duration.ofSeconds(5)) // the default is 15 minutes
+            .autopilotGracePeriod(Duration.ofSeconds(5)) // the default is 15 minutes
             .dataDirectory(root.resolve("orders-" + number))
             .build());
   }
 
-  private static Arrangement await(ReplicatedStore store, Predicate<Arrangement> wanted) {
-    Arrangement now = store.cluster().membership().arrangement();
+  private static AutopilotStatus await(ReplicatedStore store, Predicate<AutopilotStatus> wanted) {
+    AutopilotStatus now = store.cluster().membership().autopilotStatus();
     while (!wanted.test(now)) {
       LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
-      now = store.cluster().membership().arrangement();
+      now = store.cluster().membership().autopilotStatus();
     }
     return now;
   }
 
-  private static void print(String when, Arrangement now) {
+  private static void print(String when, AutopilotStatus now) {
     List<Member> voters = now.members().stream().filter(Member::voter).toList();
     System.out.println(when + ": " + voters.stream().map(Member::id).toList() + " vote");
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** A semaphore and a read-write lock. */
 public final class SharingExample {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private SharingExample() {}
 
@@ -25,8 +25,8 @@ public final class SharingExample {
   }
 
   private static void upload(FencedSemaphore uploads) {
-    try (HeldPermits first = uploads.acquire(PATIENCE)) {
-      try (HeldPermits second = uploads.acquire(PATIENCE)) {
+    try (HeldPermits first = uploads.acquire(TIMEOUT)) {
+      try (HeldPermits second = uploads.acquire(TIMEOUT)) {
         System.out.println("uploads: 2, one more: " + uploads.tryAcquire().isPresent());
       }
       Optional<HeldPermits> next = uploads.tryAcquire();
@@ -36,13 +36,13 @@ public final class SharingExample {
   }
 
   private static void edit(FencedReadWriteLock catalogue) {
-    try (HeldLock reader = catalogue.readLock().lock(PATIENCE)) {
+    try (HeldLock reader = catalogue.readLock().lock(TIMEOUT)) {
       Optional<HeldLock> other = catalogue.readLock().tryLock();
       System.out.println("one reads, another one: " + other.isPresent());
       other.ifPresent(HeldLock::close);
       System.out.println("one reads, a writer: " + catalogue.writeLock().tryLock().isPresent());
     }
-    try (HeldLock writer = catalogue.writeLock().lock(PATIENCE)) {
+    try (HeldLock writer = catalogue.writeLock().lock(TIMEOUT)) {
       System.out.println("one writes, a reader: " + catalogue.readLock().tryLock().isPresent());
     }
   }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** Synchronizes an import in three parts with a latch and barriers. */
 public final class TogetherExample {
   private static final int WORKERS = 3;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private TogetherExample() {}
 
@@ -32,20 +32,20 @@ public final class TogetherExample {
       store.kv().put("/schema", "2");
       System.out.println("before the release, left: " + loaded.count().orElseThrow());
       migration.release();
-      System.out.println("all are loaded: " + loaded.await(PATIENCE));
+      System.out.println("all are loaded: " + loaded.await(TIMEOUT));
       workers.forEach(CompletableFuture::join);
       System.out.println("left: " + loaded.count().orElseThrow());
     }
   }
 
   private static void work(ReplicatedStore store, int part) {
-    store.coordination().barrier("migration").await(PATIENCE);
+    store.coordination().barrier("migration").await(TIMEOUT);
     // Each worker is one participant: all start together and finish together.
     DoubleBarrier together = store.coordination().doubleBarrier("import", WORKERS);
-    if (together.enter(PATIENCE)) {
+    if (together.enter(TIMEOUT)) {
       store.kv().put("/parts/" + part, "loaded");
       store.coordination().latch("loaded").countDown();
-      together.leave(PATIENCE);
+      together.leave(TIMEOUT);
     }
   }
 }

@@ -26,8 +26,8 @@ public final class ClientTls {
   }
 
   /** Trusts the CAs in a PEM file, and presents no certificate. */
-  public static ClientTls trusting(Path authorities) {
-    return new ClientTls(new WatchedFiles(PemFiles.trusting(authorities)));
+  public static ClientTls trusting(Path trustedCa) {
+    return new ClientTls(new WatchedFiles(PemFiles.trusting(trustedCa)));
   }
 
   /**
@@ -35,11 +35,11 @@ public final class ClientTls {
    *
    * @param certificates the client's certificate, and its intermediate certificates
    * @param privateKey its private key, without a password
-   * @param authorities the CAs that issue the servers' certificates
+   * @param trustedCa the CAs that issue the servers' certificates
    */
-  public static ClientTls pemFiles(Path certificates, Path privateKey, Path authorities) {
+  public static ClientTls pemFiles(Path certificates, Path privateKey, Path trustedCa) {
     return new ClientTls(
-        new WatchedFiles(new PemFiles(certificates, privateKey, authorities, Optional.empty())));
+        new WatchedFiles(new PemFiles(certificates, privateKey, trustedCa, Optional.empty())));
   }
 
   /**

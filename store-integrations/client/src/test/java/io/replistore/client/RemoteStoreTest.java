@@ -14,11 +14,11 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.coordination.HeldLock;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.Event;
@@ -259,14 +259,14 @@ class RemoteStoreTest {
   @ParameterizedTest
   @EnumSource
   void largeData_isPagedAndReassembled(Server.Kind kind) {
-    StoreLimits limits = StoreLimits.builder().answerBytesMax(8 << 20).build();
+    StoreLimits limits = StoreLimits.builder().responseBytesMax(8 << 20).build();
     ReplicatedStore client = closing(Server.ready(closing(kind.start()).config().limits(limits)));
     for (int i = 10; i < 22; i++) {
       client.kv().put("/k/" + i, "v".repeat(1 << 20));
     }
 
     assertThatThrownBy(() -> client.kv().range(KeyRange.prefix("/k/")))
-        .isInstanceOf(AnswerTooLargeException.class);
+        .isInstanceOf(ResponseTooLargeException.class);
     assertThat(client.kv().stream(KeyRange.prefix("/k/")).count()).isEqualTo(12);
     CompletableFuture<WatchSignal> first = new CompletableFuture<>();
     var unused = client.watch().prefix("/k/", WatchOptions::withPrevious, first::complete);
@@ -277,10 +277,10 @@ class RemoteStoreTest {
   }
 
   @Test
-  void smallAnswerBytesMax_doesNotLimitBatchesOfEvents() {
+  void smallResponseBytesMax_doesNotLimitBatchesOfEvents() {
     StoreLimits limits =
         StoreLimits.builder()
-            .answerBytesMax(10_000)
+            .responseBytesMax(10_000)
             .requestBytesMax(10_000)
             .valueBytesMax(10_000)
             .keyBytesMax(100)

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * @param requestBytesMax the largest request
  * @param connectionsMax concurrent connections; additional ones are closed immediately
  * @param callsMax concurrent calls and streams, across all connections
- * @param answerBytesMax bytes of large responses in flight, across all connections
+ * @param answerBytesMax see {@link #responseBytesMax}
  * @param requestTimeout the request timeout; clients may set a shorter deadline, but not a longer
  *     one
  * @param connectionCallsMax concurrent calls and streams per connection, or of all HTTP/1 clients
@@ -52,7 +52,7 @@ public record GatewayLimits(
     require("requestBytesMax", requestBytesMax);
     require("connectionsMax", connectionsMax);
     require("callsMax", callsMax);
-    require("answerBytesMax", answerBytesMax);
+    require("responseBytesMax", answerBytesMax);
     require("requestTimeout", requestTimeout.toMillis());
     require("connectionCallsMax", connectionCallsMax);
     require("watchBytesMax", watchBytesMax);
@@ -115,9 +115,43 @@ public record GatewayLimits(
     return with(copy -> copy.callsMax = calls);
   }
 
-  /** Returns a copy with another budget for responses in flight. */
-  public GatewayLimits withAnswerBytesMax(long bytes) {
+  /**
+   * Returns a copy with another budget for responses in flight.
+   *
+   * @since 0.4.0
+   */
+  public GatewayLimits withResponseBytesMax(long bytes) {
     return with(copy -> copy.answerBytesMax = bytes);
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #withResponseBytesMax}
+   */
+  @Deprecated(since = "0.4.0")
+  public GatewayLimits withAnswerBytesMax(long bytes) {
+    return withResponseBytesMax(bytes);
+  }
+
+  /**
+   * The bytes of large responses in flight, across all connections.
+   *
+   * @since 0.4.0
+   */
+  public long responseBytesMax() {
+    return answerBytesMax;
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #responseBytesMax}
+   */
+  @Deprecated(since = "0.4.0")
+  @Override
+  public long answerBytesMax() {
+    return answerBytesMax;
   }
 
   /** Returns a copy with another request timeout. */

@@ -160,7 +160,7 @@ class AuthRulesTest {
   @Test
   void lease_withMoreKeysThanFitInAResponse_isStillPermitted() {
     ReplicatedStore store =
-        InMemoryStore.create(o -> o.limits(o.limits().toBuilder().answerBytesMax(2_000).build()));
+        InMemoryStore.create(o -> o.limits(o.limits().toBuilder().responseBytesMax(2_000).build()));
     try (Served served = Served.open(store, AuthTest::options)) {
       Login root = Login.enable(served.channel());
       root.permit(READWRITE, "a", "b");

@@ -16,10 +16,10 @@ final class DocumentedGateway {
     gateway.close();
   }
 
-  static GatewayConfig.Builder withCertificates(Path certificate, Path key, Path authorities) {
+  static GatewayConfig.Builder withCertificates(Path certificate, Path key, Path trustedCa) {
     return GatewayConfig.builder()
         .listen("0.0.0.0:2379")
-        .tls(new GatewayTls(TlsConfig.pemFiles(certificate, key, authorities)::sslContext, true))
+        .tls(new GatewayTls(TlsConfig.pemFiles(certificate, key, trustedCa)::sslContext, true))
         .viewFor((store, shown) -> isOperator(shown) ? store : store.readOnly())
         .allowHosts(List.of("orders.example"));
   }

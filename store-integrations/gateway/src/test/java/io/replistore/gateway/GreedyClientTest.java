@@ -191,7 +191,7 @@ class GreedyClientTest {
 
   @Test
   void responsesNotRead_noMoreAreBuilt_untilTheClientDisconnects() {
-    GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(8 << 20);
+    GatewayLimits limits = GatewayLimits.DEFAULT.withResponseBytesMax(8 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {
       for (int i = 0; i < 5; i++) {
         served.store().kv().put(Bytes.utf8("k" + i), Bytes.of(new byte[1 << 20]), o -> o);
@@ -251,7 +251,7 @@ class GreedyClientTest {
 
   @Test
   void oldEventsNotRead_useBoundedHeap_andArriveLater() {
-    GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(4 << 20);
+    GatewayLimits limits = GatewayLimits.DEFAULT.withResponseBytesMax(4 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {
       // More than a client buffers before it reads.
       served.store().kv().put(Bytes.utf8("k"), Bytes.of(new byte[1_400_000]), o -> o);

@@ -163,7 +163,7 @@ class HttpTest {
 
   @Test
   void json_largeResponseNotRead_othersAreRejected_untilTheClientIsGone() throws Exception {
-    GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(8 << 20);
+    GatewayLimits limits = GatewayLimits.DEFAULT.withResponseBytesMax(8 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {
       // More than the buffers hold between the gateway and a client that does not read.
       for (int i = 0; i < 20; i++) {

@@ -190,7 +190,7 @@ class MemberAddTest {
   }
 
   private static List<MemberId> waiting(TestCluster cluster) {
-    return cluster.leader().store().cluster().membership().arrangement().waiting();
+    return cluster.leader().store().cluster().membership().autopilotStatus().waiting();
   }
 
   private static void remove(ManagedChannel channel, long id) {

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.StoreMetrics;
@@ -29,7 +29,7 @@ final class MemberMeters {
   void bindMember() {
     bindShared(List.of(Alarm.values()), List.of("peer", "gateway"));
     bindRaft();
-    bindArrangement();
+    bindAutopilot();
     bindData();
     bindLeasesAndWatchers();
     new BackupMeters(metrics, tags).bindTo(registry);
@@ -88,7 +88,7 @@ final class MemberMeters {
         Reading::repairs);
   }
 
-  private void bindArrangement() {
+  private void bindAutopilot() {
     ofLeader(
         "voters",
         "on the leader, the number of voters",
@@ -96,11 +96,11 @@ final class MemberMeters {
     ofLeader(
         "voters.wanted",
         "on the leader, the target number of voters; 0 if autopilot is off",
-        now -> now.votersWanted().orElse(0));
+        now -> now.targetVoters().orElse(0));
     ofLeader(
         "voters.spare",
         "on the leader, how many voters can fail without quorum loss",
-        Arrangement::canLose);
+        AutopilotStatus::failureTolerance);
     ofLeader(
         "learners",
         "on the leader, the number of learners",
@@ -124,8 +124,9 @@ final class MemberMeters {
     }
   }
 
-  private void ofLeader(String name, String description, ToDoubleFunction<Arrangement> number) {
-    gauge(name, description, r -> r.arrangement().map(number::applyAsDouble).orElse(Double.NaN));
+  private void ofLeader(String name, String description, ToDoubleFunction<AutopilotStatus> number) {
+    gauge(
+        name, description, r -> r.autopilotStatus().map(number::applyAsDouble).orElse(Double.NaN));
   }
 
   private void traffic(String direction, ToDoubleFunction<PeerTraffic> number) {

@@ -2,7 +2,7 @@ package io.replistore.micrometer;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupStatus;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.CertificateStatus;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.PeerTraffic;
@@ -44,7 +44,7 @@ final class MetricsCache {
       PeerTraffic traffic,
       LocalHealth health,
       List<CertificateStatus> certificates,
-      Optional<Arrangement> arrangement,
+      Optional<AutopilotStatus> autopilotStatus,
       List<BackupStatus> backups,
       long readNanos) {}
 
@@ -96,7 +96,7 @@ final class MetricsCache {
               store.monitoring().peerTraffic(),
               store.cluster().localHealth(),
               store.monitoring().certificates(),
-              store.monitoring().arrangement(),
+              store.monitoring().autopilotStatus(),
               store.monitoring().scheduledBackups(),
               now);
     } catch (StoreException e) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
@@ -31,24 +31,24 @@ class AutopilotClusterTest {
     return open(size, voters, TIMEOUT);
   }
 
-  private static TestCluster open(int size, int voters, Duration patience) {
+  private static TestCluster open(int size, int voters, Duration gracePeriod) {
     return TestCluster.open(
         o ->
             o.size(size)
-                .patience(LONG)
+                .awaitTimeout(LONG)
                 .config(
                     c ->
                         c.voters(voters)
-                            .patience(patience)
+                            .autopilotGracePeriod(gracePeriod)
                             .electionTimeout(Duration.ofMillis(300))));
   }
 
-  private static Arrangement arrangement(TestCluster cluster) {
-    return cluster.leader().store().cluster().membership().arrangement();
+  private static AutopilotStatus autopilotStatus(TestCluster cluster) {
+    return cluster.leader().store().cluster().membership().autopilotStatus();
   }
 
   private static Set<String> voters(TestCluster cluster) {
-    return arrangement(cluster).members().stream()
+    return autopilotStatus(cluster).members().stream()
         .filter(Member::voter)
         .map(member -> member.id().name())
         .collect(Collectors.toSet());
@@ -69,7 +69,7 @@ class AutopilotClusterTest {
 
       TestMember unused = cluster.join("c");
       awaitVoters(cluster, "a", "b", "c");
-      await().atMost(LONG).until(() -> arrangement(cluster).canLose() == 1);
+      await().atMost(LONG).until(() -> autopilotStatus(cluster).failureTolerance() == 1);
     }
   }
 
@@ -77,11 +77,11 @@ class AutopilotClusterTest {
   void stop_voterPermanently_aLearnerTakesItsPlace() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
-      await().atMost(LONG).until(() -> arrangement(cluster).members().size() == 4);
+      await().atMost(LONG).until(() -> autopilotStatus(cluster).members().size() == 4);
       cluster.leader().stop();
 
       await().atMost(LONG).until(() -> voters(cluster).contains("d"));
-      await().atMost(LONG).until(() -> arrangement(cluster).members().size() == 3);
+      await().atMost(LONG).until(() -> autopilotStatus(cluster).members().size() == 3);
     }
   }
 
@@ -90,7 +90,7 @@ class AutopilotClusterTest {
         .atMost(LONG)
         .untilAsserted(
             () ->
-                assertThat(arrangement(cluster).members())
+                assertThat(autopilotStatus(cluster).members())
                     .extracting(member -> member.id().name())
                     .containsExactlyInAnyOrder(names));
   }
@@ -102,7 +102,7 @@ class AutopilotClusterTest {
       awaitMembers(cluster, "a", "b", "c", "d");
       TestMember away = cluster.followers().get(0);
       away.stop();
-      await().atMost(LONG).until(() -> arrangement(cluster).members().size() == 3);
+      await().atMost(LONG).until(() -> autopilotStatus(cluster).members().size() == 3);
       cluster.leader().store().kv().put("/k", "written meanwhile");
 
       away.restart().cluster().awaitReady(LONG);
@@ -116,7 +116,7 @@ class AutopilotClusterTest {
   @Test
   void join_onlyAnAddressIsKnown_isAdmitted() {
     try (TestCluster cluster = open(1, 1)) {
-      String address = arrangement(cluster).members().get(0).address();
+      String address = autopilotStatus(cluster).members().get(0).address();
       TestMember b = cluster.join("b", o -> o.join().discover(() -> List.of(address)));
 
       b.store().cluster().awaitReady(LONG);
@@ -143,8 +143,8 @@ class AutopilotClusterTest {
     }
   }
 
-  private static Arrangement arrangementOfOther(TestCluster cluster, TestMember not) {
-    return cluster.leaderOtherThan(not).store().cluster().membership().arrangement();
+  private static AutopilotStatus arrangementOfOther(TestCluster cluster, TestMember not) {
+    return cluster.leaderOtherThan(not).store().cluster().membership().autopilotStatus();
   }
 
   @Test
@@ -169,24 +169,24 @@ class AutopilotClusterTest {
       leaving.stop();
 
       assertThat(voters(cluster)).hasSize(2);
-      assertThat(arrangement(cluster).votersWanted()).isEmpty();
+      assertThat(autopilotStatus(cluster).targetVoters()).isEmpty();
     }
   }
 
   @Test
-  void holdArranging_untilItIsResumed_nothingChanges() {
+  void pauseAutopilot_untilItIsResumed_nothingChanges() {
     try (TestCluster cluster = open(1, 3)) {
-      cluster.leader().store().cluster().membership().holdArranging();
+      cluster.leader().store().cluster().membership().pauseAutopilot();
       cluster.member("a").stop();
       cluster.member("a").restart();
 
       TestMember b = cluster.join("b");
-      await().atMost(LONG).until(() -> !arrangement(cluster).waiting().isEmpty());
-      assertThat(arrangement(cluster).heldBy()).contains(MemberId.of("a"));
-      await().atMost(LONG).until(() -> arrangement(cluster).reason().contains("paused by a"));
+      await().atMost(LONG).until(() -> !autopilotStatus(cluster).waiting().isEmpty());
+      assertThat(autopilotStatus(cluster).pausedBy()).contains(MemberId.of("a"));
+      await().atMost(LONG).until(() -> autopilotStatus(cluster).reason().contains("paused by a"));
       assertThat(b.store().cluster().isReady()).isFalse();
 
-      cluster.leader().store().cluster().membership().resumeArranging();
+      cluster.leader().store().cluster().membership().resumeAutopilot();
       b.store().cluster().awaitReady(LONG);
     }
   }
@@ -198,7 +198,7 @@ class AutopilotClusterTest {
       Membership membership = cluster.leader().store().cluster().membership();
       String behindTheName = membership.list().get(0).address().replaceFirst("^[^.]+", "");
       TestMember unused = cluster.join("d", o -> o.neverVotes());
-      await().atMost(LONG).until(() -> !arrangement(cluster).waiting().isEmpty());
+      await().atMost(LONG).until(() -> !autopilotStatus(cluster).waiting().isEmpty());
 
       MemberId d = MemberId.of("d");
       assertThatExceptionOfType(MemberExistsException.class)
@@ -213,11 +213,11 @@ class AutopilotClusterTest {
   void voters_membersDisagree_nothingChanges() {
     try (TestCluster cluster = open(1, 1)) {
       TestMember other = cluster.join("b", o -> o.voters(3));
-      await().atMost(LONG).until(() -> !arrangement(cluster).waiting().isEmpty());
+      await().atMost(LONG).until(() -> !autopilotStatus(cluster).waiting().isEmpty());
       await()
           .atMost(LONG)
-          .until(() -> arrangement(cluster).reason().contains("b is configured with voters 3"));
-      assertThat(arrangement(cluster).members()).hasSize(1);
+          .until(() -> autopilotStatus(cluster).reason().contains("b is configured with voters 3"));
+      assertThat(autopilotStatus(cluster).members()).hasSize(1);
       other.stop();
     }
   }
@@ -249,7 +249,7 @@ class AutopilotClusterTest {
       for (TestMember member : cluster.members()) {
         member.stop();
         member.restart().cluster().awaitReady(LONG);
-        await().atMost(LONG).until(() -> arrangement(cluster).canLose() == 1);
+        await().atMost(LONG).until(() -> autopilotStatus(cluster).failureTolerance() == 1);
       }
 
       assertThat(voters(cluster)).containsExactlyInAnyOrder("a", "b", "c");
@@ -297,13 +297,13 @@ class AutopilotClusterTest {
         member.restart().cluster().awaitReady(LONG);
       }
 
-      await().atMost(LONG).until(() -> arrangement(cluster).canLose() == 1);
+      await().atMost(LONG).until(() -> autopilotStatus(cluster).failureTolerance() == 1);
       assertThat(cluster.leader().store().kv().get("/k").utf8()).isEqualTo("v");
       cluster.awaitConverged();
     }
   }
 
-  /** As a Deployment or an autoscaling group does it, with the default {@code patience}. */
+  /** As a Deployment or an autoscaling group does it, with the default grace period. */
   @Test
   void stop_oldInstanceWheneverANewOneIsReady_keepsTheQuorum() {
     try (TestCluster cluster = open(3, 3, Duration.ofMinutes(15))) {

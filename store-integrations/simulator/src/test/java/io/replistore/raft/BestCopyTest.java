@@ -246,11 +246,12 @@ class BestCopyTest {
         .hasMessageContaining("[b, c] damaged");
 
     stop("b");
-    assertThat(RaftRecovery.inspect(root.resolve("b")).revision())
+    assertThat(RaftRecovery.summarize(root.resolve("b")).revision())
         .isEqualTo(open.get("a").status().revision());
     start("b");
     stop("a");
-    assertThat(RaftRecovery.foundAnew(names.config("a").build(), root.resolve("a")).findings())
+    assertThat(
+            RaftRecovery.forceNewCluster(names.config("a").build(), root.resolve("a")).findings())
         .anyMatch(finding -> finding.contains("voter b") && finding.contains("is damaged"));
     start("a");
 

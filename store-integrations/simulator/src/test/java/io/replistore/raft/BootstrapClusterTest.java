@@ -26,7 +26,7 @@ class BootstrapClusterTest {
   private final Discovery discovery =
       Discovery.of(ports.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new));
   private final Map<Integer, ReplicatedStore> open = new HashMap<>();
-  private boolean neverFounds;
+  private boolean neverBootstraps;
 
   @TempDir Path root;
 
@@ -44,7 +44,8 @@ class BootstrapClusterTest {
             .voters(3)
             .requestTimeout(Duration.ofSeconds(2))
             .dataDirectory(root.resolve("orders-" + number));
-    ReplicatedStore store = RaftStore.open((neverFounds ? config.neverFounds() : config).build());
+    ReplicatedStore store =
+        RaftStore.open((neverBootstraps ? config.neverBootstraps() : config).build());
     open.put(number, store);
     return store;
   }
@@ -85,8 +86,8 @@ class BootstrapClusterTest {
   }
 
   @Test
-  void open_neverFounds_waitsForACluster() {
-    neverFounds = true;
+  void open_neverBootstraps_waitsForACluster() {
+    neverBootstraps = true;
     List<ReplicatedStore> stores = List.of(start(0), start(1), start(2));
 
     for (ReplicatedStore store : stores) {

@@ -232,7 +232,7 @@ class CorruptionCheckTest {
 
     await().until(() -> back.status().alarms().contains(Alarm.DATA_SET_ASIDE));
     Path kept = cluster.directory("b").resolve("kept/1-revision-" + revision.value());
-    assertThat(RaftRecovery.inspect(kept).revision()).isEqualTo(revision);
+    assertThat(RaftRecovery.summarize(kept).revision()).isEqualTo(revision);
   }
 
   @Test
@@ -264,7 +264,7 @@ class CorruptionCheckTest {
     assertThat(back.status().alarms()).containsExactly(Alarm.DATA_SET_ASIDE);
     assertThat(back.cluster().localHealth().reason())
         .contains(kept + " (revision " + revision.value());
-    assertThat(RaftRecovery.inspect(kept).revision()).isEqualTo(revision);
+    assertThat(RaftRecovery.summarize(kept).revision()).isEqualTo(revision);
 
     DurableFiles.deleteTree(kept);
     await().atMost(Duration.ofMinutes(1)).until(() -> back.status().alarms().isEmpty());

@@ -53,7 +53,7 @@ class ExistingClusterTest {
         RaftStoreConfig.builder()
             .clusterName("existing")
             .self("n" + number, address(number))
-            .patience(Duration.ofSeconds(1))
+            .autopilotGracePeriod(Duration.ofSeconds(1))
             .dataDirectory(root.resolve("directory" + open.size()));
     RaftStoreConfig.Builder own = options.apply(config);
     ReplicatedStore store = RaftStore.open((hasCluster ? option.setOn(own, root) : own).build());
@@ -77,7 +77,7 @@ class ExistingClusterTest {
     awaitPut(start(0, config -> config.voters(1)));
     Discovery all = Discovery.of(address(0), address(1), address(2));
     UnaryOperator<RaftStoreConfig.Builder> green =
-        config -> config.founders("n1", "n2").discover(all).voters(1);
+        config -> config.initialMembers("n1", "n2").discover(all).voters(1);
 
     List.of(start(1, green), start(2, green)).forEach(ExistingClusterTest::assertJoins);
   }
@@ -126,7 +126,7 @@ class ExistingClusterTest {
     hasCluster = false;
     ReplicatedStore first = start(0, config -> config);
     awaitPut(first);
-    await().ignoreExceptions().until(() -> first.cluster().membership().holdArranging() != null);
+    await().ignoreExceptions().until(() -> first.cluster().membership().pauseAutopilot() != null);
     first.close();
     ReplicatedStore searching =
         start(

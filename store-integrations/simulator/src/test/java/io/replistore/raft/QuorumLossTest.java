@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Remains;
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.Role;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
@@ -41,12 +41,12 @@ class QuorumLossTest {
     return RaftStore.open(cluster.config(member).forceNewCluster(point).build());
   }
 
-  private Remains inspect(String member) {
-    return RaftRecovery.inspect(cluster.directory(member));
+  private DirectorySummary inspect(String member) {
+    return RaftRecovery.summarize(cluster.directory(member));
   }
 
-  private static String pointOf(Remains remains, long index) {
-    return remains.member() + ":" + remains.founding().orElseThrow() + ":" + index;
+  private static String pointOf(DirectorySummary summary, long index) {
+    return summary.member() + ":" + summary.clusterId().orElseThrow() + ":" + index;
   }
 
   @Test
@@ -76,19 +76,20 @@ class QuorumLossTest {
       assertThat(cluster.get("a").kv().get("kept").exists()).isTrue();
     }
     cluster.close();
-    Remains after = inspect("c");
+    DirectorySummary after = inspect("c");
     openForced("c", point).close();
 
-    assertThat(inspect("c").founding()).as("left set").isEqualTo(after.founding());
-    Remains before = RaftRecovery.inspect(cluster.directory("c").resolve("before-recovery"));
-    assertThat(before.founding()).isNotEqualTo(after.founding());
+    assertThat(inspect("c").clusterId()).as("left set").isEqualTo(after.clusterId());
+    DirectorySummary before =
+        RaftRecovery.summarize(cluster.directory("c").resolve("before-recovery"));
+    assertThat(before.clusterId()).isNotEqualTo(after.clusterId());
     assertThat(after.lastTerm()).isGreaterThan(before.lastTerm());
   }
 
   @Test
   void forceNewCluster_majorityRunsOrLogAdvancedOrOtherMember_isIgnored() {
     cluster.stop("c");
-    Remains before = inspect("c");
+    DirectorySummary before = inspect("c");
     try (ReplicatedStore store = openForced("c", pointOf(before, before.lastIndex()))) {
       store.kv().put("later", "1");
     }
@@ -97,8 +98,8 @@ class QuorumLossTest {
     openForced("c", pointOf(before, before.lastIndex())).close();
     openForced("a", pointOf(before, 1_000_000)).close();
 
-    assertThat(inspect("c").founding()).isEqualTo(before.founding());
-    assertThat(inspect("a").founding()).isEqualTo(before.founding());
+    assertThat(inspect("c").clusterId()).isEqualTo(before.clusterId());
+    assertThat(inspect("a").clusterId()).isEqualTo(before.clusterId());
   }
 
   @Test
@@ -106,7 +107,8 @@ class QuorumLossTest {
     cluster.close();
     Path data = cluster.directory("c");
     Path next = data.resolve("recovery.committed");
-    RaftRecovery.foundAnew(cluster.config("c").dataDirectory(root.resolve("next")).build(), data);
+    RaftRecovery.forceNewCluster(
+        cluster.config("c").dataDirectory(root.resolve("next")).build(), data);
     Files.move(root.resolve("next"), next);
     Path old = Files.createDirectory(data.resolve("before-recovery"));
     Files.move(data.resolve("log"), old.resolve("log"));
@@ -116,6 +118,6 @@ class QuorumLossTest {
     assertThat(cluster.start("c").kv().get("kept").exists()).isTrue();
 
     assertThat(next).doesNotExist();
-    assertThat(RaftRecovery.inspect(old).members()).allMatch(member -> member.voter());
+    assertThat(RaftRecovery.summarize(old).members()).allMatch(member -> member.voter());
   }
 }

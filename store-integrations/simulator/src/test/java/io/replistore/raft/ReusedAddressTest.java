@@ -32,7 +32,7 @@ class ReusedAddressTest {
   }
 
   private void open(Duration timeout) {
-    cluster = TcpCluster.open(root, 3, o -> o.voters(3).patience(timeout));
+    cluster = TcpCluster.open(root, 3, o -> o.voters(3).autopilotGracePeriod(timeout));
   }
 
   /** Opens {@code name} at the original address of c, with a and b as its peers. */

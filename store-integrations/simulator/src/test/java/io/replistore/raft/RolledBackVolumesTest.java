@@ -90,7 +90,8 @@ class RolledBackVolumesTest {
       voter.kv().put("next", "1");
       await().ignoreExceptions().until(() -> view.get("next").isPresent());
     }
-    assertThat(RaftRecovery.inspect(root.resolve("learner/kept/1-revision-12")).revision().value())
+    assertThat(
+            RaftRecovery.summarize(root.resolve("learner/kept/1-revision-12")).revision().value())
         .isGreaterThan(10);
   }
 

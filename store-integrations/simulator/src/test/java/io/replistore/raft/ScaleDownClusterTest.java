@@ -49,7 +49,7 @@ class ScaleDownClusterTest {
             .dataDirectory(root.resolve("n-" + ordinal))
             .zone(ordinal < 3 ? "a" : "z" + ordinal)
             .voters(3)
-            .patience(timeout);
+            .autopilotGracePeriod(timeout);
     boolean joins = ordinal == 1 || ordinal == 2;
     stores.put(
         ordinal, RaftStore.open((joins ? config.join(founders) : config.peers(founders)).build()));

@@ -161,7 +161,7 @@ class SelfRepairTest extends SelfRepairFixture {
             RaftStoreConfig.builder()
                 .clusterName(cluster.any().cluster().name())
                 .self("c", cluster.address("c"))
-                .founders("a", "b", "c")
+                .initialMembers("a", "b", "c")
                 .discover(() -> addresses)
                 .voters(3)
                 .dataDirectory(cluster.directory("c")));

@@ -67,13 +67,13 @@ final class ClientFactory {
 
   private static Optional<ClientTls> tls(ReplistoreProperties.Tls tls) {
     if (tls.certificate() == null && tls.privateKey() == null) {
-      return Optional.ofNullable(tls.authorities()).map(ClientTls::trusting);
+      return Optional.ofNullable(tls.trustedCa()).map(ClientTls::trusting);
     }
     return Optional.of(
         ClientTls.pemFiles(
             required("tls.certificate", tls.certificate(), "tls.private-key"),
             required("tls.private-key", tls.privateKey(), "tls.certificate"),
-            required("tls.authorities", tls.authorities(), "tls.certificate")));
+            required("tls.trusted-ca", tls.trustedCa(), "tls.certificate")));
   }
 
   private static <T> T required(String name, @Nullable T value, String other) {

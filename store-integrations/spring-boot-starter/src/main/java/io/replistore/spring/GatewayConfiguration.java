@@ -56,12 +56,12 @@ class GatewayConfiguration {
       config.allowPlaintextOutsideLoopback();
     }
     ReplistoreProperties.Tls tls = properties.tls();
-    if (tls.certificate() != null || tls.privateKey() != null || tls.authorities() != null) {
+    if (tls.certificate() != null || tls.privateKey() != null || tls.trustedCa() != null) {
       TlsConfig files =
           TlsConfig.pemFiles(
               required("certificate", tls.certificate()),
               required("private-key", tls.privateKey()),
-              required("authorities", tls.authorities()));
+              required("trusted-ca", tls.trustedCa()));
       // Without client certificates, TLS would let anyone in.
       config.tls(new GatewayTls(files::sslContext, true));
     }

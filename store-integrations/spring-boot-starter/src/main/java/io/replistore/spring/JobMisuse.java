@@ -62,11 +62,11 @@ final class JobMisuse {
     if (store == null || set == null) {
       return false;
     }
-    int founders =
-        set.founders().isEmpty()
+    int initialMembers =
+        set.initialMembers().isEmpty()
             ? Objects.requireNonNullElse(set.voters(), 1)
-            : set.founders().size();
-    boolean expectsOthers = !set.join().isEmpty() || (set.discover() != null && founders > 1);
+            : set.initialMembers().size();
+    boolean expectsOthers = !set.join().isEmpty() || (set.discover() != null && initialMembers > 1);
     return set.mode() == ReplistoreProperties.Mode.CLIENT
         || store.cluster().members().size() > 1
         || (set.mode() == ReplistoreProperties.Mode.RAFT && expectsOthers);

@@ -28,6 +28,7 @@ final class MemberFactory {
               "peers",
               "join",
               "discover",
+              "initial-members",
               "founders",
               "restore-from",
               "data-directory",
@@ -147,8 +148,8 @@ final class MemberFactory {
     if (properties.voters() != null) {
       config.voters(properties.voters());
     }
-    if (!properties.founders().isEmpty()) {
-      config.founders(properties.founders().toArray(String[]::new));
+    if (!properties.initialMembers().isEmpty()) {
+      config.initialMembers(properties.initialMembers().toArray(String[]::new));
     }
     String forced = properties.forceNewCluster();
     if (forced != null && !forced.isEmpty()) {
@@ -169,9 +170,9 @@ final class MemberFactory {
     ReplistoreProperties.Tls tls = properties.tls();
     if (tls.certificate() != null) {
       Path key = required("replistore.tls.private-key", tls.privateKey());
-      Path authorities = required("replistore.tls.authorities", tls.authorities());
-      config.tls(TlsConfig.pemFiles(tls.certificate(), key, authorities));
-    } else if (tls.privateKey() != null || tls.authorities() != null) {
+      Path trustedCa = required("replistore.tls.trusted-ca", tls.trustedCa());
+      config.tls(TlsConfig.pemFiles(tls.certificate(), key, trustedCa));
+    } else if (tls.privateKey() != null || tls.trustedCa() != null) {
       log.warn("replistore.tls.* is ignored because replistore.tls.certificate is not set");
     }
     return config;

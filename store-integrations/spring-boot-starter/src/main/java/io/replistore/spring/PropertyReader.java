@@ -1,6 +1,7 @@
 package io.replistore.spring;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.spring.internal.FormerProperties;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,14 +59,16 @@ final class PropertyReader {
     if (!isClient) {
       types.keySet().removeIf(name -> name.startsWith(ClientProperties.SECTION));
     }
+    FormerProperties.addTo(types);
     PropertyReader reader = new PropertyReader(environment);
     types.forEach(reader::read);
     new UnknownProperties(types, reader.written.keySet()).check(reader.sources);
     if (isClient) {
       ClientProperties.rejectMemberProperties(reader.written);
     }
+    Map<String, Object> values = FormerProperties.rename(reader.normalized, reader.written);
     ReplistoreProperties properties =
-        new Binder(new MapConfigurationPropertySource(reader.normalized))
+        new Binder(new MapConfigurationPropertySource(values))
             .bindOrCreate(PREFIX, ReplistoreProperties.class);
     return new WrittenProperties(properties, reader.written);
   }

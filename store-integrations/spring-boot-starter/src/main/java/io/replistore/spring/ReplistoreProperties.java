@@ -32,7 +32,7 @@ import org.springframework.util.unit.DataSize;
  *     Without peers, this instance joins the cluster that it discovers.
  * @param voters Number of voters: 1, 3, 5 or 7. Other instances are learners, and replace a lost
  *     voter. By default the membership changes only through explicit calls.
- * @param founders Names of the instances that bootstrap the cluster when discover is used. By
+ * @param initialMembers Names of the instances that bootstrap the cluster when discover is used. By
  *     default the names that end in 0, 1 and so on, one for each voter.
  * @param forceNewCluster Recovers from the permanent loss of a majority, with the value that the
  *     surviving member reports. Writes that only the lost members had are gone. Safe to leave set.
@@ -74,7 +74,7 @@ record ReplistoreProperties(
     @DefaultValue List<String> join,
     @Nullable String discover,
     @Nullable Integer voters,
-    @DefaultValue List<String> founders,
+    @DefaultValue List<String> initialMembers,
     @Nullable String forceNewCluster,
     @Nullable Path restoreFrom,
     @Nullable Path dataDirectory,
@@ -172,9 +172,9 @@ record ReplistoreProperties(
    *
    * @param certificate Certificate of this instance, followed by any intermediate certificates.
    * @param privateKey Its private key.
-   * @param authorities Certificates of the trusted CAs.
+   * @param trustedCa Certificates of the trusted CAs.
    */
-  record Tls(@Nullable Path certificate, @Nullable Path privateKey, @Nullable Path authorities) {}
+  record Tls(@Nullable Path certificate, @Nullable Path privateKey, @Nullable Path trustedCa) {}
 
   /**
    * Service registration of this instance.

@@ -19,7 +19,7 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
           Map.entry("self", List.of("address", "peers")),
           Map.entry("peers", List.of("peers")),
           Map.entry("join", List.of("join")),
-          Map.entry("founders", List.of("founders")),
+          Map.entry("initialMembers", List.of("initial-members", "founders")),
           Map.entry("voters", List.of("voters")),
           Map.entry("dataDirectory", List.of("data-directory")),
           Map.entry("bindHost", List.of("bind-host", "address", "peers", "discover")),
@@ -34,7 +34,8 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
           Map.entry("listen", List.of("gateway.listen")));
 
   /** The properties that contain member names. */
-  private static final List<String> NAMES = List.of("member", "peers", "join", "founders");
+  private static final List<String> NAMES =
+      List.of("member", "peers", "join", "initial-members", "founders");
 
   WrittenProperties {
     texts = new TreeMap<>(texts);
@@ -84,7 +85,7 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
     boolean hasFiles =
         texts.containsKey(section + "tls.certificate")
             || (bound.mode() == ReplistoreProperties.Mode.CLIENT
-                && bound.client().tls().authorities() != null);
+                && bound.client().tls().trustedCa() != null);
     if (failure.option().equals("tls") && hasFiles) {
       return restated(failure, section + "tls.*", failure.value(), reason);
     }

@@ -160,7 +160,7 @@ class ClientModeTest {
         .withPropertyValues(
             "replistore.client.tls.certificate=" + certificate,
             "replistore.client.tls.private-key=" + key,
-            "replistore.client.tls.authorities=" + authorities)
+            "replistore.client.tls.trusted-ca=" + authorities)
         .run(context -> awaitReady(context).kv().put("a", "1"));
 
     assertThat(server.kv().get("a").utf8()).isEqualTo("1");

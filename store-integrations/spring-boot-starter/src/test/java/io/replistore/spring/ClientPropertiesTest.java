@@ -49,7 +49,7 @@ class ClientPropertiesTest {
           data-directory          | data             | is a property of a member
           backup.directory        | backups          | is a property of a member
           gateway.enabled         | true             | is a property of a member
-          tls.authorities         | ca.pem           | use replistore.client.tls.authorities
+          tls.trusted-ca         | ca.pem           | use replistore.client.tls.trusted-ca
           plaintext-allowed       | true             | use replistore.client.plaintext-allowed
           client.endpoints        | ''               | must be set
           client.endpoints        | ${ENDPOINTS}     | unresolved placeholder
@@ -73,7 +73,7 @@ class ClientPropertiesTest {
 
   @Test
   void tlsFileMissing_namesThePropertyAndTheFile() {
-    set("replistore.client.tls.authorities", "/missing/ca.pem");
+    set("replistore.client.tls.trusted-ca", "/missing/ca.pem");
     assertRejected().hasMessageContainingAll("replistore.client.tls.*", "ca.pem");
   }
 

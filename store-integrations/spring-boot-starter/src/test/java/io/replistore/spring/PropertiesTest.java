@@ -67,6 +67,34 @@ class PropertiesTest {
   }
 
   @Test
+  void formerNames_stillWork() {
+    set("founders", "x, y");
+    set("tls.authorities", "member.pem");
+    variables(Map.of("REPLISTORE_GATEWAY_TLS_AUTHORITIES", "gateway.pem"));
+
+    assertThat(bound().initialMembers()).containsExactly("x", "y");
+    assertThat(bound().tls().trustedCa()).hasFileName("member.pem");
+    assertThat(bound().gateway().tls().trustedCa()).hasFileName("gateway.pem");
+  }
+
+  @Test
+  void formerName_contradictsTheCurrentOne_isRejected() {
+    set("founders", "x,y");
+    set("initial-members", "x,z");
+
+    assertThat(failure())
+        .hasMessageContainingAll("replistore.founders", "replistore.initial-members");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"founders", "initial-members"})
+  void initialMembers_invalid_namesThePropertyThatWasSet(String property) {
+    set(property, "x,y");
+
+    assertThat(failure().option()).isEqualTo("replistore." + property);
+  }
+
+  @Test
   void memoryBytes_isPassedToTheStore() {
     set("memory-bytes", "128MB");
 

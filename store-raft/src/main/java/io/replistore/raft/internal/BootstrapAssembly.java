@@ -148,12 +148,12 @@ final class BootstrapAssembly implements AutoCloseable {
     }
   }
 
-  /** Restoring a backup overrides {@code neverFounds}, which only forbids an empty cluster. */
+  /** Restoring a backup overrides {@code neverBootstraps}, which only forbids an empty cluster. */
   private Rule rule() {
     if (members.founders().isEmpty()) {
       return Rule.JOIN;
     }
-    boolean isBackupRequired = config.neverFounds() && disk.base() == 0;
+    boolean isBackupRequired = config.neverBootstraps() && disk.base() == 0;
     if (isBackupRequired && backups.isEmpty()) {
       return Rule.NEVER;
     }

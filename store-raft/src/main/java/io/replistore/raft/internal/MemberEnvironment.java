@@ -76,7 +76,7 @@ public record MemberEnvironment(
   }
 
   private static int frameBytesMax(StoreLimits limits) {
-    long largest = Math.max(limits.requestBytesMax(), limits.answerBytesMax());
+    long largest = Math.max(limits.requestBytesMax(), limits.responseBytesMax());
     return (int) Math.min(Integer.MAX_VALUE / 2, 2 * largest + FRAME_BYTES_MARGIN);
   }
 }

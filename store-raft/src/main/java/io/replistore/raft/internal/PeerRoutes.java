@@ -50,11 +50,11 @@ record PeerRoutes(
             (none, from) -> isLeading() ? localHealth() : control.health().queryLeader()),
         new Route<>(PeerCall.ANNOUNCE, this::announce),
         new Route<>(
-            PeerCall.ARRANGEMENT,
+            PeerCall.AUTOPILOT_STATUS,
             (none, from) ->
                 control
                     .controller()
-                    .arrangement()
+                    .autopilotStatus()
                     .map(CompletableFuture::completedFuture)
                     .orElseGet(PeerRoutes::notLeader)),
         Route.immediate(PeerCall.ATTRIBUTES, (none, from) -> attributes.all()),

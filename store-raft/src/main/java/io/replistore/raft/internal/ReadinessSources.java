@@ -1,7 +1,7 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
@@ -77,7 +77,7 @@ record ReadinessSources(
   }
 
   @Override
-  public CompletableFuture<Arrangement> arrangement() {
+  public CompletableFuture<AutopilotStatus> autopilotStatus() {
     return autopilot.query();
   }
 }

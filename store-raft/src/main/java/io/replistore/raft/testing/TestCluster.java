@@ -54,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
         new CopyOnWriteArrayList<>(
             names.stream().map(name -> newMember(name, c -> c.peers(list(names)))).toList());
     network = new TestNetwork(wires, members);
-    convergence = new Convergence(members, options.patience());
+    convergence = new Convergence(members, options.awaitTimeout());
   }
 
   private String[] list(List<String> names) {
@@ -90,7 +90,7 @@ public final class TestCluster implements AutoCloseable {
    * it.
    *
    * @throws InvalidConfigException if the options are inconsistent
-   * @throws AssertionError if no leader is found within {@link TestClusterOptions#patience}
+   * @throws AssertionError if no leader is found within {@link TestClusterOptions#awaitTimeout}
    */
   public static TestCluster open(UnaryOperator<TestClusterOptions> options) {
     TestClusterOptions chosen = options.apply(TestClusterOptions.DEFAULT);
@@ -184,8 +184,8 @@ public final class TestCluster implements AutoCloseable {
    * the voters follows. A leader that has just been partitioned is still returned until the other
    * members have detected this; to wait for the failover, use {@link #leaderOtherThan}.
    *
-   * @throws AssertionError if there is none within {@link TestClusterOptions#patience}; the message
-   *     has the state of each member
+   * @throws AssertionError if there is none within {@link TestClusterOptions#awaitTimeout}; the
+   *     message has the state of each member
    */
   public TestMember leader() {
     return convergence.leader(Convergence.MAJORITY, member -> true);
@@ -210,7 +210,7 @@ public final class TestCluster implements AutoCloseable {
    * Waits until all running members have applied everything that was committed, and have the same
    * content. Paused members are ignored. This may fail if there are writes at the same time.
    *
-   * @throws AssertionError if this takes longer than {@link TestClusterOptions#patience}, or as
+   * @throws AssertionError if this takes longer than {@link TestClusterOptions#awaitTimeout}, or as
    *     soon as two members have different content at the same revision
    */
   public void awaitConverged() {

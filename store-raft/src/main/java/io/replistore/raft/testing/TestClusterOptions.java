@@ -29,19 +29,19 @@ public final class TestClusterOptions {
   private final int size;
   private final Optional<Path> directory;
   private final long seed;
-  private final Duration patience;
+  private final Duration awaitTimeout;
   private final UnaryOperator<RaftStoreConfig.Builder> config;
 
   private TestClusterOptions(
       int size,
       Optional<Path> directory,
       long seed,
-      Duration patience,
+      Duration awaitTimeout,
       UnaryOperator<RaftStoreConfig.Builder> config) {
     this.size = size;
     this.directory = directory;
     this.seed = seed;
-    this.patience = patience;
+    this.awaitTimeout = awaitTimeout;
     this.config = config;
   }
 
@@ -55,7 +55,7 @@ public final class TestClusterOptions {
       throw new InvalidArgumentException(
           "size", Integer.toString(members), "must be from 1 to " + SIZE_MAX);
     }
-    return new TestClusterOptions(members, directory, seed, patience, config);
+    return new TestClusterOptions(members, directory, seed, awaitTimeout, config);
   }
 
   /**
@@ -64,7 +64,7 @@ public final class TestClusterOptions {
    * the same size can continue with its data.
    */
   public TestClusterOptions directory(Path root) {
-    return new TestClusterOptions(size, Optional.of(root), seed, patience, config);
+    return new TestClusterOptions(size, Optional.of(root), seed, awaitTimeout, config);
   }
 
   /**
@@ -73,20 +73,31 @@ public final class TestClusterOptions {
    * because thread scheduling is not deterministic.
    */
   public TestClusterOptions seed(long number) {
-    return new TestClusterOptions(size, directory, number, patience, config);
+    return new TestClusterOptions(size, directory, number, awaitTimeout, config);
   }
 
   /**
    * Sets the timeout of calls such as {@link TestCluster#leader}, after which they fail the test.
-   * Default 30 s. Unrelated to {@link RaftStoreConfig.Builder#patience}.
+   * Default 30 s.
    *
    * @throws InvalidArgumentException if it is not positive
+   * @since 0.4.0
    */
-  public TestClusterOptions patience(Duration duration) {
+  public TestClusterOptions awaitTimeout(Duration duration) {
     if (duration.isNegative() || duration.isZero()) {
-      throw new InvalidArgumentException("patience", duration.toString(), "must be positive");
+      throw new InvalidArgumentException("awaitTimeout", duration.toString(), "must be positive");
     }
     return new TestClusterOptions(size, directory, seed, duration, config);
+  }
+
+  /**
+   * The former name.
+   *
+   * @deprecated use {@link #awaitTimeout}
+   */
+  @Deprecated(since = "0.4.0")
+  public TestClusterOptions patience(Duration duration) {
+    return awaitTimeout(duration);
   }
 
   /**
@@ -97,7 +108,7 @@ public final class TestClusterOptions {
     Objects.requireNonNull(options, "options");
     UnaryOperator<RaftStoreConfig.Builder> before = config;
     return new TestClusterOptions(
-        size, directory, seed, patience, builder -> options.apply(before.apply(builder)));
+        size, directory, seed, awaitTimeout, builder -> options.apply(before.apply(builder)));
   }
 
   /**
@@ -109,7 +120,11 @@ public final class TestClusterOptions {
   public String toString() {
     return "TestClusterOptions["
         + String.join(
-            ", ", "size=" + size, "directory=" + directory, "seed=" + seed, "patience=" + patience)
+            ", ",
+            "size=" + size,
+            "directory=" + directory,
+            "seed=" + seed,
+            "awaitTimeout=" + awaitTimeout)
         + "]";
   }
 
@@ -125,8 +140,8 @@ public final class TestClusterOptions {
     return seed;
   }
 
-  Duration patience() {
-    return patience;
+  Duration awaitTimeout() {
+    return awaitTimeout;
   }
 
   UnaryOperator<RaftStoreConfig.Builder> config() {

@@ -42,7 +42,7 @@ class AnyBitTest {
         TestCluster.open(
             o ->
                 o.directory(directory.resolve("live"))
-                    .patience(Duration.ofMinutes(1))
+                    .awaitTimeout(Duration.ofMinutes(1))
                     .config(c -> c.snapshotEntries(25)))) {
       TestMember member = fill(cluster);
       List<KeyValue> expected = content(cluster.leader());

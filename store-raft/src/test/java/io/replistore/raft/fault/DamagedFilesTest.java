@@ -49,7 +49,7 @@ class DamagedFilesTest {
         TestCluster.open(
             o ->
                 o.directory(directory)
-                    .patience(TIMEOUT)
+                    .awaitTimeout(TIMEOUT)
                     .config(c -> c.snapshotEntries(snapshotEntries)));
     cluster.leader().store().kv().put(KEY, Bytes.of(VALUE));
     cluster.awaitConverged();

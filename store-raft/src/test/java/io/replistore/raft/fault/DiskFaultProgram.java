@@ -58,7 +58,7 @@ final class DiskFaultProgram {
     DiskFaults disks = DiskFaults.ofThisProcess();
     Path cluster = directory.resolve("cluster");
     try (LoopDisk disk = LoopDisk.create(directory.resolve("image"), cluster.resolve("c"));
-        TestCluster members = TestCluster.open(o -> o.directory(cluster).patience(TIMEOUT))) {
+        TestCluster members = TestCluster.open(o -> o.directory(cluster).awaitTimeout(TIMEOUT))) {
       TestMember liar = members.member("c");
       write(members, 0);
       disks.begin(Kind.SYNC_LIES, cluster.resolve("c"));
@@ -94,7 +94,7 @@ final class DiskFaultProgram {
   /** The followers could commit without the leader's disk, until the leader's memory is full. */
   private static void stall(Path directory) throws IOException {
     Path cluster = directory.resolve("cluster");
-    try (TestCluster members = TestCluster.open(o -> o.directory(cluster).patience(TIMEOUT))) {
+    try (TestCluster members = TestCluster.open(o -> o.directory(cluster).awaitTimeout(TIMEOUT))) {
       DiskFaults disks = DiskFaults.ofThisProcess();
       TestMember leader = members.leader();
       disks.begin(Kind.SYNC_IS_SLOW, cluster.resolve(leader.name()), TIMEOUT.dividedBy(3));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dreplistore.full=true} makes long ones. A failure prints its seed, and {@code
  * -Dreplistore.seed=42} repeats its requests and faults, though not their timing.
  */
-@Tag("heavy")
 class FaultRunTest {
   private static final boolean FULL = Boolean.getBoolean("replistore.full");
   private static final FaultRun.Plan PLAN =
@@ -37,6 +37,7 @@ class FaultRunTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("heavy")
   void run_anyFault_allChecksHold(long seed) throws InterruptedException {
     Report report =
         new FaultRun(seed, PLAN)
@@ -44,6 +45,17 @@ class FaultRunTest {
 
     assertThat(report.violated()).as("seed %s: %s", seed, report).isEmpty();
     assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
+  }
+
+  @Test
+  void sampleForTheDefaultBuild() throws InterruptedException {
+    FaultRun.Plan oneFault =
+        new FaultRun.Plan(1, Duration.ofMillis(300), PLAN.pause(), PLAN.leaseTtl(), false);
+
+    Report report = new FaultRun(1, oneFault).on(run -> new InProcessCluster(run, o -> o));
+
+    assertThat(report.violated()).as("%s", report).isEmpty();
+    assertThat(report.checks(Check.K3)).as("operations with a revision").isPositive();
   }
 
   /** Two members are learners, and replace voters that are down for longer than a second. */
@@ -60,7 +72,10 @@ class FaultRunTest {
                 run ->
                     new InProcessCluster(
                         run,
-                        o -> o.size(5).config(c -> c.voters(3).patience(Duration.ofSeconds(1)))));
+                        o ->
+                            o.size(5)
+                                .config(
+                                    c -> c.voters(3).autopilotGracePeriod(Duration.ofSeconds(1)))));
 
     assertThat(report.violated()).as("seed %s: %s", seed, report).isEmpty();
     assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);

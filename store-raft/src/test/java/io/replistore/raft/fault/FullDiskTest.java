@@ -66,7 +66,7 @@ class FullDiskTest {
                 o ->
                     o.size(size)
                         .directory(disk.root())
-                        .patience(TIMEOUT)
+                        .awaitTimeout(TIMEOUT)
                         .config(
                             c -> c.snapshotEntries(500).requestTimeout(Duration.ofSeconds(3))))) {
       for (int i = 0; i < 1_200; i++) {
@@ -100,7 +100,7 @@ class FullDiskTest {
   @Test
   void backup_toFullDisk_keepsThePreviousBackup() throws IOException {
     try (LoopDisk disk = LoopDisk.create(directory);
-        TestCluster cluster = TestCluster.open(o -> o.patience(TIMEOUT))) {
+        TestCluster cluster = TestCluster.open(o -> o.awaitTimeout(TIMEOUT))) {
       ReplicatedStore store = cluster.members().get(0).store();
       for (int i = 0; i < 500; i++) {
         write(store);

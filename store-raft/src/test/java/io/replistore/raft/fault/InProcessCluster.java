@@ -42,7 +42,7 @@ final class InProcessCluster implements FaultCluster {
         TestCluster.open(
             o ->
                 options.apply(
-                    o.patience(TIMEOUT)
+                    o.awaitTimeout(TIMEOUT)
                         .config(
                             c ->
                                 c.snapshotEntries(SNAPSHOT_ENTRIES)

@@ -109,7 +109,7 @@ class SkipAppliedTest {
   @Test
   void open_logLacksAppliedEntries_fetchesThemFromPeers() throws IOException {
     try (TestCluster cluster =
-        TestCluster.open(o -> o.directory(directory).patience(Duration.ofMinutes(1)))) {
+        TestCluster.open(o -> o.directory(directory).awaitTimeout(Duration.ofMinutes(1)))) {
       write(cluster);
       TestMember leader = cluster.leader();
       TestMember member =

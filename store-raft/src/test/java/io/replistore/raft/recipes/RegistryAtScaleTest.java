@@ -51,7 +51,7 @@ class RegistryAtScaleTest {
         TestCluster.open(
             o ->
                 (FULL ? o.directory(directory) : o)
-                    .patience(TIMEOUT)
+                    .awaitTimeout(TIMEOUT)
                     .config(c -> c.requestTimeout(Duration.ofSeconds(5))));
   }
 

@@ -169,7 +169,7 @@ class TestNetworkTest {
     assertRejected(() -> cluster.member("d"));
     assertRejected(() -> TestClusterOptions.DEFAULT.size(0));
     assertRejected(() -> TestClusterOptions.DEFAULT.size(TestClusterOptions.SIZE_MAX + 1));
-    assertRejected(() -> TestClusterOptions.DEFAULT.patience(Duration.ZERO));
+    assertRejected(() -> TestClusterOptions.DEFAULT.awaitTimeout(Duration.ZERO));
   }
 
   private static void assertRejected(org.assertj.core.api.ThrowableAssert.ThrowingCallable misuse) {

@@ -31,8 +31,10 @@ final class BackupCommand implements Callable<Integer> {
       description = "The backup file to write. An existing file is replaced atomically.")
   private Path file;
 
-  @Option(names = "--present-only", description = "Omit the history of keys.")
-  private boolean presentOnly;
+  @Option(
+      names = {"--without-history", "--present-only"},
+      description = "Omit the history of keys.")
+  private boolean withoutHistory;
 
   private final Output out;
 
@@ -42,9 +44,11 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<String> findings = RaftRecovery.inspect(directory).findings();
+    List<String> findings = RaftRecovery.summarize(directory).findings();
     VerifyCommand.print(
-        file, RaftRecovery.backup(directory, file, o -> presentOnly ? o.presentOnly() : o), out);
+        file,
+        RaftRecovery.backup(directory, file, o -> withoutHistory ? o.withoutHistory() : o),
+        out);
     findings.forEach(finding -> out.line("warning: " + ByteText.ofMessage(finding)));
     return Replistore.DONE;
   }

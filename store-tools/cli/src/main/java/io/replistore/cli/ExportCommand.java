@@ -58,7 +58,7 @@ final class ExportCommand implements Callable<Integer> {
       throw new InvalidArgumentException(
           "SOURCE", source.toString(), "is a folder of backups; run 'assemble' on it first");
     } else {
-      List<String> findings = RaftRecovery.inspect(source).findings();
+      List<String> findings = RaftRecovery.summarize(source).findings();
       try (TemporaryBackup backup = new TemporaryBackup()) {
         RaftRecovery.backup(source, backup.path(), options -> options);
         export(backup.path());

@@ -5,7 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.backup.BackupHeader;
-import io.replistore.api.cluster.Remains;
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.core.Backup;
 import io.replistore.raft.RaftRecovery;
@@ -143,20 +143,20 @@ final class InspectCommand implements Callable<Integer> {
     if (FolderReport.hasBackups(file)) {
       return inspectFolder();
     }
-    Remains remains = RaftRecovery.inspect(file);
+    DirectorySummary summary = RaftRecovery.summarize(file);
     if (form.json) {
-      out.json(remains);
+      out.json(summary);
       return Replistore.DONE;
     }
-    row("cluster", remains.cluster());
-    row("cluster ID", remains.founding().orElse("none"));
-    row("member", remains.member());
-    row("last entry", "index " + remains.lastIndex() + ", term " + remains.lastTerm().value());
-    row("revision", remains.revision().value());
-    remains
+    row("cluster", summary.cluster());
+    row("cluster ID", summary.clusterId().orElse("none"));
+    row("member", summary.member());
+    row("last entry", "index " + summary.lastIndex() + ", term " + summary.lastTerm().value());
+    row("revision", summary.revision().value());
+    summary
         .members()
         .forEach(one -> row(one.voter() ? "voter" : "learner", one.id() + " at " + one.address()));
-    remains.findings().forEach(finding -> row("warning", finding));
+    summary.findings().forEach(finding -> row("warning", finding));
     return Replistore.DONE;
   }
 
@@ -207,7 +207,7 @@ final class InspectCommand implements Callable<Integer> {
       return;
     }
     row("cluster", header.cluster());
-    row("cluster ID", header.founding().orElse("none"));
+    row("cluster ID", header.clusterId().orElse("none"));
     row("written by", header.member() + ", release " + header.release());
     row("created", header.createdAt());
     row("revision", header.revision().value());

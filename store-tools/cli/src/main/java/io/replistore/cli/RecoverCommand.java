@@ -1,8 +1,8 @@
 package io.replistore.cli;
 
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.cluster.Remains;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.raft.RaftStoreConfig;
@@ -90,11 +90,11 @@ final class RecoverCommand implements Callable<Integer> {
     private Path key;
 
     @Option(
-        names = "--authorities",
+        names = {"--trusted-ca", "--authorities"},
         paramLabel = "FILE",
         required = true,
         description = "The CA certificates (PEM).")
-    private Path authorities;
+    private Path trustedCa;
   }
 
   @Override
@@ -102,16 +102,16 @@ final class RecoverCommand implements Callable<Integer> {
     if (directory != null) {
       EtcdDirectory.requireOutside(directory);
     }
-    Remains remains = RaftRecovery.inspect(source);
+    DirectorySummary summary = RaftRecovery.summarize(source);
     Set<MemberId> lost = assumedLost.stream().map(MemberId::of).collect(Collectors.toSet());
-    RaftRecovery.foundAnew(config(remains), source, lost)
+    RaftRecovery.forceNewCluster(config(summary), source, lost)
         .findings()
         .forEach(finding -> out.line(ByteText.ofMessage(finding)));
     out.line(
-        "recovered cluster " + remains.cluster() + " at revision " + remains.revision().value());
+        "recovered cluster " + summary.cluster() + " at revision " + summary.revision().value());
     out.line(
         "Start member %s with the data directory %s, then the other members with empty data directories."
-            .formatted(remains.member(), target()));
+            .formatted(summary.member(), target()));
     return Replistore.DONE;
   }
 
@@ -119,10 +119,10 @@ final class RecoverCommand implements Callable<Integer> {
     return directory == null ? source : directory;
   }
 
-  private RaftStoreConfig config(Remains remains) {
+  private RaftStoreConfig config(DirectorySummary summary) {
     String address =
-        remains.members().stream()
-            .filter(member -> member.id().equals(remains.member()))
+        summary.members().stream()
+            .filter(member -> member.id().equals(summary.member()))
             .map(Member::address)
             .findFirst()
             .orElseThrow(
@@ -131,18 +131,18 @@ final class RecoverCommand implements Callable<Integer> {
                         "SOURCE",
                         source.toString(),
                         "must belong to a current member, but "
-                            + remains.member()
+                            + summary.member()
                             + " is not one; save the data with 'replistore backup', and restore that file"));
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
-            .clusterName(remains.cluster())
-            .self(remains.member().name(), address)
+            .clusterName(summary.cluster())
+            .self(summary.member().name(), address)
             // Responses arrive on outgoing connections, so no reachable port is needed.
             .bindHost("127.0.0.1")
             .dataDirectory(target());
     Files tls = connection.tls;
     return tls == null
         ? builder.allowPlaintextOutsideLoopback().build()
-        : builder.tls(TlsConfig.pemFiles(tls.certificate, tls.key, tls.authorities)).build();
+        : builder.tls(TlsConfig.pemFiles(tls.certificate, tls.key, tls.trustedCa)).build();
   }
 }

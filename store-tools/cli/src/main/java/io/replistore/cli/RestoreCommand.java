@@ -157,14 +157,14 @@ final class RestoreCommand implements Callable<Integer> {
       case "keyBytesMax" -> builder.keyBytesMax(intOf(name, number));
       case "valueBytesMax" -> builder.valueBytesMax(intOf(name, number));
       case "requestBytesMax" -> builder.requestBytesMax(intOf(name, number));
-      case "answerBytesMax" -> builder.answerBytesMax(number);
+      case "responseBytesMax", "answerBytesMax" -> builder.responseBytesMax(number);
       case "quotaBytes" -> builder.quotaBytes(number);
       case "leaseTtlMax" -> builder.leaseTtlMax(Duration.ofMillis(number));
       default ->
           throw new InvalidArgumentException(
               "--limit",
               name,
-              "must be one of keyBytesMax, valueBytesMax, requestBytesMax, answerBytesMax,"
+              "must be one of keyBytesMax, valueBytesMax, requestBytesMax, responseBytesMax,"
                   + " quotaBytes and leaseTtlMax");
     }
   }

@@ -65,7 +65,7 @@ class BackupCommandsTest {
     BackupFolder folder = new BackupFolder(directory.resolve("kept"));
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
-      store.maintenance().scheduleBackups(folder, o -> o.changesEvery(Duration.ofMinutes(1)));
+      store.maintenance().scheduleBackups(folder, o -> o.incrementalEvery(Duration.ofMinutes(1)));
       clock.advance(Duration.ofMinutes(1));
       store.kv().put("a", "1");
       clock.advance(Duration.ofMinutes(1));

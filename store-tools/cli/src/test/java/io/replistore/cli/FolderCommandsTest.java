@@ -36,7 +36,8 @@ class FolderCommandsTest {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
       store
           .maintenance()
-          .scheduleBackups(new BackupFolder(folder), o -> o.changesEvery(Duration.ofMinutes(1)));
+          .scheduleBackups(
+              new BackupFolder(folder), o -> o.incrementalEvery(Duration.ofMinutes(1)));
       clock.advance(Duration.ZERO);
       for (int i = 0; i < 3; i++) {
         store.kv().put("k" + i, "v");

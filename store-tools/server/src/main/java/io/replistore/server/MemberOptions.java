@@ -26,7 +26,7 @@ final class MemberOptions {
   private static final String RETENTION = "auto-compaction-retention";
   private static final List<String> PEER_CLIENT_FILES =
       List.of("peer-client-cert-file", "peer-client-key-file");
-  private static final long ANSWER_BYTES_MAX = 256L << 20;
+  private static final long RESPONSE_BYTES_MAX = 256L << 20;
   private static final int ELECTION_MILLIS = 1000;
   private static final int ELECTION_MILLIS_MIN = 50;
   private static final int ELECTION_MILLIS_MAX = 60_000;
@@ -62,7 +62,7 @@ final class MemberOptions {
       log.info("--name is too long for a member ID; logs and the CLI use a short form id={}", id);
     }
     Optional<String> found = RaftStore.findClusterName(config);
-    if (found.isEmpty() && config.neverFounds()) {
+    if (found.isEmpty() && config.neverBootstraps()) {
       throw new UsageException(
           "no member in --initial-cluster is reachable; at least one must be, because --initial-cluster-state is existing",
           "initial-cluster",
@@ -176,7 +176,7 @@ final class MemberOptions {
             .txnOpsMax(flags.number("max-txn-ops", 128, 1, Integer.MAX_VALUE))
             .requestBytesMax(request)
             .valueBytesMax(request)
-            .answerBytesMax(ANSWER_BYTES_MAX);
+            .responseBytesMax(RESPONSE_BYTES_MAX);
     if (quota != 0) {
       limits.quotaBytes(Math.max(0, quota));
     }
@@ -249,7 +249,7 @@ final class MemberOptions {
       case "existing" -> {
         members.remove(id);
         // So it requests to join, which a gateway grants once a client has added its address.
-        builder.join(texts(members)).neverVotes().neverFounds();
+        builder.join(texts(members)).neverVotes().neverBootstraps();
       }
       default -> throw Flags.invalid("initial-cluster-state", state, "new or existing");
     }

@@ -48,7 +48,7 @@ public final class BackupHeaders {
     return new BackupHeader(
         header.format(),
         header.cluster(),
-        header.founding(),
+        header.clusterId(),
         header.member(),
         to,
         from,

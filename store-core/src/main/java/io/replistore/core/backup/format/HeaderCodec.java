@@ -57,7 +57,7 @@ final class HeaderCodec {
             FIRST_LINE,
             "format=" + header.format(),
             "cluster=" + header.cluster(),
-            "founding=" + header.founding().orElse(NONE),
+            "founding=" + header.clusterId().orElse(NONE),
             "member=" + header.member().name(),
             "revision=" + header.revision(),
             "compact=" + header.compactRevision().map(Revision::toString).orElse(NONE),

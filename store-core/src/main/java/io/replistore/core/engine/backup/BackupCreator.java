@@ -97,7 +97,7 @@ public final class BackupCreator {
     try (StateCopy copy = state.store().copy()) {
       StoredChanges changes = StoredChanges.read(copy, after.value(), state.memory());
       BackupHeader header = BackupHeaders.endingAt(changes.revision(), header(copy, true));
-      if (!header.founding().equals(previous.founding())) {
+      if (!header.clusterId().equals(previous.clusterId())) {
         throw new NewClusterIdException();
       }
       return write(new FileHeader(header, Optional.of(after)), copy, changes, out, options);

@@ -115,7 +115,7 @@ final class BackupJob implements ScheduledBackups {
     this.interval =
         Stream.of(
                 schedule.every().dividedBy(CHECKS_PER_BACKUP).plusNanos(1),
-                schedule.changesEvery().orElse(CHECK_INTERVAL_MAX),
+                schedule.incrementalEvery().orElse(CHECK_INTERVAL_MAX),
                 CHECK_INTERVAL_MAX)
             .min(Comparator.naturalOrder())
             .orElseThrow();

@@ -57,7 +57,7 @@ final class ClusterBackupFilter {
     Revision revision = creator.revision();
     return known.values().stream()
         .flatMap(Optional::stream)
-        .filter(file -> file.header().founding().equals(id) && !file.revision().isAfter(revision))
+        .filter(file -> file.header().clusterId().equals(id) && !file.revision().isAfter(revision))
         .sorted(ArchiveFile.NEWEST_FIRST)
         .toList();
   }

@@ -66,15 +66,15 @@ final class IncrementalBackupJob {
   }
 
   private boolean isWanted() {
-    return schedule.changesEvery().isPresent();
+    return schedule.incrementalEvery().isPresent();
   }
 
   /** A full backup was taken. */
   void onBackup(BackupHeader made) {
     files = 0;
-    if (kept.filter(last -> last.founding().equals(made.founding())).isEmpty()) {
+    if (kept.filter(last -> last.clusterId().equals(made.clusterId())).isEmpty()) {
       kept = Optional.of(made);
-      dueNanos = ticker.nanos() + schedule.changesEvery().orElse(Duration.ZERO).toNanos();
+      dueNanos = ticker.nanos() + schedule.incrementalEvery().orElse(Duration.ZERO).toNanos();
     }
   }
 
@@ -92,7 +92,7 @@ final class IncrementalBackupJob {
     if (!isDue()) {
       return false;
     }
-    dueNanos = ticker.nanos() + schedule.changesEvery().orElseThrow().toNanos();
+    dueNanos = ticker.nanos() + schedule.incrementalEvery().orElseThrow().toNanos();
     Revision newest = creator.revision();
     try {
       while (kept.isPresent() && kept.get().revision().isBefore(newest) && files < FILES_MAX) {

@@ -112,6 +112,6 @@ final class KeyTtls implements Proposer {
     }
     Command.Txn txn = (Command.Txn) command;
     return new Command.Txn(
-        TxnPuts.map(txn.request(), change), txn.answerBytesMax(), txn.quotaBytes());
+        TxnPuts.map(txn.request(), change), txn.responseBytesMax(), txn.quotaBytes());
   }
 }

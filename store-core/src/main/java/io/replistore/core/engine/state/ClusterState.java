@@ -1,7 +1,7 @@
 package io.replistore.core.engine.state;
 
 import io.replistore.api.Term;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Role;
 import io.replistore.core.members.ClusterVersion;
@@ -24,7 +24,7 @@ public interface ClusterState extends Cluster {
   }
 
   /** The autopilot status, if this member is the leader. */
-  default Optional<Arrangement> arrangement() {
+  default Optional<AutopilotStatus> autopilotStatus() {
     return Optional.empty();
   }
 }

@@ -115,7 +115,7 @@ public final class LocalState implements AutoCloseable {
     this.memory = memory;
     this.quota = new Quota(limits.quotaBytes());
     this.quotaAlarm = new QuotaAlarm(quota);
-    this.responses = new ResponseBudget(limits.answerBytesMax(), memory.bytes(Row.RESPONSES));
+    this.responses = new ResponseBudget(limits.responseBytesMax(), memory.bytes(Row.RESPONSES));
     this.ticker = ticker;
     this.timings = new LatencyRecorder(ticker);
     this.threads = threads;

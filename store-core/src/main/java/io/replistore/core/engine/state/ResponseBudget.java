@@ -17,17 +17,17 @@ public final class ResponseBudget {
    */
   static final int STEP = ByteBudget.SMALL_BYTES;
 
-  private final long answerBytesMax;
+  private final long responseBytesMax;
   private final ByteBudget total;
 
   /**
    * Creates a budget.
    *
-   * @param answerBytesMax the limit per response, capped at {@code bytesMax}
+   * @param responseBytesMax the limit per response, capped at {@code bytesMax}
    * @param bytesMax the limit for all responses together
    */
-  ResponseBudget(long answerBytesMax, long bytesMax) {
-    this.answerBytesMax = Math.min(answerBytesMax, bytesMax);
+  ResponseBudget(long responseBytesMax, long bytesMax) {
+    this.responseBytesMax = Math.min(responseBytesMax, bytesMax);
     this.total = new ByteBudget(bytesMax);
   }
 
@@ -36,7 +36,7 @@ public final class ResponseBudget {
    * it. The same limit applies to the total for writes that are applied together.
    */
   public long changeBytesMax() {
-    return Math.min(answerBytesMax, total.bytesMax() / 2);
+    return Math.min(responseBytesMax, total.bytesMax() / 2);
   }
 
   /**
@@ -52,7 +52,7 @@ public final class ResponseBudget {
   public <T> T give(Function<ResponseSize, T> read, Consumer<? super T> use) {
     Share share = new Share();
     try {
-      T response = read.apply(new ResponseSize(answerBytesMax, share::grow));
+      T response = read.apply(new ResponseSize(responseBytesMax, share::grow));
       use.accept(response);
       return response;
     } finally {

@@ -78,7 +78,7 @@ public abstract class KeyReader {
    *
    * @param values whether the caller will use {@link #keyValue(Found)}; if not, inline values are
    *     dropped, because the range may cover the whole store
-   * @throws io.replistore.api.error.AnswerTooLargeException if the entries exceed the limit of
+   * @throws io.replistore.api.error.ResponseTooLargeException if the entries exceed the limit of
    *     {@code meter}
    */
   public List<Found> find(KeyRange range, boolean values, ResponseSize meter) {

@@ -28,7 +28,7 @@ public final class RangeReader {
    *
    * @throws io.replistore.api.error.CompactedException if that revision is compacted
    * @throws io.replistore.api.error.FutureRevisionException if that revision does not exist yet
-   * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} rejects the response
+   * @throws io.replistore.api.error.ResponseTooLargeException if {@code meter} rejects the response
    */
   public static RangePage read(
       KeyReader reader, KeyRange range, RangeOptions options, ResponseSize meter) {

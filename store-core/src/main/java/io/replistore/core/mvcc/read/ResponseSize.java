@@ -3,7 +3,7 @@ package io.replistore.core.mvcc.read;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
-import io.replistore.api.error.AnswerTooLargeException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeOptions.Projection;
 import io.replistore.core.codec.IndexEntry;
@@ -50,13 +50,13 @@ public final class ResponseSize {
   /**
    * Adds an entry.
    *
-   * @throws AnswerTooLargeException if the response is now too large and this is not its first
+   * @throws ResponseTooLargeException if the response is now too large and this is not its first
    *     entry
    */
   public void add(int keyBytes, int valueBytes) {
     bytes += (long) ENTRY_OVERHEAD_BYTES + keyBytes + valueBytes;
     if (bytes > bytesMax && hasEntry) {
-      throw new AnswerTooLargeException(bytesMax, bytes);
+      throw new ResponseTooLargeException(bytesMax, bytes);
     }
     space.accept(bytes);
     hasEntry = true;

@@ -6,7 +6,7 @@ import io.replistore.api.backup.BackupResult;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.backup.ScheduledBackups;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
@@ -20,6 +20,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.maintenance.StoreHash;
+import io.replistore.core.util.FormerMembershipNames;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,8 +62,8 @@ public record Restriction(String scope, boolean isReadOnly) {
   }
 
   /** A membership that can only be read. */
-  public Membership listing(Supplier<List<Member>> members, Supplier<Arrangement> arranged) {
-    return new ListedMembership(members, arranged, this);
+  public Membership listing(Supplier<List<Member>> members, Supplier<AutopilotStatus> status) {
+    return new ListedMembership(members, status, this);
   }
 
   /** Rejects all maintenance calls, because they concern the whole store. */
@@ -132,7 +133,7 @@ public record Restriction(String scope, boolean isReadOnly) {
     @Override
     public Membership membership() {
       Membership whole = cluster.membership();
-      return restriction.listing(whole::list, whole::arrangement);
+      return restriction.listing(whole::list, whole::autopilotStatus);
     }
 
     @Override
@@ -172,8 +173,8 @@ public record Restriction(String scope, boolean isReadOnly) {
   }
 
   private record ListedMembership(
-      Supplier<List<Member>> members, Supplier<Arrangement> arranged, Restriction restriction)
-      implements Membership {
+      Supplier<List<Member>> members, Supplier<AutopilotStatus> status, Restriction restriction)
+      implements FormerMembershipNames {
     @Override
     public List<Member> list() {
       return members.get();
@@ -215,18 +216,18 @@ public record Restriction(String scope, boolean isReadOnly) {
     }
 
     @Override
-    public Arrangement arrangement() {
-      return arranged.get();
+    public AutopilotStatus autopilotStatus() {
+      return status.get();
     }
 
     @Override
-    public List<Member> holdArranging() {
-      throw restriction.rejection("holdArranging");
+    public List<Member> pauseAutopilot() {
+      throw restriction.rejection("pauseAutopilot");
     }
 
     @Override
-    public List<Member> resumeArranging() {
-      throw restriction.rejection("resumeArranging");
+    public List<Member> resumeAutopilot() {
+      throw restriction.rejection("resumeAutopilot");
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.replistore.core.recipes.topic;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.error.AnswerTooLargeException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.RangeResult;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -29,7 +29,7 @@ record OldestMessages(List<KeyValue> messages, long count) {
     RangeResult page;
     try {
       page = store.kv().range(keys.messages(), o -> o.serializable().keysOnly().limit(limit));
-    } catch (AnswerTooLargeException e) {
+    } catch (ResponseTooLargeException e) {
       return Optional.empty();
     }
     List<KeyValue> first = page.keyValues();

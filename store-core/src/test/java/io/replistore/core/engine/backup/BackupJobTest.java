@@ -307,7 +307,7 @@ class BackupJobTest {
   void schedule_withChangesWhenTheTargetFails_waitsBetweenAttempts() {
     target.isFull = true;
     ScheduledBackups backups =
-        store.maintenance().scheduleBackups(target, o -> o.changesEvery(Duration.ofMinutes(1)));
+        store.maintenance().scheduleBackups(target, o -> o.incrementalEvery(Duration.ofMinutes(1)));
 
     clock.advance(HOUR);
 
@@ -361,7 +361,7 @@ class BackupJobTest {
     ScheduledBackups backups =
         store
             .maintenance()
-            .scheduleBackups(target, o -> o.every(HOUR).changesEvery(Duration.ofMinutes(1)));
+            .scheduleBackups(target, o -> o.every(HOUR).incrementalEvery(Duration.ofMinutes(1)));
     clock.advance(Duration.ZERO);
     store.kv().put("k", "v");
 
@@ -381,7 +381,7 @@ class BackupJobTest {
   void schedule_whenChangesFailVerification_savesThemAgain() throws Exception {
     store
         .maintenance()
-        .scheduleBackups(target, o -> o.every(HOUR).changesEvery(Duration.ofMinutes(1)));
+        .scheduleBackups(target, o -> o.every(HOUR).incrementalEvery(Duration.ofMinutes(1)));
     clock.advance(Duration.ofMinutes(2));
     List<String> good = target.list();
     target.isForgetful = true;

@@ -53,7 +53,7 @@ class IncrementalBackupJobTest {
     LocalReader reader =
         new LocalReader(state, timeout -> CompletableFuture.completedFuture(null), leader, MINUTE);
     BackupCreator creator = new BackupCreator(state, reader, leader, MINUTE);
-    BackupSchedule schedule = BackupSchedule.DEFAULT.changesEvery(MINUTE);
+    BackupSchedule schedule = BackupSchedule.DEFAULT.incrementalEvery(MINUTE);
     new BackupJob(creator, leader, clock, folder, schedule, Runnable::run, () -> {}).start();
   }
 

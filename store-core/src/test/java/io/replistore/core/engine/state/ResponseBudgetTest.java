@@ -3,8 +3,8 @@ package io.replistore.core.engine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.ResponseTooLargeException;
 import org.junit.jupiter.api.Test;
 
 class ResponseBudgetTest {
@@ -55,7 +55,7 @@ class ResponseBudgetTest {
 
   @Test
   void give_moreThanTheWholeBudget_isTooLarge() {
-    assertThatThrownBy(() -> read(11)).isInstanceOf(AnswerTooLargeException.class);
+    assertThatThrownBy(() -> read(11)).isInstanceOf(ResponseTooLargeException.class);
   }
 
   @Test

@@ -199,7 +199,7 @@ class StoreDoubleBarrierTest {
   void manyParticipants_waiting_doNotReadEachOthersKeys() {
     String name = "d/" + "x".repeat(30_000);
     int many = 40;
-    StoreLimits limits = StoreLimits.DEFAULT.toBuilder().answerBytesMax(1 << 20).build();
+    StoreLimits limits = StoreLimits.DEFAULT.toBuilder().responseBytesMax(1 << 20).build();
     try (ReplicatedStore small = InMemoryStore.create(o -> o.ticker(clock).limits(limits))) {
       List<CompletableFuture<Boolean>> waiting = new ArrayList<>();
       for (int i = 0; i < many; i++) {

@@ -23,7 +23,7 @@ class TopicRetentionTest {
       InMemoryStore.create(
           o ->
               o.ticker(new ManualTicker())
-                  .limits(o.limits().toBuilder().answerBytesMax(1 << 20).build()));
+                  .limits(o.limits().toBuilder().responseBytesMax(1 << 20).build()));
 
   @AfterEach
   void close() {

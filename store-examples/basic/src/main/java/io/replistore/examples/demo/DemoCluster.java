@@ -20,7 +20,7 @@ final class DemoCluster implements AutoCloseable {
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
 
   /** Much shorter than the default, so that autopilot pauses only briefly between steps. */
-  private static final Duration MEMBER_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
   private final Path root;
   private final Map<String, String> addresses = new LinkedHashMap<>();
@@ -93,7 +93,7 @@ final class DemoCluster implements AutoCloseable {
 
   /** A linearizable read succeeds once its member knows a leader. */
   private static void awaitLeader(ReplicatedStore member) {
-    Patience.untilAnswered(() -> member.kv().get("/", o -> o.timeout(Patience.MAX)));
+    Retries.untilResponse(() -> member.kv().get("/", o -> o.timeout(Retries.TIMEOUT)));
   }
 
   private RaftStoreConfig config(String name) {
@@ -101,7 +101,7 @@ final class DemoCluster implements AutoCloseable {
         RaftStoreConfig.builder()
             .clusterName("demo")
             .voters(FOUNDERS.size())
-            .patience(MEMBER_PATIENCE)
+            .autopilotGracePeriod(GRACE_PERIOD)
             .dataDirectory(root.resolve(name))
             .electionTimeout(ELECTION_TIMEOUT)
             .rocksDbMemoryBytes(ROCKSDB_MEMORY_BYTES);

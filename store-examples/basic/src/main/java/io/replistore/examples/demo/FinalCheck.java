@@ -70,7 +70,7 @@ final class FinalCheck {
   private Stream<KeyValue> localRange(String prefix) {
     return member.kv().stream(
         KeyRange.prefix(prefix),
-        o -> o.serializable().notOlderThan(revision).timeout(Patience.MAX));
+        o -> o.serializable().notOlderThan(revision).timeout(Retries.TIMEOUT));
   }
 
   private void compareFile(KeyValue stored, ImportedFile file) {

@@ -61,7 +61,7 @@ final class Instances {
 
   private void expectVoters(String... names) {
     List<String> voters =
-        Patience.untilAnswered(() -> cluster.leader().cluster().membership().list()).stream()
+        Retries.untilResponse(() -> cluster.leader().cluster().membership().list()).stream()
             .filter(Member::voter)
             .map(member -> member.id().name())
             .sorted()

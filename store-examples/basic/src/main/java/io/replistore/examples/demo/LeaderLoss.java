@@ -63,13 +63,13 @@ final class LeaderLoss {
             () -> {
               ReplicatedStore member = cluster.start(name);
               Revision newest = writer.newest();
-              Patience.untilAnswered(
+              Retries.untilResponse(
                   () ->
                       member
                           .kv()
                           .get(
                               Writer.PREFIX,
-                              o -> o.serializable().notOlderThan(newest).timeout(Patience.MAX)));
+                              o -> o.serializable().notOlderThan(newest).timeout(Retries.TIMEOUT)));
               return newest;
             });
     long missed = caughtUp.value().value() - stoppedAt.value();

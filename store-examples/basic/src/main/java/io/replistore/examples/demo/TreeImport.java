@@ -65,7 +65,7 @@ final class TreeImport {
       one.answer().join();
     } catch (CompletionException e) {
       // The put is idempotent, so it is safe to retry whatever its outcome was.
-      Patience.untilAnswered(() -> store.kv().put(one.file().key(), one.content()));
+      Retries.untilResponse(() -> store.kv().put(one.file().key(), one.content()));
     }
     imported.add(ImportedFile.of(one.file(), one.content()));
     bytes += one.content().length();

@@ -48,7 +48,8 @@ final class Writer implements AutoCloseable {
   void awaitMore(int count) {
     acknowledged.drainPermits();
     try {
-      boolean came = acknowledged.tryAcquire(count, Patience.MAX.toNanos(), TimeUnit.NANOSECONDS);
+      boolean came =
+          acknowledged.tryAcquire(count, Retries.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       NotSoException.unless(came, "writes are no longer acknowledged: " + failure());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -121,7 +122,7 @@ final class Writer implements AutoCloseable {
   public void close() {
     stopping = true;
     try {
-      thread.join(Patience.MAX.toMillis());
+      thread.join(Retries.TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -25,7 +25,8 @@ record Pod(UnaryOperator<String> environment) {
             .clusterName("orders")
             .bindHost(ip()) // the own name may not be in the DNS yet
             .voters(VOTERS)
-            .patience(Duration.parse(text("STORE_PATIENCE", "PT15M")))
+            .autopilotGracePeriod(
+                Duration.parse(text("STORE_GRACE_PERIOD", text("STORE_PATIENCE", "PT15M"))))
             .electionTimeout(Duration.ofSeconds(1)) // containers may get little CPU time
             .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1)))
             .dataDirectory(Path.of(text("STORE_DATA", "/data/store")))

@@ -111,7 +111,7 @@ public final class Client {
             prefix + "network",
             settings.tls(),
             blocking,
-            Math.max(limits.answerBytesMax(), entryBytesMax));
+            Math.max(limits.responseBytesMax(), entryBytesMax));
     Loop loop = transport.loop();
     RevisionAges ages = new RevisionAges(threads.ticker(), () -> {});
     position = new Position(ages);

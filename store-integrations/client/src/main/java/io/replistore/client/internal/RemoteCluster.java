@@ -2,7 +2,7 @@ package io.replistore.client.internal;
 
 import io.replistore.api.Term;
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
@@ -112,13 +112,13 @@ final class RemoteCluster implements Cluster {
 
   @Override
   public Membership membership() {
-    return RESTRICTION.listing(this::members, this::arrangement);
+    return RESTRICTION.listing(this::members, this::autopilotStatus);
   }
 
-  private Arrangement arrangement() {
+  private AutopilotStatus autopilotStatus() {
     List<Member> members = members();
     int voters = (int) members.stream().filter(Member::voter).count();
-    return new Arrangement(
+    return new AutopilotStatus(
         members,
         OptionalInt.empty(),
         Math.max(0, (voters - 1) / 2),
@@ -126,7 +126,7 @@ final class RemoteCluster implements Cluster {
         Optional.empty(),
         Optional.empty(),
         "a client does not know how membership is managed",
-        Arrangement.Steps.NONE);
+        AutopilotStatus.Steps.NONE);
   }
 
   @Override

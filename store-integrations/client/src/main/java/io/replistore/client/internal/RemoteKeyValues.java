@@ -6,7 +6,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.TimingListener.Operation;
-import io.replistore.api.error.AnswerTooLargeException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.CompactOptions;
 import io.replistore.api.kv.CompactResult;
@@ -113,7 +113,7 @@ record RemoteKeyValues(KeyValueRequests requests, Waits waits, StoreLimits limit
       while (true) {
         try {
           return BlockingWaits.result(sendRange(rest, o -> options));
-        } catch (AnswerTooLargeException e) {
+        } catch (ResponseTooLargeException e) {
           if (options.limit() == 1) {
             throw e;
           }

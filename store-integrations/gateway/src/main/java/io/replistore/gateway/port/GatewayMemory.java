@@ -24,9 +24,9 @@ record GatewayMemory(GatewayLimits limits, long revisionBytesMax) {
     long reported = store.monitoring().gatewayMemoryBytes();
     long share = reported > 0 ? reported : FALLBACK_BYTES;
     GatewayLimits limits = given;
-    long revisionBytesMax = given.answerBytesMax() / 2;
-    if (given.answerBytesMax() == DEFAULT.answerBytesMax()) {
-      limits = limits.withAnswerBytesMax(share / 4);
+    long revisionBytesMax = given.responseBytesMax() / 2;
+    if (given.responseBytesMax() == DEFAULT.responseBytesMax()) {
+      limits = limits.withResponseBytesMax(share / 4);
       revisionBytesMax = share / 3 * 2; // as large as the store's largest response
     }
     if (given.watchBytesMax() == DEFAULT.watchBytesMax()) {

@@ -159,7 +159,7 @@ public final class GatewayServer implements AutoCloseable {
     StoreLatencies times = new StoreLatencies(identity);
     parts.add(store.monitoring().addTimingListener(times));
     SendBudget budget =
-        new SendBudget(limits.answerBytesMax(), memory.revisionBytesMax(), threads.responses());
+        new SendBudget(limits.responseBytesMax(), memory.revisionBytesMax(), threads.responses());
     Future<?> unused =
         threads
             .timer()

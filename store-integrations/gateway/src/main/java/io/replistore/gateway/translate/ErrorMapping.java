@@ -1,6 +1,5 @@
 package io.replistore.gateway.translate;
 
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DuplicateKeyException;
@@ -25,6 +24,7 @@ import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
@@ -64,7 +64,7 @@ public final class ErrorMapping {
     REJECTIONS.put(InvalidDurationException.class, EtcdStatus.LEASE_TOO_LONG);
     REJECTIONS.put(NoSpaceException.class, EtcdStatus.NO_SPACE);
     REJECTIONS.put(OverloadedException.class, EtcdStatus.TOO_MANY_REQUESTS);
-    REJECTIONS.put(AnswerTooLargeException.class, EtcdStatus.ANSWER_TOO_LARGE);
+    REJECTIONS.put(ResponseTooLargeException.class, EtcdStatus.RESPONSE_TOO_LARGE);
     REJECTIONS.put(NotPermittedException.class, EtcdStatus.NOT_PERMITTED);
     REJECTIONS.put(LeaseKeysOutsideException.class, EtcdStatus.NOT_PERMITTED);
     REJECTIONS.put(LearnerException.class, EtcdStatus.LEARNER);

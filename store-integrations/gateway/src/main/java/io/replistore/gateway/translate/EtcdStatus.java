@@ -47,7 +47,7 @@ public enum EtcdStatus {
       Status.DEADLINE_EXCEEDED,
       "the request did not arrive completely within 10 times requestTimeout and was not executed"),
   /** A response is too large; etcd has no such limit. */
-  ANSWER_TOO_LARGE(
+  RESPONSE_TOO_LARGE(
       Status.RESOURCE_EXHAUSTED, "the response is too large; set a limit and paginate"),
   NO_LEADER(Status.UNAVAILABLE, "etcdserver: no leader"),
   /** The request timed out. A write may have been committed. */

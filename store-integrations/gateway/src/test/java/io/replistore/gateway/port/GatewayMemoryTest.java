@@ -20,7 +20,7 @@ class GatewayMemoryTest {
   void defaults_divideTheShareOfTheStore() {
     GatewayLimits expected =
         GatewayLimits.DEFAULT
-            .withAnswerBytesMax(3 * MIB)
+            .withResponseBytesMax(3 * MIB)
             .withWatchBytesMax(9 * MIB / 2)
             .withPendingBytesMax(3 * MIB / 2)
             .withConnectionsMax(1024);
@@ -32,7 +32,7 @@ class GatewayMemoryTest {
   void chosenLimits_overrideTheirPart() {
     GatewayLimits chosen =
         GatewayLimits.DEFAULT
-            .withAnswerBytesMax(100 * MIB)
+            .withResponseBytesMax(100 * MIB)
             .withWatchBytesMax(Long.MAX_VALUE)
             .withPendingBytesMax(MIB)
             .withConnectionsMax(10_000);

@@ -83,7 +83,7 @@ final class Deployment {
     return founders.size();
   }
 
-  /** While false, {@code neverFounds} is not set. */
+  /** While false, {@code neverBootstraps} is not set. */
   void setBootstrapped(boolean isDone) {
     isBootstrapped = isDone;
   }
@@ -99,8 +99,8 @@ final class Deployment {
    */
   boolean waitsFor(SimulatedMember survivor) {
     return founders.contains(survivor.name())
-        ? plan.discovers() || plan.neverFounds()
-        : plan.neverFounds() && !plan.restores();
+        ? plan.discovers() || plan.neverBootstraps()
+        : plan.neverBootstraps() && !plan.restores();
   }
 
   /**
@@ -131,18 +131,21 @@ final class Deployment {
     Function<String, String> entry =
         one -> one + "=" + (one.equals(name) ? address : addresses.get(one));
     if (plan.discovers()) {
-      config.founders(founders.toArray(String[]::new)).discover(this::discover);
+      config.initialMembers(founders.toArray(String[]::new)).discover(this::discover);
     } else if (founders.contains(name)) {
       config.peers(founders.stream().map(entry).toArray(String[]::new));
     } else {
       config.join(names().filter(other -> !other.equals(name)).map(entry).toArray(String[]::new));
     }
-    plan.patience()
+    plan.gracePeriod()
         .ifPresent(
-            patience ->
-                config.voters(plan.voters()).patience(patience).zone("zone-" + name.charAt(0) % 3));
-    if (founders.contains(name) && plan.neverFounds() && isBootstrapped) {
-      config.neverFounds();
+            gracePeriod ->
+                config
+                    .voters(plan.voters())
+                    .autopilotGracePeriod(gracePeriod)
+                    .zone("zone-" + name.charAt(0) % 3));
+    if (founders.contains(name) && plan.neverBootstraps() && isBootstrapped) {
+      config.neverBootstraps();
     }
     if (founders.contains(name) && plan.restores()) {
       config.restoreFrom(backups);

@@ -88,7 +88,7 @@ final class Disasters {
       simulation.network().isolate(survivor);
     }
     dice.sleepUpTo(1_500);
-    if (deployment.plan.patience().isPresent()) {
+    if (deployment.plan.gracePeriod().isPresent()) {
       // Or the autopilot could replace the first of them while the others are still closing.
       lost.forEach(simulation.network()::isolate);
     }
@@ -193,9 +193,9 @@ final class Disasters {
         survivor,
         config -> {
           // After a crash, only the directory shows whether the command has completed.
-          clusterIds.add(RaftRecovery.inspect(config.dataDirectory()).founding());
+          clusterIds.add(RaftRecovery.summarize(config.dataDirectory()).clusterId());
           if (clusterIds.get(0).equals(clusterIds.get(clusterIds.size() - 1))) {
-            var unused = RaftRecovery.foundAnew(config, config.dataDirectory(), assumedLost);
+            var unused = RaftRecovery.forceNewCluster(config, config.dataDirectory(), assumedLost);
           }
         });
     operator.perhapsCrashSoon(() -> survivor);

@@ -46,7 +46,7 @@ final class InspectionWorkload extends RecipeWorkload {
 
   private void queryLeader(Cluster cluster) {
     check(!cluster.health().members().isEmpty() || cluster.leader().isEmpty(), "no members");
-    List<Member> members = cluster.membership().arrangement().members();
+    List<Member> members = cluster.membership().autopilotStatus().members();
     check(members.stream().anyMatch(Member::voter), "a leader reports no voter: " + members);
   }
 

@@ -23,7 +23,7 @@ class MixedCampaignTest {
   private static final BackupSchedule SCHEDULE =
       BackupSchedule.DEFAULT
           .every(Duration.ofSeconds(8))
-          .changesEvery(Duration.ofSeconds(2))
+          .incrementalEvery(Duration.ofSeconds(2))
           .keepLast(2);
 
   private final CompletableFuture<Boolean> loadBegins = new CompletableFuture<>();

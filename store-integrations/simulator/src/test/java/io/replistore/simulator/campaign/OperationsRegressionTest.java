@@ -264,7 +264,8 @@ class OperationsRegressionTest {
   @Test
   void replacedDirectory_nameWasForgottenMeanwhile_repairsItselfAndRejoins(Simulation simulation) {
     SimulatedCluster cluster =
-        simulation.cluster(o -> o.config(c -> c.voters(3).patience(Duration.ofSeconds(2))));
+        simulation.cluster(
+            o -> o.config(c -> c.voters(3).autopilotGracePeriod(Duration.ofSeconds(2))));
     SimulatedMember d = cluster.join("d", config -> config);
     cluster.awaitHealthy();
     d.stop();

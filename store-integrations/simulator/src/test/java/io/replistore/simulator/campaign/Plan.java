@@ -8,9 +8,9 @@ import java.util.Optional;
  *
  * @param voters the number of initial members
  * @param episodes the number of incidents under the full load
- * @param patience that of the autopilot; empty for manual membership changes
+ * @param gracePeriod that of the autopilot; empty for manual membership changes
  * @param discovers whether members find each other by discovery instead of {@code peers}
- * @param neverFounds whether that option is set after the bootstrap
+ * @param neverBootstraps whether that option is set after the bootstrap
  * @param restores whether {@code restoreFrom} is set; it needs {@code backsUp}
  * @param isLoopback whether all members are on one machine, which shortens a bootstrap
  */
@@ -18,9 +18,9 @@ record Plan(
     int voters,
     boolean hasLearner,
     int episodes,
-    Optional<Duration> patience,
+    Optional<Duration> gracePeriod,
     boolean discovers,
-    boolean neverFounds,
+    boolean neverBootstraps,
     boolean backsUp,
     boolean restores,
     boolean isLoopback,
@@ -47,6 +47,6 @@ record Plan(
   }
 
   boolean hasAutopilot() {
-    return patience.isPresent();
+    return gracePeriod.isPresent();
   }
 }

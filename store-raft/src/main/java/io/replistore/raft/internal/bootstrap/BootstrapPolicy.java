@@ -256,7 +256,7 @@ public final class BootstrapPolicy {
               "this member has no data, and no member of the cluster has responded yet: start the cluster, or correct the addresses in join or discovery");
       case NEVER ->
           Optional.of(
-              "this member has no data, and neverFounds() prevents it from bootstrapping a cluster: if no other member has the data, restore a backup, or start all initial members without that option");
+              "this member has no data, and neverBootstraps() prevents it from bootstrapping a cluster: if no other member has the data, restore a backup, or start all initial members without that option");
       case ALL, MAJORITY, ALONE -> Optional.empty();
     };
   }

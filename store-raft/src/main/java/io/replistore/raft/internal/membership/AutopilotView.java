@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.membership;
 
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.time.Deadline;
@@ -33,9 +33,9 @@ public record AutopilotView(
   /** How long closing waits for a vote handover; well within a pod's default grace period. */
   private static final Duration HANDOVER_MAX = Duration.ofSeconds(5);
 
-  public Arrangement arrangement() {
+  public AutopilotStatus autopilotStatus() {
     Deadline deadline = context.timing().deadline(context.config().requestTimeout());
-    Optional<Arrangement> reported = retryUntilResponse(this::query, deadline, () -> false);
+    Optional<AutopilotStatus> reported = retryUntilResponse(this::query, deadline, () -> false);
     return reported.orElseThrow(
         () ->
             context
@@ -44,20 +44,20 @@ public record AutopilotView(
   }
 
   /** One non-blocking attempt to get the status. */
-  public CompletableFuture<Arrangement> query() {
+  public CompletableFuture<AutopilotStatus> query() {
     return local()
         .map(CompletableFuture::completedFuture)
         .orElseGet(
             () ->
                 context.callLeader(
-                    PeerCall.ARRANGEMENT,
+                    PeerCall.AUTOPILOT_STATUS,
                     PeerCall.Empty.VALUE,
                     context.config().electionTimeout()));
   }
 
   /** The status, if this member is the leader. */
-  Optional<Arrangement> local() {
-    return leader.arrangement();
+  Optional<AutopilotStatus> local() {
+    return leader.autopilotStatus();
   }
 
   /**
@@ -98,7 +98,7 @@ public record AutopilotView(
     OptionalInt wanted = context.config().voters();
     if (wanted.isEmpty()
         || !members.isVoter()
-        || members.table().heldBy().isPresent()
+        || members.table().pausedBy().isPresent()
         || !ScaleDown.needsHandover(members.self(), members.replicated(), wanted.getAsInt())) {
       return;
     }

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.membership;
 
 import io.replistore.api.Term;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
 import io.replistore.api.cluster.LeadershipListener;
@@ -138,7 +138,7 @@ public final class ClusterView implements ClusterState {
   }
 
   @Override
-  public Optional<Arrangement> arrangement() {
+  public Optional<AutopilotStatus> autopilotStatus() {
     return parts.autopilot().local();
   }
 

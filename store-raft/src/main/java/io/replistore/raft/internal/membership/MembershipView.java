@@ -1,9 +1,8 @@
 package io.replistore.raft.internal.membership;
 
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.cluster.Membership;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LearnerNotReadyException;
@@ -16,6 +15,7 @@ import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.time.Deadline;
+import io.replistore.core.util.FormerMembershipNames;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The application's interface for membership changes. The requests go to the leader. */
-final class MembershipView implements Membership {
+final class MembershipView implements FormerMembershipNames {
   /** How often to try to promote a learner that is still catching up. */
   private static final long CATCH_UP_CHECK_MILLIS = 50;
 
@@ -152,17 +152,17 @@ final class MembershipView implements Membership {
   }
 
   @Override
-  public Arrangement arrangement() {
-    return current.get().autopilot().arrangement();
+  public AutopilotStatus autopilotStatus() {
+    return current.get().autopilot().autopilotStatus();
   }
 
   @Override
-  public List<Member> holdArranging() {
+  public List<Member> pauseAutopilot() {
     return change(new MemberChange.Hold(members().self(), true), deadline());
   }
 
   @Override
-  public List<Member> resumeArranging() {
+  public List<Member> resumeAutopilot() {
     return change(new MemberChange.Hold(members().self(), false), deadline());
   }
 
@@ -178,7 +178,7 @@ final class MembershipView implements Membership {
     }
     // Without an active autopilot, the vote is not reassigned to another member.
     BooleanSupplier isFutile =
-        () -> !hasAutopilot || members().table().heldBy().isPresent() || requests.isRejected();
+        () -> !hasAutopilot || members().table().pausedBy().isPresent() || requests.isRejected();
     if (autopilot.leave(timeout, isFutile)) {
       return;
     }

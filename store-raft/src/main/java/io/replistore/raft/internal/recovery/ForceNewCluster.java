@@ -4,9 +4,9 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
 import io.replistore.api.backup.BackupOptions;
 import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.cluster.Remains;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
@@ -55,19 +55,19 @@ public final class ForceNewCluster {
   private final ClosedDirectory source;
   private final DirectoryDisk.Owner owner;
   private final Path copy;
-  private final Remains remains;
+  private final DirectorySummary summary;
 
   private ForceNewCluster(
-      ClosedDirectory source, DirectoryDisk.Owner owner, Path copy, Remains remains) {
+      ClosedDirectory source, DirectoryDisk.Owner owner, Path copy, DirectorySummary summary) {
     this.source = source;
     this.owner = owner;
     this.copy = copy;
-    this.remains = remains;
+    this.summary = summary;
   }
 
-  /** See {@code RaftRecovery.inspect}. */
-  public static Remains inspect(Path directory) {
-    return with(directory, () -> beside(directory), last -> last.remains);
+  /** See {@code RaftRecovery.summarize}. */
+  public static DirectorySummary summarize(Path directory) {
+    return with(directory, () -> beside(directory), last -> last.summary);
   }
 
   /** See {@code RaftRecovery.backup}. */
@@ -84,8 +84,8 @@ public final class ForceNewCluster {
         });
   }
 
-  /** See {@code RaftRecovery.foundAnew}. */
-  public static Remains forceNewCluster(
+  /** See {@code RaftRecovery.forceNewCluster}. */
+  public static DirectorySummary forceNewCluster(
       RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
     Survey.Trigger trigger = new Survey.Trigger(true, assumedLost);
     return forceNewCluster(config, left, last -> last.survey(config, trigger), Long.MAX_VALUE)
@@ -93,11 +93,12 @@ public final class ForceNewCluster {
   }
 
   /** Recovers in place by an earlier survey, unless the log goes beyond {@code indexMax}. */
-  static Optional<Remains> forceNewCluster(RaftStoreConfig config, Survey survey, long indexMax) {
+  static Optional<DirectorySummary> forceNewCluster(
+      RaftStoreConfig config, Survey survey, long indexMax) {
     return forceNewCluster(config, config.dataDirectory(), last -> survey, indexMax);
   }
 
-  private static Optional<Remains> forceNewCluster(
+  private static Optional<DirectorySummary> forceNewCluster(
       RaftStoreConfig config, Path left, Function<ForceNewCluster, Survey> survey, long indexMax) {
 
     Path target = config.dataDirectory();
@@ -107,7 +108,7 @@ public final class ForceNewCluster {
         left,
         isInPlace ? () -> within(left) : () -> beside(target),
         last -> {
-          if (last.remains.lastIndex() > indexMax) {
+          if (last.summary.lastIndex() > indexMax) {
             return Optional.empty();
           }
           List<String> findings = last.requireLost(config, survey);
@@ -118,7 +119,7 @@ public final class ForceNewCluster {
           } else {
             last.bootstrap(config, target);
           }
-          return Optional.of(withFindings(last.remains, findings));
+          return Optional.of(withFindings(last.summary, findings));
         });
   }
 
@@ -146,11 +147,11 @@ public final class ForceNewCluster {
   }
 
   private void requireNeverWritten(Path directory) {
-    long revision = remains.revision().value();
+    long revision = summary.revision().value();
     if (revision != StoreMeta.EMPTY.revision()) {
       throw notEmpty(directory, "already contains data at revision " + revision);
     }
-    if (!remains.findings().isEmpty()) {
+    if (!summary.findings().isEmpty()) {
       throw notEmpty(directory, DAMAGED);
     }
   }
@@ -175,24 +176,24 @@ public final class ForceNewCluster {
     List<String> findings =
         new ArrayList<>(
             new SurvivorCheck(
-                    remains.member(),
-                    remains.members(),
-                    remains.lastIndex(),
-                    !remains.findings().isEmpty(),
+                    summary.member(),
+                    summary.members(),
+                    summary.lastIndex(),
+                    !summary.findings().isEmpty(),
                     survey.apply(this))
                 .requireLost());
     findings.add(
         "any writes after revision "
-            + remains.revision().value()
+            + summary.revision().value()
             + " (log index "
-            + remains.lastIndex()
+            + summary.lastIndex()
             + ") are lost, even if they were acknowledged");
     return findings;
   }
 
   private Survey survey(RaftStoreConfig config, Survey.Trigger trigger) {
     try (DirectoryDisk disk = DirectoryDisk.open(configOf(owner, copy))) {
-      return Survey.takeOffline(config, remains, disk, trigger);
+      return Survey.takeOffline(config, summary, disk, trigger);
     }
   }
 
@@ -235,33 +236,34 @@ public final class ForceNewCluster {
     }
   }
 
-  private static Remains replayOrSalvage(DirectoryDisk.Owner owner, Path copy) throws IOException {
+  private static DirectorySummary replayOrSalvage(DirectoryDisk.Owner owner, Path copy)
+      throws IOException {
     List<String> findings = new ArrayList<>();
     if (owner.equals(ClosedDirectory.UNKNOWN)) {
       findings.add(NO_IDENTITY);
     }
-    Remains remains;
+    DirectorySummary summary;
     try {
-      remains = replay(owner, copy);
+      summary = replay(owner, copy);
     } catch (CorruptionException damage) {
       findings.add(Salvage.rebuild(configOf(owner, copy), owner.index(), damage));
-      remains = replay(owner, copy);
+      summary = replay(owner, copy);
     }
     findings.forEach(
         finding -> log.warn("{} store={} member={}", finding, owner.cluster(), owner.member()));
-    return withFindings(remains, findings);
+    return withFindings(summary, findings);
   }
 
-  private static Remains withFindings(Remains remains, List<String> more) {
-    return new Remains(
-        remains.cluster(),
-        remains.member(),
-        remains.founding(),
-        remains.members(),
-        remains.lastTerm(),
-        remains.lastIndex(),
-        remains.revision(),
-        Stream.concat(remains.findings().stream(), more.stream()).toList());
+  private static DirectorySummary withFindings(DirectorySummary summary, List<String> more) {
+    return new DirectorySummary(
+        summary.cluster(),
+        summary.member(),
+        summary.clusterId(),
+        summary.members(),
+        summary.lastTerm(),
+        summary.lastIndex(),
+        summary.revision(),
+        Stream.concat(summary.findings().stream(), more.stream()).toList());
   }
 
   private static RaftStoreConfig configOf(DirectoryDisk.Owner owner, Path copy) {
@@ -276,20 +278,21 @@ public final class ForceNewCluster {
         .build();
   }
 
-  private static Remains replay(DirectoryDisk.Owner owner, Path copy) {
+  private static DirectorySummary replay(DirectoryDisk.Owner owner, Path copy) {
     MemberEnvironment alone = MemberEnvironment.onDisk(new InProcessNetwork(0), new PauseGate());
     RaftMember member = RaftMember.open(configOf(owner, copy), alone);
     try (ReplicatedStore store = member.store()) {
       RaftMember.LastEntry last = member.applyAll();
       List<Member> members = store.cluster().members();
-      return new Remains(
+      return new DirectorySummary(
           owner.cluster(),
           owner.member(),
           member.clusterId(),
           members,
           new Term(last.term()),
           last.index(),
-          store.status().revision());
+          store.status().revision(),
+          List.of());
     }
   }
 
@@ -301,14 +304,14 @@ public final class ForceNewCluster {
     ClusterId clusterId = new ClusterId(ClusterId.ofNewCluster(RANDOM).id(), true);
     List<MemberEntry> members = new ArrayList<>();
     members.add(new MemberEntry(config.self(), config.selfAddress(), true, incarnation, false));
-    remains.members().stream()
+    summary.members().stream()
         .filter(member -> !member.id().equals(config.self()))
         .map(ForceNewCluster::expected)
         .forEach(members::add);
     MemberTable table =
         new MemberTable(members, Set.of(), Optional.empty(), List.of(), clusterId.id());
     long base = RANDOM.nextLong() | 1;
-    long firstTerm = Math.max(DirectorySeed.termByClock(), remains.lastTerm().value() + 1);
+    long firstTerm = Math.max(DirectorySeed.termByClock(), summary.lastTerm().value() + 1);
     Long unused =
         DirectorySeed.fill(
             configOf(owner.cluster(), config.self(), directory),

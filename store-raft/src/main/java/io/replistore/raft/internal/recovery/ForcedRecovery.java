@@ -89,10 +89,10 @@ public final class ForcedRecovery implements Recovery {
     try {
       ForceNewCluster.forceNewCluster(config, survey, point.index())
           .ifPresentOrElse(
-              remains ->
+              summary ->
                   log.warn(
                       "forceNewCluster: bootstrapped a new cluster from this member's data: {} store={} member={}",
-                      String.join("; ", remains.findings()),
+                      String.join("; ", summary.findings()),
                       config.clusterName(),
                       config.self()),
               () -> ignore(NOT_AT_POINT));

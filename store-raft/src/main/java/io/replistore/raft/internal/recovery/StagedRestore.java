@@ -81,11 +81,11 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
       if (!archive.clusters().isEmpty()) {
         return stage();
       }
-      if (config.neverFounds()) {
+      if (config.neverBootstraps()) {
         throw new InvalidConfigException(
             "restoreFrom",
             config.clusterName(),
-            "has no backup of this cluster, and neverFounds() prevents an empty one");
+            "has no backup of this cluster, and neverBootstraps() prevents an empty one");
       }
       log.warn(
           "the target of restoreFrom has no backup of this cluster store={} member={}",
@@ -170,7 +170,7 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
         "no cluster exists, so the newest backup is restored; later writes are lost store={} member={} backupClusterId={} revision={} createdAt={} keys={}",
         config.clusterName(),
         config.self(),
-        summary.header().founding().orElse("none"),
+        summary.header().clusterId().orElse("none"),
         summary.revision().value(),
         summary.header().createdAt(),
         summary.keys());

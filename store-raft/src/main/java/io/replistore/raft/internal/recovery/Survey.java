@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.recovery;
 
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.api.cluster.Remains;
 import io.replistore.core.time.SystemTicker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.MemberEnvironment;
@@ -66,7 +66,7 @@ record Survey(Trigger trigger, Map<MemberId, Finding> findings, Optional<String>
 
   /** Takes the survey for a member that is not running, on its port. */
   static Survey takeOffline(
-      RaftStoreConfig config, Remains left, MemberDisk disk, Trigger trigger) {
+      RaftStoreConfig config, DirectorySummary left, MemberDisk disk, Trigger trigger) {
     Map<MemberId, String> addresses =
         left.members().stream().collect(Collectors.toMap(Member::id, Member::address));
     addresses.putIfAbsent(left.member(), config.selfAddress());

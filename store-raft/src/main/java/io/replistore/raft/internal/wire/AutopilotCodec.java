@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.wire;
 
-import io.replistore.api.cluster.Arrangement;
-import io.replistore.api.cluster.Arrangement.Action;
+import io.replistore.api.cluster.AutopilotStatus;
+import io.replistore.api.cluster.AutopilotStatus.Action;
 import io.replistore.api.cluster.Member;
 import java.util.List;
 import java.util.OptionalInt;
@@ -16,7 +16,7 @@ public final class AutopilotCodec {
 
   private static final EnumCode<Action> ACTION =
       new EnumCode<>(
-          "action", List.of(Action.TAKE_IN, Action.PROMOTE, Action.DEMOTE, Action.FORGET));
+          "action", List.of(Action.ADD_LEARNER, Action.PROMOTE, Action.DEMOTE, Action.FORGET));
 
   private AutopilotCodec() {}
 
@@ -27,7 +27,7 @@ public final class AutopilotCodec {
         .putString(settings.address())
         .putString(settings.zone())
         .putInt(settings.voters())
-        .putDuration(settings.patience())
+        .putDuration(settings.gracePeriod())
         .putBoolean(settings.neverVotes())
         .putBoolean(settings.leaves())
         .toByteArray();
@@ -67,35 +67,36 @@ public final class AutopilotCodec {
         bytes, "announcement response", FORMAT, in -> in.takeBoolean("membership flag"));
   }
 
-  public static byte[] encode(Arrangement arrangement) {
+  public static byte[] encode(AutopilotStatus autopilotStatus) {
     HessianWriter out = new HessianWriter(512).putInt(FORMAT);
-    out.putAll(arrangement.members(), out::putMember);
-    out.putInt(arrangement.votersWanted().orElse(0)).putInt(arrangement.canLose());
-    out.putAll(arrangement.waiting(), out::putId);
-    out.putOptional(arrangement.heldBy(), out::putId);
+    out.putAll(autopilotStatus.members(), out::putMember);
+    out.putInt(autopilotStatus.targetVoters().orElse(0)).putInt(autopilotStatus.failureTolerance());
+    out.putAll(autopilotStatus.waiting(), out::putId);
+    out.putOptional(autopilotStatus.pausedBy(), out::putId);
     out.putOptional(
-        arrangement.next(), step -> ACTION.write(out, step.action()).putId(step.member()));
-    out.putString(arrangement.reason());
-    out.putLong(arrangement.steps().done()).putLong(arrangement.steps().failed());
-    return out.putOptional(arrangement.steps().sinceLast(), out::putDuration).toByteArray();
+        autopilotStatus.next(), step -> ACTION.write(out, step.action()).putId(step.member()));
+    out.putString(autopilotStatus.reason());
+    out.putLong(autopilotStatus.steps().done()).putLong(autopilotStatus.steps().failed());
+    return out.putOptional(autopilotStatus.steps().sinceLast(), out::putDuration).toByteArray();
   }
 
-  public static Arrangement decodeArrangement(byte[] bytes) {
-    return HessianReader.decode(bytes, "autopilot status", FORMAT, AutopilotCodec::readArrangement);
+  public static AutopilotStatus decodeAutopilotStatus(byte[] bytes) {
+    return HessianReader.decode(
+        bytes, "autopilot status", FORMAT, AutopilotCodec::readAutopilotStatus);
   }
 
-  private static Arrangement readArrangement(HessianReader in) {
+  private static AutopilotStatus readAutopilotStatus(HessianReader in) {
     List<Member> members = in.takeList("members", in::takeMember);
     int wanted = in.takeInt("voters wanted");
-    return new Arrangement(
+    return new AutopilotStatus(
         members,
         wanted == 0 ? OptionalInt.empty() : OptionalInt.of(wanted),
         in.takeInt("voters that can be lost"),
         in.takeList("waiting", in::takeId),
         in.takeOptional("held", in::takeId),
-        in.takeOptional("next", () -> new Arrangement.Step(ACTION.read(in), in.takeId())),
+        in.takeOptional("next", () -> new AutopilotStatus.Step(ACTION.read(in), in.takeId())),
         in.takeString("reason"),
-        new Arrangement.Steps(
+        new AutopilotStatus.Steps(
             in.takeLong("steps done"),
             in.takeLong("steps failed"),
             in.takeOptional("last", in::takeDuration)));

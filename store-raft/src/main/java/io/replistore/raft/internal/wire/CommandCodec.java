@@ -99,10 +99,10 @@ public final class CommandCodec {
       out.putLong(put.quotaBytes());
     } else if (command instanceof Command.Delete delete) {
       OpCodec.writeDelete(out.putInt(DELETE), delete.op());
-      out.putLong(delete.answerBytesMax());
+      out.putLong(delete.responseBytesMax());
     } else if (command instanceof Command.Txn txn) {
       OpCodec.writeTxn(out.putInt(TXN), txn.request());
-      out.putLong(txn.answerBytesMax()).putLong(txn.quotaBytes());
+      out.putLong(txn.responseBytesMax()).putLong(txn.quotaBytes());
     } else if (command instanceof Command.Compact compact) {
       out.putInt(COMPACT).putLong(compact.revision());
     } else if (command instanceof Command.LeaseGrant grant) {

@@ -1,7 +1,6 @@
 package io.replistore.raft.internal.wire;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.CorruptionException;
@@ -29,6 +28,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -143,9 +143,9 @@ final class ErrorCodec {
                       in.takeString("option"), in.takeString("value"), in.takeString("reason"))),
           new Kind<>(
               18,
-              AnswerTooLargeException.class,
+              ResponseTooLargeException.class,
               (out, e) -> out.putLong(e.maximumBytes()).putLong(e.atLeastBytes()),
-              in -> new AnswerTooLargeException(in.takeLong("maximum"), in.takeLong("at least"))),
+              in -> new ResponseTooLargeException(in.takeLong("maximum"), in.takeLong("at least"))),
           new Kind<>(
               19,
               LeaseKeysOutsideException.class,

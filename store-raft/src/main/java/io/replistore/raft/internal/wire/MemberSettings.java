@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param address its configured address
  * @param zone its zone; empty if not set
  * @param voters the configured number of voters; 0 if not set
- * @param patience how long a member may be unreachable before it is replaced, as configured
+ * @param gracePeriod how long a member may be unreachable before it is replaced, as configured
  * @param neverVotes whether it is a permanent learner, or hands over its vote before it closes
  * @param leaves whether it is leaving the cluster permanently
  */
@@ -18,7 +18,7 @@ public record MemberSettings(
     String address,
     String zone,
     int voters,
-    Duration patience,
+    Duration gracePeriod,
     boolean neverVotes,
     boolean leaves) {
   public static final int VOTERS_MAX = 7;

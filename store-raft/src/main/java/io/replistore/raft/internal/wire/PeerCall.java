@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.wire;
 
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.lease.LeaseId;
@@ -101,12 +101,12 @@ public final class PeerCall<Q, R> {
           Format.of(isMember -> AutopilotCodec.encode(isMember), AutopilotCodec::decodeIsMember));
 
   /** The autopilot's status. */
-  public static final PeerCall<Empty, Arrangement> ARRANGEMENT =
+  public static final PeerCall<Empty, AutopilotStatus> AUTOPILOT_STATUS =
       new PeerCall<>(
           11,
           Priority.URGENT,
           EMPTY,
-          Format.of(AutopilotCodec::encode, AutopilotCodec::decodeArrangement));
+          Format.of(AutopilotCodec::encode, AutopilotCodec::decodeAutopilotStatus));
 
   /** Any member returns its attributes. */
   public static final PeerCall<Empty, Map<String, String>> ATTRIBUTES =

@@ -150,11 +150,15 @@ class BootstrapTest {
   void reason_bootstrapIsDisabled_namesTheOptionWhenAllFoundersAreNew() {
     Bootstrap bootstrap = bootstrap(Rule.NEVER, 0);
     bootstrap.onHeader(B, NEW, Optional.empty());
-    assertThat(bootstrap.reason()).get().asString().contains("[c]").doesNotContain("neverFounds");
+    assertThat(bootstrap.reason())
+        .get()
+        .asString()
+        .contains("[c]")
+        .doesNotContain("neverBootstraps");
 
     bootstrap.onHeader(C, NEW, Optional.empty());
     assertThat(decisions).isEmpty();
-    assertThat(bootstrap.reason()).get().asString().contains("neverFounds()");
+    assertThat(bootstrap.reason()).get().asString().contains("neverBootstraps()");
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.replistore.raft.internal.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.api.cluster.Arrangement;
-import io.replistore.api.cluster.Arrangement.Action;
+import io.replistore.api.cluster.AutopilotStatus;
+import io.replistore.api.cluster.AutopilotStatus.Action;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import java.time.Duration;
@@ -18,25 +18,25 @@ class AutopilotCodecTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberSettings SETTINGS =
       new MemberSettings(A, "h:1", "east", 3, Duration.ofMinutes(15), true, false);
-  private static final Arrangement ARRANGEMENT =
-      new Arrangement(
+  private static final AutopilotStatus AUTOPILOT_STATUS =
+      new AutopilotStatus(
           List.of(new Member(A, "h:1", true)),
           OptionalInt.of(3),
           0,
           List.of(MemberId.of("c")),
           Optional.of(A),
-          Optional.of(new Arrangement.Step(Action.FORGET, A)),
+          Optional.of(new AutopilotStatus.Step(Action.FORGET, A)),
           "because",
-          new Arrangement.Steps(4, 1, Optional.of(Duration.ofSeconds(7))));
+          new AutopilotStatus.Steps(4, 1, Optional.of(Duration.ofSeconds(7))));
 
   @Test
   void decode_encoded_roundTrips() {
     assertThat(AutopilotCodec.decodeSettings(AutopilotCodec.encode(SETTINGS))).isEqualTo(SETTINGS);
     assertThat(AutopilotCodec.decodeIsMember(AutopilotCodec.encode(true))).isTrue();
-    assertThat(AutopilotCodec.decodeArrangement(AutopilotCodec.encode(ARRANGEMENT)))
-        .isEqualTo(ARRANGEMENT);
-    Arrangement empty =
-        new Arrangement(
+    assertThat(AutopilotCodec.decodeAutopilotStatus(AutopilotCodec.encode(AUTOPILOT_STATUS)))
+        .isEqualTo(AUTOPILOT_STATUS);
+    AutopilotStatus empty =
+        new AutopilotStatus(
             List.of(),
             OptionalInt.empty(),
             0,
@@ -44,8 +44,8 @@ class AutopilotCodecTest {
             Optional.empty(),
             Optional.empty(),
             "",
-            Arrangement.Steps.NONE);
-    assertThat(AutopilotCodec.decodeArrangement(AutopilotCodec.encode(empty))).isEqualTo(empty);
+            AutopilotStatus.Steps.NONE);
+    assertThat(AutopilotCodec.decodeAutopilotStatus(AutopilotCodec.encode(empty))).isEqualTo(empty);
   }
 
   /** Any client that can reach the port can send this. */

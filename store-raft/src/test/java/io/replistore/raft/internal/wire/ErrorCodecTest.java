@@ -8,7 +8,6 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.DeadlineExceededException;
@@ -35,6 +34,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
@@ -71,7 +71,7 @@ class ErrorCodecTest {
         arguments("9f", new NoLeaderException()),
         arguments("a0e390", new DeadlineExceededException(T)),
         arguments("a101780179017a", new InvalidConfigException("x", "y", "z")),
-        arguments("a2e1e2", new AnswerTooLargeException(1, 2)),
+        arguments("a2e1e2", new ResponseTooLargeException(1, 2)),
         arguments("a3e791216b5492226b00", new LeaseKeysOutsideException(L, KeyRange.single(K))),
         arguments("b8016d03683a3154", new MemberExistsException(new Member(M, "h:1", true))),
         arguments("a4", new ConditionFailedException()),

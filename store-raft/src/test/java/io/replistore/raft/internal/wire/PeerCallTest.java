@@ -24,7 +24,7 @@ class PeerCallTest {
             PeerCall.PROPOSE_ALL,
             PeerCall.MOVED,
             PeerCall.ANNOUNCE,
-            PeerCall.ARRANGEMENT,
+            PeerCall.AUTOPILOT_STATUS,
             PeerCall.ATTRIBUTES,
             PeerCall.KEEP_ALIVE_ALL,
             PeerCall.CORRUPTION_CHECK,

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLException;
 record Endpoint(String address, ManagedChannel connection, Arguments arguments)
     implements AutoCloseable {
   /** A response may be as large as the store allows. */
-  private static final int ANSWER_BYTES_MAX = Integer.MAX_VALUE;
+  private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
 
   static List<String> addresses(Arguments arguments) {
     return Stream.of(arguments.text("endpoints", "127.0.0.1:2379").split(",", -1)).toList();
@@ -29,7 +29,7 @@ record Endpoint(String address, ManagedChannel connection, Arguments arguments)
   static Endpoint open(String text, Arguments arguments) {
     String address = text.replaceFirst("^https?://", "");
     NettyChannelBuilder builder =
-        NettyChannelBuilder.forTarget(address).maxInboundMessageSize(ANSWER_BYTES_MAX);
+        NettyChannelBuilder.forTarget(address).maxInboundMessageSize(RESPONSE_BYTES_MAX);
     boolean isEncrypted = text.startsWith("https://") || !arguments.text("cacert", "").isEmpty();
     return new Endpoint(
         address,

@@ -1,12 +1,12 @@
 package io.replistore.client.internal.route;
 
 import io.replistore.api.StoreLimits;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.client.internal.transport.CallFailure;
@@ -271,8 +271,8 @@ public final class Calls {
             fail(
                 call.kind().isWrite()
                     ? unknown(endpoint, failure)
-                    : new AnswerTooLargeException(
-                        limits.answerBytesMax(), limits.answerBytesMax() + 1));
+                    : new ResponseTooLargeException(
+                        limits.responseBytesMax(), limits.responseBytesMax() + 1));
         case REQUEST_TOO_LARGE -> {
           int bytes = call.request().getSerializedSize();
           fail(

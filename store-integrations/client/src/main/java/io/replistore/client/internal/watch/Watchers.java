@@ -3,9 +3,9 @@ package io.replistore.client.internal.watch;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.InvalidRangeException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.watch.WatchListener;
@@ -243,12 +243,13 @@ public final class Watchers implements WatchStream.Observer {
 
   @Override
   public void onAdvanced(RemoteWatcher watcher) {
-    if (watcher.partialBytes() > limits.answerBytesMax()) {
+    if (watcher.partialBytes() > limits.responseBytesMax()) {
       watcher
           .mailbox()
           .endAfterQueued(
               new WatchSignal.Closed(
-                  new AnswerTooLargeException(limits.answerBytesMax(), watcher.partialBytes())));
+                  new ResponseTooLargeException(
+                      limits.responseBytesMax(), watcher.partialBytes())));
     }
     position.advance(watcher.newestSeen());
     progress.check(watcher);

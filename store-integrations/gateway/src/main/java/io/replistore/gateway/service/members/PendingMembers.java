@@ -130,7 +130,7 @@ public final class PendingMembers {
       if (existing.isPresent()) {
         settle(existing.get(), invitation, cluster);
       } else {
-        addOneOf(cluster.membership().arrangement().waiting(), invitation, cluster);
+        addOneOf(cluster.membership().autopilotStatus().waiting(), invitation, cluster);
       }
     } catch (StoreException e) {
       log.info("cannot add the announced member yet: {}", StoreException.describe(e));

@@ -10,8 +10,8 @@ import java.util.Optional;
  * The leader's inputs for its next step. All durations are those that it has observed itself; see
  * {@link FailureDetector}.
  *
- * @param votersWanted the target number of voters; odd
- * @param patience how long a member may be unreachable before it is replaced
+ * @param targetVoters the target number of voters; odd
+ * @param gracePeriod how long a member may be unreachable before it is replaced
  * @param learnersMax the maximum number of learners
  * @param obstacle a reason that blocks every step; empty if there is none
  * @param sinceVotersChanged the time since the voters or the leader last changed
@@ -20,14 +20,17 @@ import java.util.Optional;
  *     order
  */
 public record ClusterObservation(
-    int votersWanted,
-    Duration patience,
+    int targetVoters,
+    Duration gracePeriod,
     int learnersMax,
     Optional<String> obstacle,
     Duration sinceVotersChanged,
     List<Known> members,
     List<Newcomer> newcomers) {
-  /** The ratio of the patience to a pause: 15 minutes of patience give a pause of one minute. */
+  /**
+   * The ratio of the grace period to a pause: 15 minutes of grace period give a pause of one
+   * minute.
+   */
   private static final int PAUSES_IN_PATIENCE = 15;
 
   /** The longest pause while a rolling update waits. */
@@ -53,14 +56,14 @@ public record ClusterObservation(
       Duration lasting,
       Progress progress,
       boolean awaitsReplacement) {
-    /** Whether it has been unreachable for at least {@code patience}. */
-    boolean isSilentFor(Duration patience) {
-      return !responds && lasting.compareTo(patience) >= 0;
+    /** Whether it has been unreachable for at least grace period. */
+    boolean isSilentFor(Duration gracePeriod) {
+      return !responds && lasting.compareTo(gracePeriod) >= 0;
     }
 
-    /** Whether it has responded to every poll for at least {@code patience}. */
-    boolean isSteadyFor(Duration patience) {
-      return responds && lasting.compareTo(patience) >= 0;
+    /** Whether it has responded to every poll for at least grace period. */
+    boolean isSteadyFor(Duration gracePeriod) {
+      return responds && lasting.compareTo(gracePeriod) >= 0;
     }
 
     /** Whether it asks to be a learner. The request of one that has closed since is stale. */
@@ -103,12 +106,12 @@ public record ClusterObservation(
   }
 
   /** The stabilization time after any change. */
-  public static Duration pause(Duration patience) {
-    return patience.dividedBy(PAUSES_IN_PATIENCE);
+  public static Duration pause(Duration gracePeriod) {
+    return gracePeriod.dividedBy(PAUSES_IN_PATIENCE);
   }
 
   Duration pause() {
-    Duration usual = pause(patience);
+    Duration usual = pause(gracePeriod);
     return isUpdateWaiting() ? Collections.min(List.of(usual, UPDATE_PAUSE_MAX)) : usual;
   }
 
@@ -121,8 +124,8 @@ public record ClusterObservation(
   }
 
   /** How long a voter may be silent before a learner replaces it. */
-  Duration voterPatience() {
-    return isUpdateWaiting() ? pause() : patience;
+  Duration voterGracePeriod() {
+    return isUpdateWaiting() ? pause() : gracePeriod;
   }
 
   List<Known> voters() {
@@ -136,7 +139,7 @@ public record ClusterObservation(
   /** Learners that can be given a vote now. */
   List<Known> readyLearners() {
     int voters = voters().size();
-    return readyLearners(voters % 2 == 0 && voters < votersWanted ? Duration.ZERO : pause());
+    return readyLearners(voters % 2 == 0 && voters < targetVoters ? Duration.ZERO : pause());
   }
 
   /** Caught-up learners that may vote and have responded for {@code steady}. */

@@ -91,11 +91,11 @@ public final class ClusterObserver {
    * @param obstacle a reason that blocks every step, if one is already known
    */
   public ClusterObservation observation(
-      PeerTable peers, int votersWanted, Optional<String> obstacle) {
+      PeerTable peers, int targetVoters, Optional<String> obstacle) {
     MemberTable table = members.table();
     return new ClusterObservation(
-        votersWanted,
-        config.patience(),
+        targetVoters,
+        config.autopilotGracePeriod(),
         config.learnersMax(),
         obstacle.or(() -> obstacle(table, peers)),
         sinceVotersChanged(),
@@ -118,8 +118,8 @@ public final class ClusterObserver {
     if (!table.version().supports(Feature.AUTOPILOT)) {
       return Optional.of("some members may run an older release");
     }
-    if (table.heldBy().isPresent()) {
-      return Optional.of("autopilot is paused by " + table.heldBy().get());
+    if (table.pausedBy().isPresent()) {
+      return Optional.of("autopilot is paused by " + table.pausedBy().get());
     }
     if (table.pending().isPresent()) {
       return Optional.of(
@@ -142,17 +142,18 @@ public final class ClusterObserver {
   private Optional<String> disagreement(MemberSettings other) {
     boolean hasNone = other.neverVotes() && other.voters() == 0;
     boolean isSame =
-        other.voters() == config.voters().orElse(0) && other.patience().equals(config.patience());
+        other.voters() == config.voters().orElse(0)
+            && other.gracePeriod().equals(config.autopilotGracePeriod());
     return hasNone || isSame
         ? Optional.empty()
         : Optional.of(
             String.format(
-                "%s is configured with voters %d and patience %s, and the leader with %d and %s",
+                "%s is configured with voters %d and autopilotGracePeriod %s, and the leader with %d and %s",
                 other.member(),
                 other.voters(),
-                other.patience(),
+                other.gracePeriod(),
                 config.voters().orElse(0),
-                config.patience()));
+                config.autopilotGracePeriod()));
   }
 
   private Known known(MemberEntry member, Peer peer) {

@@ -14,20 +14,20 @@ public final class ScaleDown {
   private static final Pattern NUMBERED = Pattern.compile("(.*-)([0-9]{1,9})");
 
   private final List<MemberId> members;
-  private final int votersWanted;
+  private final int targetVoters;
 
-  /** A scale-down of {@code members} to {@code votersWanted} instances. */
-  public ScaleDown(List<MemberId> members, int votersWanted) {
+  /** A scale-down of {@code members} to {@code targetVoters} instances. */
+  public ScaleDown(List<MemberId> members, int targetVoters) {
     this.members = List.copyOf(members);
-    this.votersWanted = votersWanted;
+    this.targetVoters = targetVoters;
   }
 
   /**
    * Whether {@code closing} should hand over its vote: it is among a majority of the voters that a
    * scale-down would stop, and a learner would remain.
    */
-  public static boolean needsHandover(MemberId closing, List<Member> members, int votersWanted) {
-    ScaleDown down = new ScaleDown(members.stream().map(Member::id).toList(), votersWanted);
+  public static boolean needsHandover(MemberId closing, List<Member> members, int targetVoters) {
+    ScaleDown down = new ScaleDown(members.stream().map(Member::id).toList(), targetVoters);
     List<MemberId> voters = members.stream().filter(Member::voter).map(Member::id).toList();
     long left = voters.stream().filter(id -> !down.stops(id)).count();
     return voters.contains(closing)
@@ -38,7 +38,7 @@ public final class ScaleDown {
 
   /** Whether {@code id} has a high ordinal in a set that is numbered from 0. */
   public boolean stops(MemberId id) {
-    return ordinal(id) >= votersWanted;
+    return ordinal(id) >= targetVoters;
   }
 
   /** Whether {@code id} has a low ordinal in a set that is numbered from 0. */

@@ -68,7 +68,7 @@ public final class SettingsReporter {
         config.selfAddress(),
         config.zone(),
         config.voters().orElse(0),
-        config.patience(),
+        config.autopilotGracePeriod(),
         config.neverVotes() || isYielding,
         isLeaving);
   }

@@ -35,31 +35,31 @@ import java.util.function.Predicate;
  *                                                   one that responds only intermittently, then the
  *                                                   last by {@link VoterRanking}
  * an odd number of voters, one is unreachable for   forget the voter; the learner is promoted next
- *   the patience, and a learner is ready
+ *   the grace period, and a learner is ready
  * a voter is leaving, has become a permanent        promote the learner; the second row then removes
- *   learner, or is unreachable for the patience;      the other voter
+ *   learner, or is unreachable for the grace period;      the other voter
  *   a learner is ready
  * a voter is leaving, and no learner will be ready  forget it
  * too few voters, and enough ready learners to      promote them, one at a time; to an odd number
  *   make their number odd                             only while all voters are reachable
- * stable for the patience, but a learner is better  promote that learner
+ * stable for the grace period, but a learner is better  promote that learner
  *   than a voter by {@link VoterRanking}
  * ------------------------------------------------  -----------------------------------------------
  * a learner is leaving, or is unreachable for the   forget it
- *   patience
+ *   grace period
  * a newcomer, no free slot, and a learner that is   forget the learner
  *   unreachable for a pause
  * a newcomer and a free slot                        admit it, unless an initial sync is in progress
  * </pre>
  *
- * <p>A <em>pause</em> is 1/15 of the patience. A learner is <em>ready</em> when it has caught up,
- * has responded for a pause, and may vote. An even number of voters below the target does not wait
- * for the pause, because one more voter leaves its quorum as it is.
+ * <p>A <em>pause</em> is 1/15 of the grace period. A learner is <em>ready</em> when it has caught
+ * up, has responded for a pause, and may vote. An even number of voters below the target does not
+ * wait for the pause, because one more voter leaves its quorum as it is.
  *
  * <p>While a member that has just started waits for an unreachable voter to be replaced, a rolling
- * update is waiting too. A pause is then at most 10 seconds, and is all the patience that voters
- * get. An unreachable voter among an even number is then forgotten, which never lowers the fault
- * tolerance.
+ * update is waiting too. A pause is then at most 10 seconds, and is all the grace period that
+ * voters get. An unreachable voter among an even number is then forgotten, which never lowers the
+ * fault tolerance.
  *
  * <p>It <b>never</b> acts without a quorum of reachable voters, both before and after the step.
  * Apart from the case above, an unreachable voter is only removed if its replacement is ready, and
@@ -128,14 +128,14 @@ public final class VoterPlanner {
   /** The voter waits only for seconds, so this skips every pause. */
   private Optional<AutopilotAction> transferVote() {
     ScaleDown down =
-        new ScaleDown(now.members().stream().map(Known::id).toList(), now.votersWanted());
+        new ScaleDown(now.members().stream().map(Known::id).toList(), now.targetVoters());
     Optional<MemberId> closing =
         first(voters, one -> one.relinquishesVote() && down.stops(one.id())).map(Known::id);
     if (closing.isEmpty()) {
       return Optional.empty();
     }
     String reason = closing.get() + " hands over its vote";
-    if (voters.size() > now.votersWanted()) {
+    if (voters.size() > now.targetVoters()) {
       return Optional.of(AutopilotAction.of(new Demote(closing.get()), reason));
     }
     return first(VoterRanking.sort(now.readyLearners(Duration.ZERO)), one -> down.keeps(one.id()))
@@ -148,7 +148,7 @@ public final class VoterPlanner {
     }
     boolean hasUselessVoter =
         isEven() && now.isUpdateWaiting() && !voters.stream().allMatch(Known::responds);
-    if (voters.size() > now.votersWanted() || hasUselessVoter) {
+    if (voters.size() > now.targetVoters() || hasUselessVoter) {
       return oneVoterLess();
     }
     return replaceVoter()
@@ -189,7 +189,7 @@ public final class VoterPlanner {
 
   private Optional<AutopilotAction> replaceVoter() {
     Optional<Known> silent =
-        voters.stream().filter(one -> one.isSilentFor(now.voterPatience())).min(LONGEST_FIRST);
+        voters.stream().filter(one -> one.isSilentFor(now.voterGracePeriod())).min(LONGEST_FIRST);
     if (silent.isPresent() && !isEven() && bestReady().isPresent()) {
       String reason = "it is unreachable, and " + bestReady().get().id() + " will replace it";
       return Optional.of(AutopilotAction.of(new Forget(silent.get().id()), reason));
@@ -224,13 +224,13 @@ public final class VoterPlanner {
   }
 
   private Optional<AutopilotAction> addVoter() {
-    if (voters.size() >= now.votersWanted()) {
+    if (voters.size() >= now.targetVoters()) {
       return Optional.empty();
     }
     int ready = now.readyLearners().size();
     int needed = isEven() ? 1 : 2;
     String reason =
-        "the target is " + now.votersWanted() + " voters, but there are only " + voters.size();
+        "the target is " + now.targetVoters() + " voters, but there are only " + voters.size();
     if (!isEven() && !voters.stream().allMatch(Known::responds)) {
       return Optional.of(rest(reason + "; a voter is unreachable, so the quorum must not grow"));
     }
@@ -242,18 +242,18 @@ public final class VoterPlanner {
 
   private Optional<AutopilotAction> improve() {
     boolean isCalm =
-        !isShorter(now.sinceVotersChanged(), now.patience())
-            && voters.stream().allMatch(one -> one.isSteadyFor(now.patience()));
+        !isShorter(now.sinceVotersChanged(), now.gracePeriod())
+            && voters.stream().allMatch(one -> one.isSteadyFor(now.gracePeriod()));
     if (!isCalm) {
       return Optional.empty();
     }
     List<Known> able =
         now.members().stream()
             .filter(one -> one.votes() || now.readyLearners().contains(one))
-            .filter(one -> one.isSteadyFor(now.patience()))
+            .filter(one -> one.isSteadyFor(now.gracePeriod()))
             .toList();
     return VoterRanking.sort(able).stream()
-        .limit(now.votersWanted())
+        .limit(now.targetVoters())
         .filter(one -> !one.votes())
         .findFirst()
         .map(
@@ -269,14 +269,14 @@ public final class VoterPlanner {
         first(learners, one -> one.intent() == Intent.LEAVES)
             .map(one -> AutopilotAction.of(new Forget(one.id()), "it is leaving"));
     return leaving
-        .or(() -> forgetSilent(learners, now.patience(), "it is unreachable"))
+        .or(() -> forgetSilent(learners, now.gracePeriod(), "it is unreachable"))
         .or(() -> admit(learners));
   }
 
   private static Optional<AutopilotAction> forgetSilent(
-      List<Known> learners, Duration patience, String reason) {
+      List<Known> learners, Duration gracePeriod, String reason) {
     return learners.stream()
-        .filter(one -> one.isSilentFor(patience))
+        .filter(one -> one.isSilentFor(gracePeriod))
         .min(LONGEST_FIRST)
         .map(one -> AutopilotAction.of(new Forget(one.id()), reason));
   }
@@ -297,7 +297,7 @@ public final class VoterPlanner {
             one ->
                 one.progress() == Progress.COPYING
                     && one.responds()
-                    && !one.isSteadyFor(now.patience()));
+                    && !one.isSteadyFor(now.gracePeriod()));
     return Optional.of(
         copying.isPresent()
             ? rest(

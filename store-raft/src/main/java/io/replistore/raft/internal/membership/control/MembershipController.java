@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.membership.control;
 
-import io.replistore.api.cluster.Arrangement;
-import io.replistore.api.cluster.Arrangement.Action;
+import io.replistore.api.cluster.AutopilotStatus;
+import io.replistore.api.cluster.AutopilotStatus.Action;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
@@ -73,7 +73,7 @@ public final class MembershipController {
 
   private boolean isChanging;
   private String loggedReason = "";
-  private volatile AutopilotStatus status = AutopilotStatus.of(0);
+  private volatile AutopilotProgress status = AutopilotProgress.of(0);
 
   public MembershipController(
       MemberContext context,
@@ -93,7 +93,7 @@ public final class MembershipController {
     this.replication = replication;
     this.configured = configured;
     observer = new ClusterObserver(context, prober, replication, self);
-    pause = ClusterObservation.pause(config.patience());
+    pause = ClusterObservation.pause(config.autopilotGracePeriod());
   }
 
   /**
@@ -127,7 +127,7 @@ public final class MembershipController {
       return;
     }
     if (view.term() != status.term()) {
-      status = AutopilotStatus.of(view.term());
+      status = AutopilotProgress.of(view.term());
       observer.begin();
       failed.clear();
       isChanging = false;
@@ -249,7 +249,7 @@ public final class MembershipController {
     isChanging = true;
     if (step.rule() == Rule.AUTOPILOT) {
       Action action = actionOf(change);
-      status = status.running(new Arrangement.Step(action, change.member()));
+      status = status.running(new AutopilotStatus.Step(action, change.member()));
       log.info(
           "autopilot is changing membership store={} member={} step={} other={} because={}",
           members.cluster(),
@@ -278,7 +278,7 @@ public final class MembershipController {
 
   private static Action actionOf(MemberChange change) {
     if (change instanceof MemberChange.AddLearner) {
-      return Action.TAKE_IN;
+      return Action.ADD_LEARNER;
     }
     if (change instanceof MemberChange.Promote) {
       return Action.PROMOTE;
@@ -321,23 +321,23 @@ public final class MembershipController {
   }
 
   /** The autopilot status; empty if this member is not the leader. Any thread. */
-  public Optional<Arrangement> arrangement() {
+  public Optional<AutopilotStatus> autopilotStatus() {
     LeaderTracker.View view = context.leadership().view();
     if (!view.isLeading()) {
       return Optional.empty();
     }
-    AutopilotStatus last = status;
-    AutopilotStatus now = last.term() == view.term() ? last : AutopilotStatus.of(view.term());
+    AutopilotProgress last = status;
+    AutopilotProgress now = last.term() == view.term() ? last : AutopilotProgress.of(view.term());
     MemberTable table = members.table();
     List<MemberId> voters = members.voters();
     int dependable = (int) voters.stream().filter(this::isDependable).count();
     return Optional.of(
-        new Arrangement(
+        new AutopilotStatus(
             members.all(),
             config.voters(),
             Math.max(0, dependable - (voters.size() / 2 + 1)),
             known.table().newcomers(table).stream().map(MemberSettings::member).toList(),
-            table.heldBy(),
+            table.pausedBy(),
             now.running(),
             now.reason(),
             now.steps()));

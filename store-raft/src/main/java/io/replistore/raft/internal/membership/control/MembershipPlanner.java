@@ -63,7 +63,7 @@ final class MembershipPlanner {
       MemberTable members,
       PeerTable peers,
       MessageHeader own,
-      OptionalInt votersWanted,
+      OptionalInt targetVoters,
       Set<MemberId> replicating,
       SortedMap<MemberId, String> moved,
       ConfiguredPeers.Growth growth,
@@ -93,7 +93,7 @@ final class MembershipPlanner {
               new MemberChange.Relocate(now.moved()),
               "the addresses are now " + now.moved()));
     }
-    if (isFree && now.votersWanted().isEmpty()) {
+    if (isFree && now.targetVoters().isEmpty()) {
       due.addAll(grow(now));
     }
     now.autopilot()
@@ -112,7 +112,7 @@ final class MembershipPlanner {
     Incarnation present = new Incarnation(id, reported.getAsInt());
     if (present.equals(member.present())) {
       long voters = now.members().members().stream().filter(MemberEntry::voter).count();
-      return member.returning() && voters < now.votersWanted().orElse(Integer.MAX_VALUE)
+      return member.returning() && voters < now.targetVoters().orElse(Integer.MAX_VALUE)
           ? Optional.of(new Step(Rule.RESTORE, new MemberChange.Promote(id), "it was a voter"))
           : Optional.empty();
     }

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.membership.health;
 
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
@@ -97,7 +97,7 @@ public final class Readiness {
     boolean isRejected();
 
     /** Asks the leader. */
-    CompletableFuture<Arrangement> arrangement();
+    CompletableFuture<AutopilotStatus> autopilotStatus();
   }
 
   public Readiness(MemberContext context, Prober prober, Sources sources) {
@@ -110,7 +110,7 @@ public final class Readiness {
     grace =
         Collections.max(
             List.of(GRACE_MIN, config.electionTimeout().multipliedBy(GRACE_ELECTION_TIMEOUTS)));
-    gate = new ReplacementGate(context, sources::arrangement);
+    gate = new ReplacementGate(context, sources::autopilotStatus);
     progress = new ApplyProgress(grace);
     leaderLostNanos = context.ticker().nanos();
   }

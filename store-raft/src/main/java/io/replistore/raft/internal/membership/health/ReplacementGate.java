@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.membership.health;
 
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
 import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.raft.RaftStoreConfig;
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class ReplacementGate {
   private final RaftStoreConfig config;
   private final Members members;
-  private final Supplier<CompletableFuture<Arrangement>> leader;
-  private volatile @Nullable Arrangement last;
+  private final Supplier<CompletableFuture<AutopilotStatus>> leader;
+  private volatile @Nullable AutopilotStatus last;
 
-  ReplacementGate(MemberContext context, Supplier<CompletableFuture<Arrangement>> leader) {
+  ReplacementGate(MemberContext context, Supplier<CompletableFuture<AutopilotStatus>> leader) {
     this.config = context.config();
     this.members = context.members();
     this.leader = leader;
@@ -50,12 +50,12 @@ final class ReplacementGate {
   }
 
   boolean isClosed() {
-    Arrangement known = last;
+    AutopilotStatus known = last;
     if (!applies() || known == null) {
       return false;
     }
     long voters = known.members().stream().filter(Member::voter).count();
-    boolean isAutopilotOn = known.votersWanted().isPresent() && known.heldBy().isEmpty();
-    return isAutopilotOn && known.canLose() < (voters - 1) / 2;
+    boolean isAutopilotOn = known.targetVoters().isPresent() && known.pausedBy().isEmpty();
+    return isAutopilotOn && known.failureTolerance() < (voters - 1) / 2;
   }
 }

@@ -149,7 +149,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_newMemberAwaitsTheReplacementOfAVoter_waitsTenSecondsInsteadOfThePatience() {
+  void next_newMemberAwaitsTheReplacementOfAVoter_waitsTenSecondsInsteadOfTheGracePeriod() {
     Duration ten = Duration.ofSeconds(10);
     voters("a", "b");
     members.add(
@@ -164,7 +164,7 @@ class VoterPlannerTest {
 
   /** With four voters, of which one is down, a failure of d would cost the quorum. */
   @Test
-  void next_voterUnresponsiveForThePatience_isRemovedBeforeTheLearnerIsPromoted() {
+  void next_voterUnresponsiveForTheGracePeriod_isRemovedBeforeTheLearnerIsPromoted() {
     voters("a", "b");
     voter("c", false, LONG);
     learner("d");
@@ -237,7 +237,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_voterClosedBeforeItsHandover_keepsItsVoteForThePatience() {
+  void next_voterClosedBeforeItsHandover_keepsItsVoteForTheGracePeriod() {
     voters("n-0", "n-3");
     closing("n-4", false);
     learner("n-1");
@@ -254,7 +254,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_voterUnresponsiveForThePatienceAndNoLearnerIsReady_keepsItsVote() {
+  void next_voterUnresponsiveForTheGracePeriodAndNoLearnerIsReady_keepsItsVote() {
     voters("a", "b");
     voter("c", false, LONG);
     learner("d", true, SECONDS);
@@ -387,7 +387,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_learnerUnresponsiveForThePatience_isForgotten() {
+  void next_learnerUnresponsiveForTheGracePeriod_isForgotten() {
     voters("a", "b", "c");
     learner("d", false, MINUTES);
     assertNoStep("no change is needed");

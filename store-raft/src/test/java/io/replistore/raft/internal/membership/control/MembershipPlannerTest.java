@@ -44,7 +44,7 @@ class MembershipPlannerTest {
               7,
               ClusterVersion.CURRENT));
   private Set<MemberId> replicating = Set.of(A);
-  private OptionalInt votersWanted = OptionalInt.empty();
+  private OptionalInt targetVoters = OptionalInt.empty();
   private ConfiguredPeers.Growth growth = ConfiguredPeers.Growth.NONE;
   private AutopilotAction autopilot = AutopilotAction.rest("no change is needed");
 
@@ -54,7 +54,7 @@ class MembershipPlannerTest {
             table,
             peers.table(),
             peers.own(),
-            votersWanted,
+            targetVoters,
             replicating,
             moved,
             growth,
@@ -98,7 +98,7 @@ class MembershipPlannerTest {
     table = table.settle(2, true);
     assertThat(due()).extracting(Step::change).containsExactly(new MemberChange.Promote(B));
 
-    votersWanted = OptionalInt.of(1);
+    targetVoters = OptionalInt.of(1);
     assertThat(due()).isEmpty();
   }
 

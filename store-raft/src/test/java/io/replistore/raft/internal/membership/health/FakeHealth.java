@@ -3,7 +3,7 @@ package io.replistore.raft.internal.membership.health;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
@@ -112,7 +112,7 @@ public final class FakeHealth {
     boolean isWaiting;
     Set<MemberId> withData = Set.of();
     boolean isRejected;
-    CompletableFuture<Arrangement> arrangement = new CompletableFuture<>();
+    CompletableFuture<AutopilotStatus> autopilotStatus = new CompletableFuture<>();
 
     @Override
     public @Nullable StoreException failure() {
@@ -165,8 +165,8 @@ public final class FakeHealth {
     }
 
     @Override
-    public CompletableFuture<Arrangement> arrangement() {
-      return arrangement;
+    public CompletableFuture<AutopilotStatus> autopilotStatus() {
+      return autopilotStatus;
     }
   }
 }

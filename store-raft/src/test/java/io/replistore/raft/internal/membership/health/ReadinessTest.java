@@ -16,7 +16,7 @@ import static io.replistore.core.health.MemberState.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.StorageException;
@@ -109,18 +109,18 @@ class ReadinessTest {
         new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(entries, 7))));
   }
 
-  private void leaderCanLose(int voters, MemberId... heldBy) {
-    own.arrangement =
+  private void leaderCanLose(int voters, MemberId... pausedBy) {
+    own.autopilotStatus =
         CompletableFuture.completedFuture(
-            new Arrangement(
+            new AutopilotStatus(
                 members.all(),
                 OptionalInt.of(3),
                 voters,
                 List.of(),
-                Stream.of(heldBy).findFirst(),
+                Stream.of(pausedBy).findFirst(),
                 Optional.empty(),
                 "",
-                Arrangement.Steps.NONE));
+                AutopilotStatus.Steps.NONE));
   }
 
   @Test

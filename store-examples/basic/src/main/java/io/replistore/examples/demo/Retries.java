@@ -6,11 +6,11 @@ import io.replistore.api.error.UnavailableException;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** The timeout for every wait of the demo, generous enough for a busy machine. */
-final class Patience {
-  static final Duration MAX = Duration.ofSeconds(20);
+/** Retries requests, within the timeout of all waits of the demo, which suits a busy machine. */
+final class Retries {
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  private Patience() {}
+  private Retries() {}
 
   /**
    * Retries {@code call} until it succeeds. Only for calls that are idempotent, since an attempt
@@ -18,13 +18,13 @@ final class Patience {
    *
    * @throws StoreException the last failure, when the timeout expires
    */
-  static <T> T untilAnswered(Supplier<T> call) {
+  static <T> T untilResponse(Supplier<T> call) {
     long begin = System.nanoTime();
     while (true) {
       try {
         return call.get();
       } catch (UnavailableException | IndeterminateException e) {
-        if (System.nanoTime() - begin > MAX.toNanos()) {
+        if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
           throw e;
         }
       }

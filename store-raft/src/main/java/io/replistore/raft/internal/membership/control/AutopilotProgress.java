@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.membership.control;
 
-import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.AutopilotStatus;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,40 +10,40 @@ import java.util.Optional;
  *
  * @param reasonSince when {@code reason} began to hold
  */
-record AutopilotStatus(
+record AutopilotProgress(
     long term,
     Duration time,
-    Optional<Arrangement.Step> running,
+    Optional<AutopilotStatus.Step> running,
     String reason,
     Duration reasonSince,
     History history) {
   /** The steps that have ended; {@code failure} is why the last one failed, at {@code endedAt}. */
   record History(long done, long failed, Optional<Duration> endedAt, Optional<String> failure) {}
 
-  static AutopilotStatus of(long term) {
+  static AutopilotProgress of(long term) {
     History none = new History(0, 0, Optional.empty(), Optional.empty());
-    return new AutopilotStatus(term, Duration.ZERO, Optional.empty(), "", Duration.ZERO, none);
+    return new AutopilotProgress(term, Duration.ZERO, Optional.empty(), "", Duration.ZERO, none);
   }
 
-  AutopilotStatus at(Duration now, String why) {
+  AutopilotProgress at(Duration now, String why) {
     Duration since = why.equals(reason) ? reasonSince : now;
-    return new AutopilotStatus(term, now, running, why, since, history);
+    return new AutopilotProgress(term, now, running, why, since, history);
   }
 
-  AutopilotStatus running(Arrangement.Step step) {
-    return new AutopilotStatus(term, time, Optional.of(step), reason, reasonSince, history);
+  AutopilotProgress running(AutopilotStatus.Step step) {
+    return new AutopilotProgress(term, time, Optional.of(step), reason, reasonSince, history);
   }
 
   /** A step with an unknown outcome is not {@code isDone} and has no {@code error}. */
-  AutopilotStatus ended(boolean isDone, Optional<String> error) {
+  AutopilotProgress ended(boolean isDone, Optional<String> error) {
     long done = history.done() + (isDone ? 1 : 0);
     long failed = history.failed() + (error.isPresent() ? 1 : 0);
     History next = new History(done, failed, Optional.of(time), error);
-    return new AutopilotStatus(term, time, Optional.empty(), reason, reasonSince, next);
+    return new AutopilotProgress(term, time, Optional.empty(), reason, reasonSince, next);
   }
 
-  Arrangement.Steps steps() {
-    return new Arrangement.Steps(
+  AutopilotStatus.Steps steps() {
+    return new AutopilotStatus.Steps(
         history.done(), history.failed(), history.endedAt().map(time::minus));
   }
 }
