@@ -98,7 +98,7 @@ final class ControlPlane implements ControlLoop.Round {
     stalls = new StallDetector(context.ticker(), node, this::appliedElsewhere);
     directory = new DirectoryWatch(context.config(), base.disk(), state, stalls);
     replication = new JRaftReplication(node, requests.transfer(), this::proposeNoOp);
-    leader = new MembershipLeader(context, proposer, prober, replication);
+    leader = new MembershipLeader(context, proposer, requests, prober, replication);
     driver =
         new MemberChangeDriver(
             context,

@@ -13,6 +13,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
@@ -67,6 +68,7 @@ public final class MembershipLeader {
   private final Members members;
   private final LeaderTracker leadership;
   private final RaftProposer proposer;
+  private final ReadBarrier barrier;
   private final Prober prober;
   private final ReplicationControl replication;
 
@@ -76,10 +78,15 @@ public final class MembershipLeader {
   private final OpenRequests<Waiter> waiters;
 
   public MembershipLeader(
-      MemberContext context, RaftProposer proposer, Prober prober, ReplicationControl replication) {
+      MemberContext context,
+      RaftProposer proposer,
+      ReadBarrier barrier,
+      Prober prober,
+      ReplicationControl replication) {
     this.members = context.members();
     this.leadership = context.leadership();
     this.proposer = proposer;
+    this.barrier = barrier;
     this.prober = prober;
     this.replication = replication;
 
@@ -139,12 +146,30 @@ public final class MembershipLeader {
    */
   public CompletableFuture<MemberTable> change(Request request, Duration timeout) {
     Deadline deadline = clock.deadline(timeout);
-    return begin(request, timeout)
+    return confirmRejection(request.change(), timeout)
+        .thenCompose(confirmed -> begin(request, deadline.left()))
         .exceptionallyCompose(
             rejection ->
                 Futures.cause(rejection) instanceof MembershipChangeInProgressException
                     ? changeLater(request, deadline, rejection)
                     : CompletableFuture.failedFuture(rejection));
+  }
+
+  /**
+   * A rejection never reaches the log, so it is a read and must be linearizable: a deposed leader
+   * would reject from a table that lacks changes which the caller has already made.
+   */
+  private CompletableFuture<Void> confirmRejection(MemberChange change, Duration timeout) {
+    try {
+      members.table().check(change);
+    } catch (StoreException rejection) {
+      if (leadership.view().isLeading()) {
+        return barrier
+            .await(responseTimeout(timeout))
+            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new NotLeaderSignal()));
+      }
+    }
+    return CompletableFuture.completedFuture(null);
   }
 
   /**

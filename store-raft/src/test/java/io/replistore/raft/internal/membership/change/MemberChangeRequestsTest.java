@@ -38,6 +38,7 @@ class MemberChangeRequestsTest {
           new MembershipLeader(
               context.get(),
               new RaftProposer(context.get(), new FakePort(), () -> 0, context.readYourWrites()),
+              timeout -> CompletableFuture.completedFuture(null),
               FakeHealth.prober(context.get(), () -> 0),
               new NoReplication()),
           () -> null);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.LearnerNotReadyException;
 import io.replistore.api.error.MemberExistsException;
+import io.replistore.api.error.MemberNotFoundException;
 import io.replistore.api.error.MembershipChangeInProgressException;
 import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Command;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
@@ -16,6 +18,7 @@ import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.membership.health.FakeHealth;
 import io.replistore.raft.internal.peers.Prober;
@@ -49,10 +52,12 @@ class MembershipLeaderTest {
   private final FakeCalls calls = context.calls;
   private final Prober prober = FakeHealth.prober(context.get(), () -> COMMITTED);
   private boolean sendsSnapshot;
+  private CompletableFuture<Void> barrier = CompletableFuture.completedFuture(null);
   private final MembershipLeader leader =
       new MembershipLeader(
           context.get(),
           new RaftProposer(context.get(), port, () -> COMMITTED, context.readYourWrites()),
+          timeout -> barrier,
           prober,
           new Control());
 
@@ -127,6 +132,30 @@ class MembershipLeaderTest {
   void promote_has90PercentOfTheLog_starts() {
     assertThat(promote(90)).isNotDone();
     assertThat(port.proposals).hasSize(1);
+  }
+
+  @Test
+  void promote_unknownToADeposedLeader_isLeftToTheNextOne() {
+    barrier = CompletableFuture.failedFuture(new UnavailableException("no quorum confirms it"));
+
+    assertThat(promoteUnknown())
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(NotLeaderSignal.class);
+  }
+
+  @Test
+  void promote_unknownToAConfirmedLeader_isRejected() {
+    assertThat(promoteUnknown())
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(MemberNotFoundException.class);
+  }
+
+  private CompletableFuture<MemberTable> promoteUnknown() {
+    Request request =
+        new Request(ChangeNumbers.ofApplication(), new MemberChange.Promote(MemberId.of("x")));
+    return leader.change(request, Duration.ofSeconds(5));
   }
 
   @Test
