@@ -283,6 +283,26 @@ class OperationsRegressionTest {
   }
 
   @Test
+  void deletedDirectory_ofAForgottenMemberThatKnowsNoName_repairsItself(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(
+            o -> o.config(c -> c.voters(3).autopilotGracePeriod(Duration.ofSeconds(2))));
+    Discovery discovery =
+        Discovery.of(
+            cluster.members().stream().map(SimulatedMember::address).toArray(String[]::new));
+    SimulatedMember d = cluster.join("d", config -> config.join().discover(discovery));
+    cluster.awaitHealthy();
+    d.stop();
+    List.of("log", "state", "snapshot").forEach(new DataFiles(simulation, d)::delete);
+    simulation.sleep(Duration.ofSeconds(10));
+    assertThat(cluster.leader().store().cluster().members()).hasSize(3);
+
+    cluster.awaitHealthy();
+
+    assertThat(d.store().monitoring().repairs()).isEqualTo(1);
+  }
+
+  @Test
   void logManifest_isCutBeforeTheConfigurationFamily_neverLeadsAlone(Simulation simulation)
       throws IOException {
     SimulatedCluster cluster = simulation.cluster(o -> o.size(1));

@@ -240,7 +240,10 @@ public final class Members {
         .toList();
   }
 
-  /** Called when {@code id}, which has this cluster's data, has contacted this member. */
+  /**
+   * Called when {@code id}, which has this cluster's data, has contacted this member or is its
+   * leader.
+   */
   public void onCalledBy(MemberId id) {
     if (table().isEmpty() && !id.equals(self)) {
       callers.add(id);

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
@@ -40,7 +41,9 @@ public final class PeerReportCollector {
   /** Asks all other voters. Never fails. */
   public CompletableFuture<PeerReports> collectReports() {
     List<MemberId> requested = peers();
-
+    if (members.table().isEmpty()) {
+      members.addresses().discovered().forEach(this::findLeader);
+    }
     List<CompletableFuture<Optional<ClusterHealth>>> views =
         requested.stream().map(this::leadersView).toList();
     return CompletableFuture.allOf(views.toArray(CompletableFuture<?>[]::new))
@@ -53,6 +56,19 @@ public final class PeerReportCollector {
                         .flatMap(id -> prober.known().get(id).header().stream())
                         .toList(),
                     views.stream().flatMap(view -> view.join().stream()).findFirst()));
+  }
+
+  /**
+   * Finds a member to ask in the next round. A member without a table may know no current name, and
+   * no leader polls it once the autopilot has forgotten it.
+   */
+  private void findLeader(String address) {
+    PeerCalls.Target anyMember = PeerCalls.Target.at(members.self(), address);
+    CompletableFuture<?> unused =
+        context
+            .calls()
+            .call(anyMember, PeerCall.RELAYED_HEALTH, PeerCall.Empty.VALUE, TIMEOUT)
+            .thenAccept(health -> health.leader().ifPresent(members::onCalledBy));
   }
 
   private boolean isLearner() {

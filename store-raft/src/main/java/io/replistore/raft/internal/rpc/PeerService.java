@@ -91,7 +91,7 @@ public final class PeerService {
       RpcCodec.Request request = RpcCodec.decodeRequest(bytes);
       boolean isForUs =
           request.cluster().equals(members.cluster())
-              && (request.target().equals(members.self()) || request.call() == PeerCall.ANNOUNCE);
+              && (request.target().equals(members.self()) || request.call().isForAnyMember());
       if (!isForUs) {
         throw new UnavailableException("another member listens on this address");
       }

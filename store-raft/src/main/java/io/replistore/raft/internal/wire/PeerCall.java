@@ -72,7 +72,10 @@ public final class PeerCall<Q, R> {
   public static final PeerCall<Empty, ClusterHealth> HEALTH =
       new PeerCall<>(6, Priority.URGENT, EMPTY, CLUSTER_HEALTH);
 
-  /** Like {@link #HEALTH}, but a follower asks its leader, which the sender may not know. */
+  /**
+   * Like {@link #HEALTH}, but a follower asks its leader, which the sender may not know. Since
+   * 0.4.0, the request need not name the member that receives it.
+   */
   public static final PeerCall<Empty, ClusterHealth> RELAYED_HEALTH =
       new PeerCall<>(6, Priority.URGENT, MARKER, CLUSTER_HEALTH);
 
@@ -204,6 +207,11 @@ public final class PeerCall<Q, R> {
   /** Whether the request and its response never block, so the network thread may handle them. */
   public boolean isQuick() {
     return priority == Priority.QUICK || priority == Priority.QUICK_AND_URGENT;
+  }
+
+  /** Whether an instance that knows no member's name may send this to any member. */
+  public boolean isForAnyMember() {
+    return this == ANNOUNCE || this == RELAYED_HEALTH;
   }
 
   public byte[] encodeRequest(Q value) {
