@@ -28,6 +28,11 @@ public final class Report {
     violations.computeIfAbsent(check, c -> new ArrayList<>()).add(text.toString());
   }
 
+  /** Drops the violations of a check whose assumptions do not hold in this run. */
+  public void excuse(Check check) {
+    violations.remove(check);
+  }
+
   public Set<Check> violated() {
     return new TreeSet<>(violations.keySet());
   }

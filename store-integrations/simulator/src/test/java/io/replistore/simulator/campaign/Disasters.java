@@ -3,10 +3,12 @@ package io.replistore.simulator.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Revision;
+import io.replistore.api.Term;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.kv.GetResult;
 import io.replistore.core.BackupArchive;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.simulator.Internals;
@@ -307,6 +309,8 @@ final class Disasters {
     SimulatedMember learner = dice.pick(operator.othersThan(voters));
     var written = operator.get(store -> store.kv().put("/last-copy", ""));
     var replicated = replicateEverywhere();
+    Term term = written.term();
+    long lastIndex = learner.store().metrics().log().lastIndex();
     // After a crash it would not know that the end of its log was committed.
     learner.stop();
     operator.othersThan(voters).forEach(cluster::retire);
@@ -322,15 +326,29 @@ final class Disasters {
     for (int left = dice.oneOf(0, 2, 30); left > 0; left--) {
       written = operator.get(store -> store.kv().put("/other", ""));
     }
-    boolean isOnlyCopy = !operator.get(store -> store.kv().get("/last-copy").exists());
+    GetResult lastCopy = operator.get(store -> store.kv().get("/last-copy"));
+    boolean isOnlyCopy = !lastCopy.exists();
     learner.restart();
     operator.perhapsCrashSoon(() -> learner);
     operator.duringFaults(FAULTS);
     learner.restart();
     simulation.sleep(Duration.ofSeconds(8));
     learner.kill();
-    assertThat(!isOnlyCopy || new DataFiles(simulation, learner).hasCopyOf("/last-copy"))
+    // Two histories with the same term differ only in their entries, which snapshots truncate.
+    boolean isDetectable =
+        !rollsBack || !lastCopy.term().equals(term) || allVotersRetain(voters, lastIndex);
+    assertThat(
+            !isOnlyCopy
+                || !isDetectable
+                || new DataFiles(simulation, learner).hasCopyOf("/last-copy"))
         .as("%s has kept the last copy of an acknowledged write", learner)
         .isTrue();
+  }
+
+  private boolean allVotersRetain(List<SimulatedMember> voters, long index) {
+    return voters.stream()
+        .map(voter -> operator.query(voter, store -> store.metrics().log()))
+        .flatMap(Optional::stream)
+        .allMatch(log -> log.lastIndex() - log.entries() < index);
   }
 }
