@@ -763,7 +763,8 @@
       <id>outside</id>
       <properties>
         <test.excluded>stress</test.excluded>
-        <errorprone.checks></errorprone.checks>
+        <!-- @InlineMe would add a dependency to the API. -->
+        <errorprone.checks>-Xep:InlineMeSuggester:OFF</errorprone.checks>
         <!-- Tests pass null and discard results on purpose, so only Error Prone's errors apply,
              not its warnings. -->
         <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</errorprone.tests>

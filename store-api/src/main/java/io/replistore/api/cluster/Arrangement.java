@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The former {@link AutopilotStatus}, with the same components in the same order.
@@ -41,22 +42,19 @@ public record Arrangement(
         status.failureTolerance(),
         status.waiting(),
         status.pausedBy(),
-        status
-            .next()
-            .map(step -> new Step(Action.values()[step.action().ordinal()], step.member())),
+        status.next().map(step -> new Step(Action.of(step.action()), step.member())),
         status.reason(),
         new Steps(steps.done(), steps.failed(), steps.sinceLast()));
   }
 
   AutopilotStatus toStatus() {
-    AutopilotStatus.Action[] actions = AutopilotStatus.Action.values();
     return new AutopilotStatus(
         members,
         votersWanted,
         canLose,
         waiting,
         heldBy,
-        next.map(step -> new AutopilotStatus.Step(actions[step.action().ordinal()], step.member())),
+        next.map(step -> new AutopilotStatus.Step(step.action().current, step.member())),
         reason,
         new AutopilotStatus.Steps(steps.done(), steps.failed(), steps.sinceLast()));
   }
@@ -64,13 +62,23 @@ public record Arrangement(
   /** A kind of automatic membership change. */
   public enum Action {
     /** Adds an instance as a learner. */
-    TAKE_IN,
+    TAKE_IN(AutopilotStatus.Action.ADD_LEARNER),
     /** Promotes a learner to a voter. */
-    PROMOTE,
+    PROMOTE(AutopilotStatus.Action.PROMOTE),
     /** Demotes a voter to a learner. */
-    DEMOTE,
+    DEMOTE(AutopilotStatus.Action.DEMOTE),
     /** Removes a member, which may rejoin later. */
-    FORGET
+    FORGET(AutopilotStatus.Action.FORGET);
+
+    private final AutopilotStatus.Action current;
+
+    Action(AutopilotStatus.Action current) {
+      this.current = current;
+    }
+
+    private static Action of(AutopilotStatus.Action action) {
+      return Stream.of(values()).filter(former -> former.current == action).findAny().orElseThrow();
+    }
   }
 
   /**
