@@ -143,11 +143,10 @@ final class InspectCommand implements Callable<Integer> {
     if (FolderReport.hasBackups(file)) {
       return inspectFolder();
     }
-    DirectorySummary summary = RaftRecovery.summarize(file);
     if (form.json) {
-      out.json(summary);
-      return Replistore.DONE;
+      return inspectDirectoryAsJson();
     }
+    DirectorySummary summary = RaftRecovery.summarize(file);
     row("cluster", summary.cluster());
     row("cluster ID", summary.clusterId().orElse("none"));
     row("member", summary.member());
@@ -157,6 +156,12 @@ final class InspectCommand implements Callable<Integer> {
         .members()
         .forEach(one -> row(one.voter() ? "voter" : "learner", one.id() + " at " + one.address()));
     summary.findings().forEach(finding -> row("warning", finding));
+    return Replistore.DONE;
+  }
+
+  @SuppressWarnings("deprecation") // Scripts rely on the field names of the former type.
+  private int inspectDirectoryAsJson() {
+    out.json(RaftRecovery.inspect(file));
     return Replistore.DONE;
   }
 

@@ -61,6 +61,7 @@ class DirectoryCommandsTest {
 
     assertThat(CommandRun.of("diff", backup, again).status()).isZero();
     assertThat(CommandRun.of("inspect", data, "--json").out())
+        .contains("\"founding\"")
         .contains("\"cluster\":\"local\"", "\"member\":\"a\"");
   }
 

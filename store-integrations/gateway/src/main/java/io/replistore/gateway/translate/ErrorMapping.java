@@ -1,5 +1,6 @@
 package io.replistore.gateway.translate;
 
+import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DuplicateKeyException;
@@ -24,7 +25,6 @@ import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.QuorumAtRiskException;
-import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
@@ -64,7 +64,7 @@ public final class ErrorMapping {
     REJECTIONS.put(InvalidDurationException.class, EtcdStatus.LEASE_TOO_LONG);
     REJECTIONS.put(NoSpaceException.class, EtcdStatus.NO_SPACE);
     REJECTIONS.put(OverloadedException.class, EtcdStatus.TOO_MANY_REQUESTS);
-    REJECTIONS.put(ResponseTooLargeException.class, EtcdStatus.RESPONSE_TOO_LARGE);
+    REJECTIONS.put(responseTooLarge(), EtcdStatus.RESPONSE_TOO_LARGE);
     REJECTIONS.put(NotPermittedException.class, EtcdStatus.NOT_PERMITTED);
     REJECTIONS.put(LeaseKeysOutsideException.class, EtcdStatus.NOT_PERMITTED);
     REJECTIONS.put(LearnerException.class, EtcdStatus.LEARNER);
@@ -173,5 +173,10 @@ public final class ErrorMapping {
             unwrapped(failure) instanceof LeaseNotFoundException
                 ? otherwise.get()
                 : CompletableFuture.failedFuture(failure));
+  }
+
+  @SuppressWarnings("deprecation") // An application's own store may throw the former superclass.
+  private static Class<? extends StoreException> responseTooLarge() {
+    return AnswerTooLargeException.class;
   }
 }

@@ -41,7 +41,8 @@ public final class PeerReportCollector {
   /** Asks all other voters. Never fails. */
   public CompletableFuture<PeerReports> collectReports() {
     List<MemberId> requested = peers();
-    if (members.table().isEmpty()) {
+    // Only its cluster ID keeps it from following another cluster with the same name.
+    if (members.table().isEmpty() && prober.known().own().clusterId().isCertain()) {
       members.addresses().discovered().forEach(this::findLeader);
     }
     List<CompletableFuture<Optional<ClusterHealth>>> views =

@@ -27,10 +27,7 @@ public record ClusterObservation(
     Duration sinceVotersChanged,
     List<Known> members,
     List<Newcomer> newcomers) {
-  /**
-   * The ratio of the grace period to a pause: 15 minutes of grace period give a pause of one
-   * minute.
-   */
+  /** The ratio of the grace period to a pause: 15 minutes give a pause of one minute. */
   private static final int PAUSES_IN_PATIENCE = 15;
 
   /** The longest pause while a rolling update waits. */
@@ -56,12 +53,12 @@ public record ClusterObservation(
       Duration lasting,
       Progress progress,
       boolean awaitsReplacement) {
-    /** Whether it has been unreachable for at least grace period. */
+    /** Whether it has been unreachable for at least the grace period. */
     boolean isSilentFor(Duration gracePeriod) {
       return !responds && lasting.compareTo(gracePeriod) >= 0;
     }
 
-    /** Whether it has responded to every poll for at least grace period. */
+    /** Whether it has responded to every poll for at least the grace period. */
     boolean isSteadyFor(Duration gracePeriod) {
       return responds && lasting.compareTo(gracePeriod) >= 0;
     }

@@ -37,13 +37,13 @@ import java.util.function.Predicate;
  * an odd number of voters, one is unreachable for   forget the voter; the learner is promoted next
  *   the grace period, and a learner is ready
  * a voter is leaving, has become a permanent        promote the learner; the second row then removes
- *   learner, or is unreachable for the grace period;      the other voter
- *   a learner is ready
+ *   learner, or is unreachable for the grace          the other voter
+ *   period; a learner is ready
  * a voter is leaving, and no learner will be ready  forget it
  * too few voters, and enough ready learners to      promote them, one at a time; to an odd number
  *   make their number odd                             only while all voters are reachable
- * stable for the grace period, but a learner is better  promote that learner
- *   than a voter by {@link VoterRanking}
+ * stable for the grace period, but a learner is     promote that learner
+ *   better than a voter by {@link VoterRanking}
  * ------------------------------------------------  -----------------------------------------------
  * a learner is leaving, or is unreachable for the   forget it
  *   grace period
@@ -57,9 +57,9 @@ import java.util.function.Predicate;
  * wait for the pause, because one more voter leaves its quorum as it is.
  *
  * <p>While a member that has just started waits for an unreachable voter to be replaced, a rolling
- * update is waiting too. A pause is then at most 10 seconds, and is all the grace period that
- * voters get. An unreachable voter among an even number is then forgotten, which never lowers the
- * fault tolerance.
+ * update is waiting too. A pause is then at most 10 seconds, and replaces the grace period of
+ * voters. An unreachable voter among an even number is then forgotten, which never lowers the fault
+ * tolerance.
  *
  * <p>It <b>never</b> acts without a quorum of reachable voters, both before and after the step.
  * Apart from the case above, an unreachable voter is only removed if its replacement is ready, and

@@ -165,7 +165,7 @@ public final class MembershipLeader {
     } catch (StoreException rejection) {
       if (leadership.view().isLeading()) {
         return barrier
-            .await(responseTimeout(timeout))
+            .await(timeout.dividedBy(2))
             .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new NotLeaderSignal()));
       }
     }
