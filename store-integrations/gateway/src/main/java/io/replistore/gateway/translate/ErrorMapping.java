@@ -27,6 +27,7 @@ import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeRequest;
