@@ -185,7 +185,10 @@ public final class SimulatedCluster {
           && member.status().flatMap(StoreStatus::failure).isPresent()) {
         member.stop();
       }
-      member.restart();
+      // Another thread may have retired it while a member was stopping.
+      if (members.contains(member)) {
+        member.restart();
+      }
     }
   }
 

@@ -303,6 +303,31 @@ class OperationsRegressionTest {
   }
 
   @Test
+  void heal_memberIsRetiredMeanwhile_doesNotRestartIt(Simulation simulation)
+      throws InterruptedException {
+    SimulatedCluster cluster = simulation.cluster();
+    SimulatedMember a = cluster.member("a");
+    SimulatedMember c = cluster.member("c");
+    a.disk().fill();
+    while (a.store().status().failure().isEmpty()) {
+      var unused = c.store().async().kv().put("k", "v");
+      simulation.sleep(Duration.ofMillis(100));
+    }
+    Thread operator =
+        new Thread(
+            () -> {
+              simulation.sleep(Duration.ofNanos(1_000));
+              cluster.retire(c);
+            });
+
+    operator.start();
+    cluster.heal();
+    operator.join();
+
+    assertThat(c.isUp()).isFalse();
+  }
+
+  @Test
   void logManifest_isCutBeforeTheConfigurationFamily_neverLeadsAlone(Simulation simulation)
       throws IOException {
     SimulatedCluster cluster = simulation.cluster(o -> o.size(1));

@@ -184,7 +184,7 @@ public final class OperatorEvents {
           self);
     } else if (absence instanceof LeaderAbsence.NotAdded) {
       log.warn(
-          "not a member yet: add this member through an existing one, unless all are configured with voters (autopilot then adds it); to bootstrap a new cluster, configure its initial members with peers or founders store={} member={}",
+          "not a member yet: add this member through an existing one, unless all are configured with voters (autopilot then adds it); to bootstrap a new cluster, configure its initial members with peers or initialMembers store={} member={}",
           store,
           self);
     }
