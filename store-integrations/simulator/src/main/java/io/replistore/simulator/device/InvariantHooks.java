@@ -6,6 +6,8 @@ import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.time.Deadline;
 import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
@@ -185,6 +187,13 @@ public final class InvariantHooks {
     }
   }
 
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.membership.change.MemberChangeRequests")
+  public static void request(Object requests, MemberChange change, Deadline deadline) {
+    if (member() != null && change instanceof MemberChange.Remove) {
+      World.current().removals().add(change.member().name());
+    }
+  }
+
   /** Only the first failure counts; the member ignores those that follow from it. */
   @Hook(value = BEFORE, type = "io.replistore.raft.internal.repair.Supervisor")
   public static void onFailure(Object supervisor, StoreException cause) {
@@ -193,6 +202,10 @@ public final class InvariantHooks {
       return;
     }
     member.failedSupervisor = supervisor;
+    if (cause instanceof MemberRemovedException removal
+        && World.current().removals().contains(removal.member().name())) {
+      return;
+    }
     if (cause instanceof CorruptionException) {
       damageReported(cause);
     } else if (!World.current().excusesDamage(drive()) && drive().failedWrites() == 0) {

@@ -5,11 +5,13 @@ import io.replistore.simulator.runtime.MonotonicClock;
 import io.replistore.simulator.runtime.Scheduler;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class World {
   private final ApiBoundary api = new ApiBoundary();
   private final PageCache cache;
   private final Map<String, Drive> drives = new LinkedHashMap<>();
+  private final Set<String> removals = new HashSet<>();
   private boolean checksInvariants;
   private boolean excusesOnlyDamagedDisks;
   private @Nullable ClockDrift drift;
@@ -142,6 +145,11 @@ public final class World {
     return excusesOnlyDamagedDisks
         ? drive.isDamaged()
         : drives.values().stream().anyMatch(Drive::isDamaged);
+  }
+
+  /** The names of the members whose removal was requested. */
+  Set<String> removals() {
+    return removals;
   }
 
   void atEnd(Runnable cleanup) {

@@ -328,6 +328,17 @@ class OperationsRegressionTest {
   }
 
   @Test
+  void remove_memberIsStillRunning_stopsWithoutViolatingAnInvariant(Simulation simulation) {
+    simulation.checkInvariants();
+    SimulatedCluster cluster = simulation.cluster();
+
+    cluster.member("a").store().cluster().membership().remove(MemberId.of("c"));
+    simulation.sleep(Duration.ofSeconds(5));
+
+    assertThat(cluster.member("c").store().status().failure()).isPresent();
+  }
+
+  @Test
   void logManifest_isCutBeforeTheConfigurationFamily_neverLeadsAlone(Simulation simulation)
       throws IOException {
     SimulatedCluster cluster = simulation.cluster(o -> o.size(1));
