@@ -189,7 +189,7 @@ public final class InvariantHooks {
 
   @Hook(value = BEFORE, type = "io.replistore.raft.internal.membership.change.MemberChangeRequests")
   public static void request(Object requests, MemberChange change, Deadline deadline) {
-    if (member() != null && change instanceof MemberChange.Remove) {
+    if (Task.active() != null && change instanceof MemberChange.Remove) {
       World.current().removals().add(change.member().name());
     }
   }
