@@ -20,7 +20,6 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.maintenance.StoreHash;
-import io.replistore.core.util.FormerMembershipNames;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.replistore.core.util;
+package io.replistore.core.recipes.scope;
 
 import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.AutopilotStatus;
