@@ -54,7 +54,7 @@ class FoundersConfigTest {
                     .dataDirectory(root)
                     .build())
         .isInstanceOf(InvalidConfigException.class)
-        .hasMessageContaining("founders");
+        .hasMessageContaining("initialMembers");
   }
 
   @Test
