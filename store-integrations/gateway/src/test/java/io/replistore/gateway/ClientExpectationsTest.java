@@ -38,11 +38,13 @@ import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Behavior that clients rely on implicitly, and that no recording of requests would show. */
+@Tag("heavy")
 class ClientExpectationsTest {
   private static Received<WatchRequest, WatchResponse> watch(
       Served served, WatchCreateRequest.Builder wanted) {

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Reads and writes etcd snapshots. The resources were written by etcd 3.4.16 and 3.5.30, with
  * authentication enabled for the users root, app and cert.
  */
+@Tag("heavy")
 class EtcdSnapshotTest {
   private static final String CONTENTS =
       "23 keys at revision 27\n2 leases, 3 users, 1 roles; authentication enabled\n";

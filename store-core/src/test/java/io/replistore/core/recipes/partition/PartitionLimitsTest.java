@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("heavy")
 class PartitionLimitsTest {
   private final ManualTicker ticker = new ManualTicker();
   private final RecordingParticipant a = new RecordingParticipant();

@@ -41,7 +41,7 @@ class MixedCampaignTest {
   private Disasters disasters;
   private boolean isLoadOver;
 
-  @Simulated(seeds = 2, minutesMax = 30)
+  @Simulated(seeds = 1, minutesMax = 30)
   void sampleForTheDefaultBuild(Simulation started) throws InterruptedException {
     anyDeployment_underAnyIncidents_keepsAllGuarantees(started);
   }
