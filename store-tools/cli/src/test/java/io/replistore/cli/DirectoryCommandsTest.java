@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The commands that work on data directories; {@link DocumentedCommandsTest} runs them on a
@@ -63,6 +65,53 @@ class DirectoryCommandsTest {
     assertThat(CommandRun.of("inspect", data, "--json").out())
         .contains("\"founding\"")
         .contains("\"cluster\":\"local\"", "\"member\":\"a\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--without-history", "--present-only"})
+  void backup_withoutHistory_omitsEarlierValues(String option) {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      store.kv().put("key", "earlier");
+      store.kv().put("key", "current");
+      store.maintenance().backup(backup);
+    }
+    assertThat(restore("--everything").status()).isZero();
+    Path whole = root.resolve("whole");
+    Path present = root.resolve("present");
+
+    assertThat(CommandRun.of("backup", data, whole).status()).isZero();
+    assertThat(CommandRun.of("backup", data, present, option).status()).isZero();
+
+    assertThat(CommandRun.of("inspect", whole, "key", "--revision", 2).out()).contains("earlier");
+    assertThat(CommandRun.of("inspect", present, "key", "--revision", 2).status()).isNotZero();
+    assertThat(CommandRun.of("inspect", present, "key").out()).contains("current");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"responseBytesMax", "answerBytesMax"})
+  void restore_responseLimit_isApplied(String name) {
+    assertRejected(restore("--limit", name + "=0"), "responseBytesMax is 0");
+    assertThat(restore("--limit", name + "=100000000").status()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--trusted-ca", "--authorities"})
+  void recover_caFileIsMissing_namesIt(String option) {
+    restore();
+    Path tls = Path.of("../../store-raft/src/test/resources/tls");
+
+    CommandRun run =
+        CommandRun.of(
+            "recover",
+            data,
+            "--certificate",
+            tls.resolve("member.pem"),
+            "--key",
+            tls.resolve("member.key.pem"),
+            option,
+            root.resolve("missing-ca.pem"));
+
+    assertRejected(run, "missing-ca.pem");
   }
 
   @Test
