@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** The members of one cluster in this JVM, on loopback. The first three bootstrap it. */
 final class DemoCluster implements AutoCloseable {
-  private static final List<String> FOUNDERS = List.of("a", "b", "c");
+  private static final List<String> INITIAL_MEMBERS = List.of("a", "b", "c");
   private static final long ROCKSDB_MEMORY_BYTES = 32L << 20;
 
   /** Longer than the default, because all members share one possibly busy machine. */
@@ -32,15 +32,15 @@ final class DemoCluster implements AutoCloseable {
 
   DemoCluster(Path root) {
     this.root = root;
-    List<Integer> ports = FreePorts.find(FOUNDERS.size());
-    for (int i = 0; i < FOUNDERS.size(); i++) {
-      addresses.put(FOUNDERS.get(i), "127.0.0.1:" + ports.get(i));
+    List<Integer> ports = FreePorts.find(INITIAL_MEMBERS.size());
+    for (int i = 0; i < INITIAL_MEMBERS.size(); i++) {
+      addresses.put(INITIAL_MEMBERS.get(i), "127.0.0.1:" + ports.get(i));
     }
   }
 
   /** Starts the initial members, and returns when each has served a linearizable read. */
   void startAll() {
-    FOUNDERS.forEach(this::start);
+    INITIAL_MEMBERS.forEach(this::start);
     all().forEach(DemoCluster::awaitLeader);
   }
 
@@ -100,7 +100,7 @@ final class DemoCluster implements AutoCloseable {
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
             .clusterName("demo")
-            .voters(FOUNDERS.size())
+            .voters(INITIAL_MEMBERS.size())
             .autopilotGracePeriod(GRACE_PERIOD)
             .dataDirectory(root.resolve(name))
             .electionTimeout(ELECTION_TIMEOUT)
