@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class HostilePeerTest {
   @TempDir Path root;
 
   @Test
+  @Tag("heavy")
   void write_oneMemberRespondsWithObjects_succeedsAndNothingIsInstantiated() throws IOException {
     TcpCluster cluster = new TcpCluster(root, 3, o -> o.electionTimeout(Duration.ofMillis(200)));
     try (Hostile.Server hostile = new Hostile.Server(port(cluster, "c"), "c");

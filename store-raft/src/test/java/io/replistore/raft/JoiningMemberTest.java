@@ -58,6 +58,7 @@ class JoiningMemberTest {
   }
 
   @Test
+  @Tag("heavy")
   void open_onlyDiscovery_receivesTheLeadersSnapshot() {
     join((cluster, o) -> o.discover(() -> List.of()));
   }

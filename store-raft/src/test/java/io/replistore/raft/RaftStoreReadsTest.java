@@ -112,6 +112,7 @@ class RaftStoreReadsTest {
   }
 
   @Test
+  @Tag("heavy")
   void get_withoutQuorum_succeedsOnlyIfSerializable() {
     try (TcpCluster cluster =
         TcpCluster.open(root, 3, o -> o.requestTimeout(Duration.ofMillis(300)))) {

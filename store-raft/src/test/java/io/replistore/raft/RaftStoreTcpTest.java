@@ -53,6 +53,7 @@ class RaftStoreTcpTest {
 
   /** The network thread handles small writes inline and passes large ones to pools. */
   @Test
+  @Tag("heavy")
   void put_smallAndLargeConcurrentlyOnAllMembers_eachIsAppliedOnceWithItsOwnResponse() {
     try (TcpCluster cluster = TcpCluster.open(root, 3)) {
       Map<String, CompletableFuture<PutResult>> puts = new HashMap<>();
@@ -139,6 +140,7 @@ class RaftStoreTcpTest {
   }
 
   @Test
+  @Tag("heavy")
   void start_farBehindTheLog_getsASnapshot() {
     try (TcpCluster cluster =
         TcpCluster.open(

@@ -72,6 +72,7 @@ class RaftStoreThreadsTest {
 
   /** Thread names without the member name and number. */
   @Test
+  @Tag("heavy")
   void threads_ofRunningMembers_areDocumented() throws IOException {
     try (TcpCluster cluster = newCluster(3)) {
       cluster.startAll();

@@ -30,6 +30,7 @@ import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.translate.ReservedKeys;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Users and roles, with etcd's responses. */
@@ -209,6 +210,7 @@ class AuthTest {
   }
 
   @Test
+  @Tag("heavy")
   void role_ofManyUsers_deletedAtOnce() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** JSON, health and metrics on the gRPC port. */
@@ -162,6 +163,7 @@ class HttpTest {
   }
 
   @Test
+  @Tag("heavy")
   void json_largeResponseNotRead_othersAreRejected_untilTheClientIsGone() throws Exception {
     GatewayLimits limits = GatewayLimits.DEFAULT.withResponseBytesMax(8 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {

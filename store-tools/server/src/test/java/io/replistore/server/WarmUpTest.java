@@ -7,6 +7,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ class WarmUpTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("heavy")
   void ready_aCallGotAResponse_andChangedNothing() throws Exception {
     try (ServerProcess server = ServerProcess.start(directory, "http")) {
       URI metrics = URI.create("http://127.0.0.1:" + server.clientPort() + "/metrics");

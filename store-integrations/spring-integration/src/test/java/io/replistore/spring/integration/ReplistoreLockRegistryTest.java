@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReplistoreLockRegistryTest {
@@ -105,6 +106,7 @@ class ReplistoreLockRegistryTest {
   }
 
   @Test
+  @Tag("heavy")
   void sessionIsLost_waitingCalls_continueWithTheNextSession() {
     Map<String, ThrowingConsumer<Lock>> calls =
         Map.of(

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -197,6 +198,7 @@ class ClusterIdModelTest {
   }
 
   @Test
+  @Tag("heavy")
   void bootstrap_anyOrderOfEvents_neverWhileAnotherClustersDataExists() {
     int worldsWithOne = 0;
     int worldsWithMore = 0;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -62,6 +63,7 @@ class MutatedFramesTest {
   }
 
   @Test
+  @Tag("heavy")
   void read_mutated_yieldsAFrameOrCloses() {
     Random random = new Random(1);
     List<Hostile.Body> bodies = Hostile.bodies();
