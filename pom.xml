@@ -68,9 +68,12 @@
          that works with it. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.13.8</nullaway.version>
-    <!-- Every build checks nullness and comments. The profile `outside` adds the rest of Error
-         Prone, on tests too, and builds the Javadoc. -->
-    <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
+    <!-- Every build fails on compiler warnings and broken comments. The profile `outside` adds the
+         format check, Error Prone with NullAway, and the Javadoc. -->
+    <format.phase>none</format.phase>
+    <errorprone.main></errorprone.main>
+    <!-- A module's own options for Error Prone. -->
+    <errorprone.options></errorprone.options>
     <errorprone.tests></errorprone.tests>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Tests only. -->
@@ -134,7 +137,9 @@
     <api.phase.0.2.0>${api.phase}</api.phase.0.2.0>
     <api.phase.0.1.0>${api.phase.0.2.0}</api.phase.0.1.0>
     <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
-    <test.excluded>slow,heavy</test.excluded>
+    <test.excluded>heavy,slow,exhaustive</test.excluded>
+    <!-- Whether the starter's tests run a second time, with Spring Boot 4: none or test. -->
+    <test.boot4.phase>none</test.boot4.phase>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
     <test.log.level>error</test.log.level>
     <!-- The transport logs an error for each connection that a stopped member refuses. -->
@@ -383,8 +388,7 @@
                        @return that repeat the sentence before them; that every public type and
                        method has a comment is checked by a test of store-api instead. -->
                   <arg>-Xdoclint:all/protected,-missing</arg>
-                  <!-- One line: each -Xplugin argument is a single string to javac. -->
-                  <arg>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.replistore -XepOpt:NullAway:UnannotatedSubPackages=io.replistore.raft.shaded,io.replistore.gateway.shaded</arg>
+                  <arg>${errorprone.main}</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -650,9 +654,7 @@
           <executions>
             <execution>
               <id>check-format</id>
-              <!-- Runs after the compiler, whose errors are clearer, and before the tests;
-                   `compile` alone skips it. -->
-              <phase>process-classes</phase>
+              <phase>${format.phase}</phase>
               <goals>
                 <goal>check</goal>
               </goals>
@@ -755,16 +757,20 @@
       </activation>
       <properties>
         <test.excluded>none</test.excluded>
+        <test.boot4.phase>test</test.boot4.phase>
       </properties>
     </profile>
 
-    <!-- Everything that CI runs: ./mvnw -B verify -Poutside. Some modules extend this profile. -->
+    <!-- What .ci/run builds by default: ./mvnw -B verify -Poutside. Some modules extend this profile. -->
     <profile>
       <id>outside</id>
       <properties>
-        <test.excluded>stress</test.excluded>
-        <!-- @InlineMe would add a dependency to the API. -->
-        <errorprone.checks>-Xep:InlineMeSuggester:OFF</errorprone.checks>
+        <test.excluded>exhaustive,stress</test.excluded>
+        <test.boot4.phase>test</test.boot4.phase>
+        <!-- After the compiler, whose errors are clearer, and before the tests. -->
+        <format.phase>process-classes</format.phase>
+        <!-- One line, as it is a single argument of javac. @InlineMe would add a dependency to the API. -->
+        <errorprone.main>-Xplugin:ErrorProne -Xep:InlineMeSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.replistore -XepOpt:NullAway:UnannotatedSubPackages=io.replistore.raft.shaded,io.replistore.gateway.shaded ${errorprone.options}</errorprone.main>
         <!-- Tests pass null and discard results on purpose, so only Error Prone's errors apply,
              not its warnings. -->
         <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</errorprone.tests>

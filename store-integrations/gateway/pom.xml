@@ -14,8 +14,6 @@
   <properties>
     <api.phase>package</api.phase>
     <password4j.version>1.8.4</password4j.version>
-    <!-- Which etcd recordings are replayed: the first ones of each kind, or all. -->
-    <test.recordings>some</test.recordings>
   </properties>
 
   <dependencies>
@@ -119,9 +117,6 @@
                as all other tests together. -->
           <runOrder>alphabetical</runOrder>
           <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <replistore.recordings>${test.recordings}</replistore.recordings>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -157,7 +152,6 @@
     <profile>
       <id>outside</id>
       <properties>
-        <test.recordings>all</test.recordings>
         <selenium.version>4.53.0</selenium.version>
       </properties>
       <!-- Opens the console in a browser. -->

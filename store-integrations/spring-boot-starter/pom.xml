@@ -185,6 +185,7 @@
           <!-- The same tests and the same classes, with Spring Boot 4. -->
           <execution>
             <id>spring-boot-4</id>
+            <phase>${test.boot4.phase}</phase>
             <goals>
               <goal>test</goal>
             </goals>

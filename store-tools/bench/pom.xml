@@ -17,6 +17,7 @@
     <jmh>-l</jmh>
     <bench.jvm.args/>
     <bench.main>org.openjdk.jmh.Main ${jmh}</bench.main>
+    <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:ImmutableEnumChecker:OFF -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</errorprone.options>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <curator.version>5.9.0</curator.version>
     <zookeeper.version>3.9.5</zookeeper.version>
@@ -210,7 +211,7 @@
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.checks} -XepDisableWarningsInGeneratedCode -Xep:ImmutableEnumChecker:OFF -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.replistore -XepOpt:NullAway:UnannotatedSubPackages=io.replistore.raft.shaded,io.replistore.bench.engine.jmh_generated -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
+                <arg>${errorprone.main}</arg>
               </compilerArgs>
             </configuration>
           </execution>

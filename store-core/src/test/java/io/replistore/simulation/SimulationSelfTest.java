@@ -27,7 +27,7 @@ class SimulationSelfTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("slow")
+  @Tag("exhaustive")
   void run_memberWithBug_isDetected(Bug bug) {
     assertThat(seedsToDetect(bug)).as("seeds to detect %s", bug).isLessThanOrEqualTo(SEEDS_MAX);
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The history of a correct store has no violation, and each mutation of that history is detected by
  * the responsible check.
  */
-@Tag("slow")
+@Tag("exhaustive")
 class HistoryCheckerTest {
   private static final long SEED = Long.getLong("replistore.seed", 1);
   private static final int OPERATIONS = 2000;

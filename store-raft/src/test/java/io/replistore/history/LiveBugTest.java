@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A store with a bug is detected from the history of its clients. */
-@Tag("slow")
+@Tag("exhaustive")
 class LiveBugTest {
   private static final long SEED = Long.getLong("replistore.seed", 1);
   private static final int OPERATIONS = 300;

@@ -47,7 +47,6 @@ class ReproducibleBuildIT {
             "-B",
             "-Dmaven.repo.local=" + System.getProperty("it.local.repository"),
             "-DskipTests",
-            "-Dspotless.check.skip",
             "-pl",
             String.join(",", MODULES),
             "package"),

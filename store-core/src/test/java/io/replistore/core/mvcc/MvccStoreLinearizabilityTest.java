@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * the in-memory storage's snapshots together behave as one atomic map.
  */
 @Param(name = "key", gen = IntGen.class, conf = "0:1")
-@Tag("slow")
+@Tag("exhaustive")
 public class MvccStoreLinearizabilityTest {
   private final MvccStore store =
       new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 16);

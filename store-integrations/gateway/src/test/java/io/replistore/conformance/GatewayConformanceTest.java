@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -21,9 +22,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * The gateway returns the responses that etcd returned, including error texts; known differences
- * are counted. One recording of each kind is replayed, or all with {@code -Dtest.recordings=all}.
+ * are counted.
  */
-@Tag("heavy")
 class GatewayConformanceTest {
   /** The outcomes of the 2,300 steps in the first recording of each kind. */
   private static final Map<WireOutcome, Long> SAMPLE_OUTCOMES =
@@ -45,18 +45,29 @@ class GatewayConformanceTest {
           WireOutcome.OTHER_TRACE_OF_OVERLAP, 4L);
 
   @TestFactory
-  Stream<DynamicTest> replay_overTheWire_respondsLikeEtcd() {
-    boolean all = System.getProperty("replistore.recordings", "some").equals("all");
+  @Tag("heavy")
+  Stream<DynamicTest> replay_firstRecordingOfEachKind_respondsLikeEtcd() {
+    return replayAll(name -> name.endsWith("-1"), SAMPLE_OUTCOMES);
+  }
+
+  @TestFactory
+  @Tag("exhaustive")
+  Stream<DynamicTest> replay_allRecordings_respondsLikeEtcd() {
+    return replayAll(name -> true, ALL_OUTCOMES);
+  }
+
+  private static Stream<DynamicTest> replayAll(
+      Predicate<String> selected, Map<WireOutcome, Long> expected) {
     Map<WireOutcome, Long> counts = new EnumMap<>(WireOutcome.class);
     Consumer<WireOutcome> count = outcome -> counts.merge(outcome, 1L, Long::sum);
     return Stream.concat(
         Transcript.names().stream()
-            .filter(name -> all || name.matches(".*-1"))
+            .filter(selected)
             .map(name -> dynamicTest(name, () -> replay(name).forEach(count))),
         Stream.of(
             dynamicTest(
                 "no step is left out, and no more of them differ",
-                () -> assertThat(counts).isEqualTo(all ? ALL_OUTCOMES : SAMPLE_OUTCOMES))));
+                () -> assertThat(counts).isEqualTo(expected))));
   }
 
   private static List<WireOutcome> replay(String name) {

@@ -40,13 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A client that exceeds the limits does not affect other clients. With {@code
- * -Dtest.recordings=all} it opens 20,000 streams.
- */
+/** A client that exceeds the limits does not affect other clients. */
 class GreedyClientTest {
-  private static final int STREAMS =
-      System.getProperty("replistore.recordings", "some").equals("all") ? 20_000 : 1000;
+  private static final int STREAMS = 20_000;
   private static final String PUT = "POST /v3/kv/put HTTP/1.1\r\n";
   private static final String LENGTH = "Content-Length: " + (100 << 20);
   private static final String TOO_LARGE = "\"message\":\"etcdserver: request is too large\"";

@@ -17,13 +17,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Disks whose syncs fail, are slow or are skipped, and full disks. Needs a C compiler. The default
- * run is short; {@code -Dreplistore.full=true} runs everything, and {@code -Dreplistore.seed=42}
- * only that seed.
+ * run is short; {@code -Dreplistore.full=true} runs more seeds and faults, and {@code
+ * -Dreplistore.seed=42} only that seed.
  */
 @Tag("slow")
 class DiskFaultTest {
   private static final boolean FULL = Boolean.getBoolean("replistore.full");
-  private static final String ONLY_FULL = "only with -Dreplistore.full=true";
   private static final int FAULTS = FULL ? 14 : 1;
 
   @TempDir Path directory;
@@ -46,16 +45,16 @@ class DiskFaultTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void losePower_oneDiskSkippedItsSyncs_othersHaveAllData() throws Exception {
-    assumeTrue(FULL, ONLY_FULL);
     String obstacle = LoopDisk.obstacle();
     assumeTrue(obstacle.isEmpty(), obstacle);
     run(List.of(directory.toString(), "lies"));
   }
 
   @Test
+  @Tag("exhaustive")
   void stall_diskOfTheLeader_anotherMemberLeads() throws Exception {
-    assumeTrue(FULL, ONLY_FULL);
     run(List.of(directory.toString(), "stands-still"));
   }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * from.
  */
 @Tag("slow")
+@Tag("rolling-upgrade")
 @EnabledIfSystemProperty(named = "replistore.released", matches = ".+")
 class RollingUpgradeTest {
   /** Each member is upgraded, and in between an upgraded member becomes the leader. */

@@ -2,7 +2,6 @@ package io.replistore.examples.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The pods of the manifests survive restarts, updates and lost volumes while a client submits
- * orders. {@code -Dreplistore.full=true} adds longer scenarios.
+ * orders.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have one address on loopback")
 class DeploymentIT {
@@ -74,15 +73,10 @@ class DeploymentIT {
         });
   }
 
-  /** Runs a long scenario, only with {@code -Dreplistore.full=true}. */
-  private void runIfFull(Events events) throws Exception {
-    assumeTrue(Boolean.getBoolean("replistore.full"), "only with -Dreplistore.full=true");
-    run(events);
-  }
-
   @Test
+  @Tag("exhaustive")
   void pods_restartedTwoOrThreeAtOnce_findEachOther() throws Exception {
-    runIfFull(
+    run(
         (kubernetes, orders) -> {
           kubernetes.stop("orders-0", "orders-1");
           kubernetes.startVoters("orders-1", "orders-0");
@@ -93,8 +87,9 @@ class DeploymentIT {
   }
 
   @Test
+  @Tag("exhaustive")
   void statefulSet_scaledToFiveAndBack_continues() throws Exception {
-    runIfFull(
+    run(
         (kubernetes, orders) -> {
           kubernetes.startVoters("orders-3", "orders-4");
           kubernetes.update("orders-2", "orders-3");
@@ -105,8 +100,9 @@ class DeploymentIT {
 
   /** Each new pod keeps only the name of its predecessor. */
   @Test
+  @Tag("exhaustive")
   void readers_updated_haveAllOrders() throws Exception {
-    runIfFull(
+    run(
         (kubernetes, orders) -> {
           kubernetes.startReaders("orders-reader-0", "orders-reader-1");
           kubernetes.stop("orders-reader-0", "orders-reader-1");
@@ -116,8 +112,9 @@ class DeploymentIT {
 
   /** Two empty members do not bootstrap a cluster beside the one that has the data. */
   @Test
+  @Tag("exhaustive")
   void pods_twoWithoutTheirVolumes_waitUntilOneIsBack() throws Exception {
-    runIfFull(
+    run(
         (kubernetes, orders) -> {
           kubernetes.stop("orders-0", "orders-1");
           Path lost = kubernetes.loseVolume("orders-0");

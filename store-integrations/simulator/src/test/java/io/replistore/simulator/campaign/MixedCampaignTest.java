@@ -46,7 +46,7 @@ class MixedCampaignTest {
     anyDeployment_underAnyIncidents_keepsAllGuarantees(started);
   }
 
-  @Tag("heavy")
+  @Tag("exhaustive")
   @Simulated(seeds = 30, minutesMax = 30)
   void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started)
       throws InterruptedException {

@@ -1,0 +1,105 @@
+package io.replistore.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code .ci/run} counts as a failure. Maven is a stub. */
+@EnabledOnOs(OS.LINUX)
+class RunScriptIT {
+  private ScriptRepository repository;
+
+  @BeforeEach
+  void createRepository(@TempDir Path directory) throws Exception {
+    repository = new ScriptRepository(directory);
+  }
+
+  @Test
+  void run_testIsSkipped_namesItAndFailsOnlyIfStrict() throws Exception {
+    stubBuildThatSkips("no browser");
+    String named = "stress: skipped ConsoleTest login: no browser";
+
+    assertThat(repository.run(".ci/run stress")).contains(named).endsWith("exit 0");
+    assertThat(repository.run(".ci/run --strict stress")).contains(named).endsWith("exit 1");
+  }
+
+  @Test
+  void strict_testIsForAnotherJdk_passes() throws Exception {
+    stubBuildThatSkips("Disabled on JRE version: 17");
+
+    assertThat(repository.run(".ci/run --strict stress")).endsWith("exit 0");
+  }
+
+  @Test
+  void run_releaseIsNotInTheClone_namesItAndFailsOnlyIfStrict() throws Exception {
+    repository.stub("mvnw", "echo '[INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0'");
+
+    assertThat(repository.run(".ci/run exhaustive"))
+        .contains("not in this clone", "1 passed, 0 failed")
+        .endsWith("exit 0");
+    assertThat(repository.run(".ci/run --strict exhaustive")).endsWith("exit 1");
+  }
+
+  @Test
+  void run_programIsMissing_failsOnlyIfStrict() throws Exception {
+    repository.stub(".ci/windows", "exit 2");
+
+    assertThat(repository.run(".ci/run windows")).contains("not tried").endsWith("exit 0");
+    assertThat(repository.run(".ci/run --strict windows")).endsWith("exit 1");
+  }
+
+  @Test
+  void run_buildFails_fails() throws Exception {
+    repository.stub("mvnw", "echo 'Tests run: 1'; exit 1");
+
+    assertThat(repository.run(".ci/run stress")).contains("stress: FAILED").endsWith("exit 1");
+  }
+
+  @Test
+  void run_buildRunsNoTest_fails() throws Exception {
+    repository.stub("mvnw", "echo 'BUILD SUCCESS'");
+
+    assertThat(repository.run(".ci/run stress")).contains("stress: FAILED").endsWith("exit 1");
+  }
+
+  @Test
+  void strict_singleJob_doesNotPermitARelease() throws Exception {
+    repository.stub("mvnw", "echo 'Tests run: 1'");
+    repository.commit();
+
+    assertThat(repository.run(".ci/run --strict stress"))
+        .contains("jdk17: not part of this run")
+        .endsWith("exit 0");
+    assertThat(repository.run("test -e target/strict-run")).isEqualTo("exit 1");
+  }
+
+  @Test
+  void run_unknownJob_runsNoJob() throws Exception {
+    assertThat(repository.run(".ci/run stress jdk71"))
+        .startsWith("unknown job jdk71")
+        .endsWith("exit 2");
+  }
+
+  private void stubBuildThatSkips(String reason) throws IOException {
+    // The script reads only reports that are newer than its start, and file times are coarse.
+    repository.stub(
+        "mvnw",
+        """
+        mkdir -p target/surefire-reports
+        cat >target/surefire-reports/TEST-ConsoleTest.xml <<END
+          <testcase name="login" classname="ConsoleTest" time="0.0">
+            <skipped message="%s"/>
+          </testcase>
+        END
+        touch -d '1 second' target/surefire-reports/*
+        echo '[WARNING] Tests run: 2, Failures: 0, Errors: 0, Skipped: 1'
+        """
+            .formatted(reason));
+  }
+}
