@@ -1,6 +1,7 @@
 package io.replistore.core;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 
@@ -25,11 +26,11 @@ public final class PublicSignatures {
     classes()
         .that()
         .arePublic()
-        .should()
-        .beAssignableTo(
-            describe(
-                "types that others may see",
-                type -> type.getAllRawSuperclasses().stream().allMatch(isAllowed)))
+        .should(
+            have(
+                describe(
+                    "only superclasses that others may see",
+                    type -> type.getAllRawSuperclasses().stream().allMatch(isAllowed))))
         .check(packages);
   }
 
