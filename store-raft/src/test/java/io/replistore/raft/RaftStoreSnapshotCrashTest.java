@@ -13,14 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Kills processes while a snapshot is saved, sent or loaded. Tests one crash point each for saving
- * and loading; {@code -Dreplistore.full=true} tests all.
- */
+/** Kills processes while a snapshot is saved, sent or loaded. */
 class RaftStoreSnapshotCrashTest {
   private static final int SNAPSHOT_ENTRIES = 40;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -29,15 +27,11 @@ class RaftStoreSnapshotCrashTest {
   @TempDir Path root;
 
   static Stream<String> savingSteps() {
-    return Boolean.getBoolean("replistore.full")
-        ? DyingMember.steps().stream().filter(step -> !LOADING_STEPS.contains(step))
-        : Stream.of("LISTED");
+    return DyingMember.steps().stream().filter(step -> !LOADING_STEPS.contains(step));
   }
 
   static Stream<String> loadingSteps() {
-    return Boolean.getBoolean("replistore.full")
-        ? Stream.concat(Stream.of(DyingProcess.TRANSFER), LOADING_STEPS.stream())
-        : Stream.of("RESTORED");
+    return Stream.concat(Stream.of(DyingProcess.TRANSFER), LOADING_STEPS.stream());
   }
 
   private void runUntilItDies(RaftStoreConfig config, String step) throws Exception {
@@ -51,10 +45,16 @@ class RaftStoreSnapshotCrashTest {
     assertThat(DyingProcess.output(notes)).contains(DyingMember.HALT_MESSAGE + step);
   }
 
+  @Test
+  @Tag("slow")
+  void open_killedWhileSavingASnapshot_keepsAcknowledgedWrites() throws Exception {
+    open_killedAtAnyStepOfSavingASnapshot_keepsAcknowledgedWrites("LISTED");
+  }
+
   @ParameterizedTest
   @MethodSource("savingSteps")
-  @Tag("slow")
-  void open_killedWhileSavingASnapshot_keepsAcknowledgedWrites(String step) throws Exception {
+  @Tag("exhaustive")
+  void open_killedAtAnyStepOfSavingASnapshot_keepsAcknowledgedWrites(String step) throws Exception {
     try (TcpCluster cluster =
         new TcpCluster(root, 1, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT))) {
       runUntilItDies(cluster.config("a").build(), step);
@@ -75,10 +75,16 @@ class RaftStoreSnapshotCrashTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void open_killedWhileReceivingASnapshot_catchesUp() throws Exception {
+    open_killedAtAnyStepOfReceivingASnapshot_catchesUp("RESTORED");
+  }
+
   @ParameterizedTest
   @MethodSource("loadingSteps")
-  @Tag("slow")
-  void open_killedWhileReceivingASnapshot_catchesUp(String step) throws Exception {
+  @Tag("exhaustive")
+  void open_killedAtAnyStepOfReceivingASnapshot_catchesUp(String step) throws Exception {
     TcpCluster cluster =
         new TcpCluster(root, 3, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT));
     try (cluster) {

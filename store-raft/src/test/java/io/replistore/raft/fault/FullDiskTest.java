@@ -24,17 +24,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * All members share a file system that fills up and is freed later. Requires permission to mount
- * file systems; {@code -Dreplistore.full=true} also tests three members.
+ * file systems.
  */
 @Tag("slow")
 class FullDiskTest {
@@ -53,13 +50,18 @@ class FullDiskTest {
     assumeTrue(obstacle.isEmpty(), obstacle);
   }
 
-  static IntStream sizes() {
-    return Boolean.getBoolean("replistore.full") ? IntStream.of(1, 3) : IntStream.of(1);
+  @Test
+  void fill_oneMember_losesNoAcknowledgedWrite() throws IOException {
+    fillAndFree(1);
   }
 
-  @ParameterizedTest
-  @MethodSource("sizes")
-  void fill_andFreeLater_losesNoAcknowledgedWrite(int size) throws IOException {
+  @Test
+  @Tag("exhaustive")
+  void fill_threeMembers_losesNoAcknowledgedWrite() throws IOException {
+    fillAndFree(3);
+  }
+
+  private void fillAndFree(int size) throws IOException {
     try (LoopDisk disk = LoopDisk.create(directory);
         TestCluster cluster =
             TestCluster.open(
