@@ -137,7 +137,7 @@
     <api.phase.0.2.0>${api.phase}</api.phase.0.2.0>
     <api.phase.0.1.0>${api.phase.0.2.0}</api.phase.0.1.0>
     <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
-    <test.excluded>heavy,slow,exhaustive</test.excluded>
+    <test.excluded>heavy,slow,exhaustive,stress</test.excluded>
     <!-- Whether the starter's tests run a second time, with Spring Boot 4: none or test. -->
     <test.boot4.phase>none</test.boot4.phase>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->

@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [jdk17, exhaustive, jdk25, stress, windows]
+        job: [jdk17, exhaustive, jdk25, reproducible, stress, windows]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.

@@ -113,8 +113,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The recordings test runs first. It replays request by request, and takes as long
-               as all other tests together. -->
+          <!-- The recordings test runs first, because it replays request by request. -->
           <runOrder>alphabetical</runOrder>
           <forkCount>2</forkCount>
         </configuration>

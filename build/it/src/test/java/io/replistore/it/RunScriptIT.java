@@ -18,6 +18,7 @@ class RunScriptIT {
   @BeforeEach
   void createRepository(@TempDir Path directory) throws Exception {
     repository = new ScriptRepository(directory);
+    repository.stub("jdk17/bin/javac", "echo javac 17");
   }
 
   @Test
@@ -77,6 +78,21 @@ class RunScriptIT {
         .contains("jdk17: not part of this run")
         .endsWith("exit 0");
     assertThat(repository.run("test -e target/strict-run")).isEqualTo("exit 1");
+  }
+
+  @Test
+  void strict_allJobs_permitsAReleaseOnlyOfACleanCommitThatPassed() throws Exception {
+    // The other jobs install programs.
+    repository.shell("sed -i 's/^all_jobs=.*/all_jobs=(stress)/' .ci/run");
+    repository.stub("mvnw", "echo 'Tests run: 1'; exit ${BUILD_STATUS:-0}");
+    repository.commit();
+    String permits = ".ci/run --strict; grep -sx $(git rev-parse HEAD) target/strict-run";
+
+    assertThat(repository.run(permits)).endsWith("exit 0");
+    assertThat(repository.run("BUILD_STATUS=1 " + permits)).contains("FAILED").endsWith("exit 2");
+    assertThat(repository.run("touch uncommitted; " + permits))
+        .contains("stress: passed")
+        .endsWith("exit 2");
   }
 
   @Test

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The rows of the memory budget fit the heap when they are all full at the same time. With little
  * CPU, its loads starve each other before every row is full.
  */
-@Tag("slow")
 @Tag("stress")
 class FullBudgetsTest {
   @TempDir private Path directory;
