@@ -6,9 +6,11 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Over real TCP. {@code ClonedVolumesTest} in store-simulator has the other cases. */
+@Tag("heavy")
 class ClonedVolumesTcpTest extends ClonedVolumesFixture {
   @Test
   void clones_oneOriginalIsDown_areAllRejected() {

@@ -7,9 +7,11 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("heavy")
 class PeerTrafficTest {
   private static final int VALUE_BYTES = 500_000;
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The incrementally maintained size equals a full scan of the readable data, on every member,
  * regardless of how it reached its state.
  */
+@Tag("heavy")
 class StoreSizeTest {
   private static final long QUOTA = 30_000;
   private static final int BATCHES = 120;

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random operations, compared with a map of deadlines. */
+@Tag("heavy")
 class LessorModelTest {
   private static final long TICK_NANOS = LessorHarness.D.tick().toNanos();
 

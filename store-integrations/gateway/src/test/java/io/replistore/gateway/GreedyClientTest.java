@@ -41,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that exceeds the limits does not affect other clients. */
+@Tag("heavy")
 class GreedyClientTest {
   private static final int STREAMS = 20_000;
   private static final String PUT = "POST /v3/kv/put HTTP/1.1\r\n";

@@ -16,9 +16,11 @@ import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.translate.EtcdIds;
 import io.replistore.raft.testing.TestCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The errors that clients get after the application has removed a member. */
+@Tag("heavy")
 class RemovedMemberTest {
   private static void remove(TestCluster cluster, MemberId member) {
     List<Member> unused = cluster.leader().store().cluster().membership().remove(member);

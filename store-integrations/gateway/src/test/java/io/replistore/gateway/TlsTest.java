@@ -19,9 +19,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** TLS, client certificates, and the addresses on which plaintext is allowed. */
+@Tag("heavy")
 class TlsTest {
   private static SSLContext context() {
     return TestTls.config().sslContext();

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
+@Tag("heavy")
 class EtcdEndpointTest {
   private static final Queue<EtcdEndpoint> OWN = new ConcurrentLinkedQueue<>();
   private static final Queue<EtcdEndpoint> SHARED = new ConcurrentLinkedQueue<>();
@@ -66,7 +67,6 @@ class EtcdEndpointTest {
   }
 
   @Test
-  @Tag("heavy")
   void endpoint_eachTest_isNewAndClosedAfterwards() {
     run(PerTest.class).assertStatistics(all -> all.succeeded(2));
 
@@ -74,7 +74,6 @@ class EtcdEndpointTest {
   }
 
   @Test
-  @Tag("heavy")
   void endpoint_requestedBeforeAll_isSharedAndClosedAfterTheClass() {
     run(PerClass.class).assertStatistics(all -> all.succeeded(2));
 

@@ -13,9 +13,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Simulated(seeds = 1)
+@Tag("heavy")
 class SimulatedClusterTest {
   private static void put(SimulatedMember member, String value) {
     member.call(() -> member.store().kv().put("k", value));

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random publishers, compactions and subscribers, compared with a list of all published messages.
  * {@code -Dreplistore.seed=42} runs only that seed.
  */
+@Tag("heavy")
 class TopicModelTest {
   private static final int STEPS = 600;
 

@@ -9,9 +9,11 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is logged when a view without listeners ends. */
+@Tag("heavy")
 class EndedViewLogTest {
   @Test
   void configuration_outgrowsItsLimit_isLoggedOnce() throws IOException {

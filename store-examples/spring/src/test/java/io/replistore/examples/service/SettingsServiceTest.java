@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.jackson.JsonCodecs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The service in this process, with its store in memory. */
+@Tag("heavy")
 class SettingsServiceTest {
   private final ServiceClient client = new ServiceClient();
 

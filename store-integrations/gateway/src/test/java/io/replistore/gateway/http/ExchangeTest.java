@@ -19,8 +19,10 @@ import io.replistore.gateway.shaded.netty.handler.codec.http.LastHttpContent;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("heavy")
 class ExchangeTest {
   private final List<Object> written = new CopyOnWriteArrayList<>();
 

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * campaigns each have their own, and pause for much longer than a thread stalls.
  */
 @Simulated(seeds = 5)
+@Tag("heavy")
 class ThreadsCampaignTest {
   private static final int THREADS = 4;
   private static final int STEPS = 100;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for a machine without etcdctl. */
+@Tag("heavy")
 class CtlTest {
   private final ReplicatedStore store = InMemoryStore.create();
   private final EtcdGateway gateway =

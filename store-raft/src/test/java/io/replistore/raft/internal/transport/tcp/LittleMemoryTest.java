@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members in a JVM with very little direct memory. */
+@Tag("heavy")
 class LittleMemoryTest {
   private static final int VALUE_CHARS = 2 << 20;
 

@@ -17,10 +17,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which peers are accepted under mutual TLS, and how rejections are logged. */
+@Tag("heavy")
 class TlsTest {
   private static final Optional<TlsConfig> MEMBER =
       Optional.of(TestCertificates.config("member", "ca"));
