@@ -7,6 +7,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,17 +71,16 @@ class DirectoryCommandsTest {
   @ParameterizedTest
   @ValueSource(strings = {"--without-history", "--present-only"})
   void backup_withoutHistory_omitsEarlierValues(String option) {
-    try (ReplicatedStore store = InMemoryStore.create()) {
-      store.kv().put("key", "earlier");
-      store.kv().put("key", "current");
-      store.maintenance().backup(backup);
+    try (TestCluster cluster = TestCluster.open(o -> o.size(1).directory(data))) {
+      cluster.member("a").store().kv().put("key", "earlier");
+      cluster.member("a").store().kv().put("key", "current");
     }
-    assertThat(restore("--everything").status()).isZero();
+    Path member = data.resolve("a");
     Path whole = root.resolve("whole");
     Path present = root.resolve("present");
 
-    assertThat(CommandRun.of("backup", data, whole).status()).isZero();
-    assertThat(CommandRun.of("backup", data, present, option).status()).isZero();
+    assertThat(CommandRun.of("backup", member, whole).status()).isZero();
+    assertThat(CommandRun.of("backup", member, present, option).status()).isZero();
 
     assertThat(CommandRun.of("inspect", whole, "key", "--revision", 2).out()).contains("earlier");
     assertThat(CommandRun.of("inspect", present, "key", "--revision", 2).status()).isNotZero();
@@ -90,7 +90,7 @@ class DirectoryCommandsTest {
   @ParameterizedTest
   @ValueSource(strings = {"responseBytesMax", "answerBytesMax"})
   void restore_responseLimit_isApplied(String name) {
-    assertRejected(restore("--limit", name + "=0"), "responseBytesMax is 0");
+    assertRejected(restore("--limit", name + "=0"), "responseBytesMax must be positive: 0");
     assertThat(restore("--limit", name + "=100000000").status()).isZero();
   }
 
