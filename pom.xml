@@ -134,7 +134,8 @@
          to package, where it is compared or recorded. A module that a release did not have
          sets api.phase.<the last such release> to none. -->
     <api.phase>none</api.phase>
-    <api.phase.0.2.0>${api.phase}</api.phase.0.2.0>
+    <api.phase.0.3.0>${api.phase}</api.phase.0.3.0>
+    <api.phase.0.2.0>${api.phase.0.3.0}</api.phase.0.2.0>
     <api.phase.0.1.0>${api.phase.0.2.0}</api.phase.0.1.0>
     <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
     <test.excluded>heavy,slow,exhaustive,stress</test.excluded>
@@ -619,7 +620,7 @@
             </execution>
             <execution>
               <id>api-0.3.0</id>
-              <phase>${api.phase}</phase>
+              <phase>${api.phase.0.3.0}</phase>
               <goals>
                 <goal>cmp</goal>
               </goals>
@@ -627,6 +628,20 @@
                 <oldVersion>
                   <file>
                     <path>${project.basedir}/src/released/${project.artifactId}-0.3.0-api.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
+            <execution>
+              <id>api-0.4.0</id>
+              <phase>${api.phase}</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/released/${project.artifactId}-0.4.0-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>

@@ -11,6 +11,11 @@
   <name>Replistore :: store-client</name>
   <description>The API of a store without its data: a client of a gateway, store-server or etcd.</description>
 
+  <properties>
+    <api.phase>package</api.phase>
+    <api.phase.0.3.0>none</api.phase.0.3.0>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.replistore</groupId>

@@ -4,6 +4,9 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.Backup;
 import io.replistore.core.BackupFolder;
@@ -73,6 +76,18 @@ final class ReleasedBackup {
     }
     store.coordination().counter("count").addAndGet(42);
     store.coordination().queue("work").add("first");
+    store.kv().put("/ttl", "expires", o -> o.ttl(Duration.ofHours(2)));
+    addDeadLetter(store);
+  }
+
+  private static void addDeadLetter(ReplicatedStore store) {
+    try (Session session = store.coordination().openSession()) {
+      SharedQueue queue = session.queue("failing", o -> o.deliveriesMax(1));
+      queue.add("dead");
+      try (QueueConsumer consumer = queue.consumer()) {
+        consumer.poll().orElseThrow().release();
+      }
+    }
   }
 
   /** Each entry at each readable revision. */

@@ -10,6 +10,9 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.WriteCondition;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
@@ -34,6 +37,8 @@ import java.util.stream.Collectors;
 public final class ReleasedData {
   static final LeaseId LEASE = LeaseId.of(4711);
   static final String TYPED = "/typed/";
+  static final String TTL_IN_SNAPSHOT = "/ttl/snapshot";
+  static final String TTL_IN_LOG = "/ttl/log";
 
   /** Few enough that members have snapshots and truncated logs. */
   private static final int SNAPSHOT_ENTRIES = 100;
@@ -50,8 +55,11 @@ public final class ReleasedData {
     Path directory = Path.of(args[0]);
     try (TestCluster cluster = open(directory)) {
       ReplicatedStore store = cluster.leader().store();
+      store.kv().put(TTL_IN_SNAPSHOT, "expires", o -> o.ttl(CENTURY));
+      failDeliveries(store);
       fill(store);
       writeConditionally(store);
+      store.kv().put(TTL_IN_LOG, "expires", o -> o.ttl(CENTURY));
       replaceADisk(cluster);
       cluster.awaitConverged();
       Files.write(directory.resolve("content.txt"), content(store, revisions(store)));
@@ -113,6 +121,19 @@ public final class ReleasedData {
     once.kv().put("/once", "committed").join();
     assertThatThrownBy(once.kv().put("/once", "rejected")::join)
         .hasCauseInstanceOf(ConditionFailedException.class);
+  }
+
+  /** Leaves a dead letter, and an item that was delivered once. */
+  private static void failDeliveries(ReplicatedStore store) {
+    try (Session session = store.coordination().openSession()) {
+      SharedQueue queue = session.queue("failing", o -> o.deliveriesMax(2));
+      List.of("dead", "retried").forEach(queue::add);
+      try (QueueConsumer consumer = queue.consumer()) {
+        consumer.poll().orElseThrow().release();
+        consumer.poll().orElseThrow().release();
+        consumer.poll().orElseThrow().release();
+      }
+    }
   }
 
   /** The newest revision, and two historical ones. */

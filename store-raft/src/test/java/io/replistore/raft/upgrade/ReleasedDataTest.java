@@ -1,9 +1,15 @@
 package io.replistore.raft.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
@@ -23,7 +29,7 @@ class ReleasedDataTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
   void open_dataOfARelease_isCompleteAndWritable(String version) throws IOException {
     unpack(version);
     List<String> written = Files.readAllLines(directory.resolve("content.txt"));
@@ -39,6 +45,12 @@ class ReleasedDataTest {
         assertThat(ReleasedData.content(member.store(), revisions)).isEqualTo(written);
       }
       assertRecipesResume(leader);
+      if (written.stream()
+          .anyMatch(line -> line.contains(ReleasedData.TTL_IN_LOG))) { // since 0.4.0
+        assertOwnsItsLease(leader, ReleasedData.TTL_IN_SNAPSHOT);
+        assertOwnsItsLease(leader, ReleasedData.TTL_IN_LOG);
+        assertDeliveriesResume(leader);
+      }
     }
     try (TestCluster again = ReleasedData.open(directory)) {
       assertThat(again.leader().store().kv().get("/after").utf8()).isEqualTo("the upgrade");
@@ -58,6 +70,27 @@ class ReleasedDataTest {
                 .orElseThrow()
                 .value())
         .isEqualTo(99L);
+  }
+
+  private static void assertOwnsItsLease(ReplicatedStore store, String key) {
+    LeaseId lease = store.kv().get(key).find().orElseThrow().lease();
+    assertThat(store.leases().timeToLive(lease).remaining()).isGreaterThan(Duration.ofDays(30_000));
+
+    store.kv().delete(key);
+
+    assertThatThrownBy(() -> store.leases().timeToLive(lease))
+        .isInstanceOf(LeaseNotFoundException.class);
+  }
+
+  private static void assertDeliveriesResume(ReplicatedStore store) {
+    SharedQueue queue = store.coordination().queue("failing");
+    try (QueueConsumer items = queue.consumer();
+        QueueConsumer deadLetters = queue.deadLetters().consumer();
+        Claim claim = items.poll().orElseThrow()) {
+      assertThat(claim.utf8()).isEqualTo("retried");
+      assertThat(claim.deliveries()).isEqualTo(2);
+      assertThat(deadLetters.peek().orElseThrow().utf8()).isEqualTo("dead");
+    }
   }
 
   private void unpack(String version) throws IOException {
