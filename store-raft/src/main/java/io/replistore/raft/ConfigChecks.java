@@ -50,6 +50,10 @@ final class ConfigChecks {
           Duration.ofMillis(100),
           Duration.ofDays(30));
     }
+    if (config.finalizeUpgradeAfter().isNegative()) {
+      throw new InvalidConfigException(
+          "finalizeUpgradeAfter", config.finalizeUpgradeAfter().toString(), "must not be negative");
+    }
     requireAutopilot(config);
   }
 

@@ -64,6 +64,7 @@ public final class RaftStoreConfig {
   private final long cacheBytes;
   private final AutoCompaction autoCompaction;
   private final Duration corruptionCheckInterval;
+  private final Duration finalizeUpgradeAfter;
   private final boolean leaderLeaseReads;
   private final boolean selfRepair;
   private final OptionalInt voters;
@@ -103,6 +104,7 @@ public final class RaftStoreConfig {
     this.cacheBytes = builder.cacheBytes.orElse(memory.cacheBytes());
     this.autoCompaction = ConfigChecks.require("autoCompaction", builder.autoCompaction);
     this.corruptionCheckInterval = builder.corruptionCheckInterval;
+    this.finalizeUpgradeAfter = builder.finalizeUpgradeAfter;
     this.leaderLeaseReads = builder.leaderLeaseReads;
     this.selfRepair = builder.selfRepair;
     this.voters = builder.voters;
@@ -276,6 +278,15 @@ public final class RaftStoreConfig {
   }
 
   /**
+   * The length of the rollback window after an upgrade.
+   *
+   * @since 0.5.0
+   */
+  public Duration finalizeUpgradeAfter() {
+    return finalizeUpgradeAfter;
+  }
+
+  /**
    * Whether the leader may serve reads without a quorum round trip while it holds a leader lease.
    */
   public boolean leaderLeaseReads() {
@@ -420,6 +431,7 @@ public final class RaftStoreConfig {
             "cacheBytes=" + cacheBytes,
             "autoCompaction=" + autoCompaction,
             "corruptionCheckInterval=" + corruptionCheckInterval,
+            "finalizeUpgradeAfter=" + finalizeUpgradeAfter,
             "leaderLeaseReads=" + leaderLeaseReads,
             "selfRepair=" + selfRepair,
             "voters=" + voters,
@@ -463,6 +475,7 @@ public final class RaftStoreConfig {
     private OptionalLong cacheBytes = OptionalLong.empty();
     private AutoCompaction autoCompaction = AutoCompaction.nearQuota();
     private Duration corruptionCheckInterval = Duration.ofHours(1);
+    private Duration finalizeUpgradeAfter = Duration.ofDays(7);
     private boolean leaderLeaseReads;
     private boolean selfRepair = true;
     private OptionalInt voters = OptionalInt.empty();
@@ -860,6 +873,21 @@ public final class RaftStoreConfig {
      */
     public Builder corruptionCheckInterval(Duration interval) {
       corruptionCheckInterval = Objects.requireNonNull(interval, "interval");
+      return this;
+    }
+
+    /**
+     * Sets how long all members must have run this release before an upgraded cluster switches to
+     * its storage format. Until then, they can be rolled back to the previous release. Default 7
+     * days. The leader's value applies.
+     *
+     * @param time zero to switch as soon as all members are upgraded. With 100 years or more, such
+     *     as {@code ChronoUnit.FOREVER.getDuration()}, only {@link
+     *     io.replistore.api.cluster.Cluster#finalizeUpgrade} switches
+     * @since 0.5.0
+     */
+    public Builder finalizeUpgradeAfter(Duration time) {
+      finalizeUpgradeAfter = Objects.requireNonNull(time, "time");
       return this;
     }
 

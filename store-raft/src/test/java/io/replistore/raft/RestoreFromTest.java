@@ -112,7 +112,7 @@ class RestoreFromTest {
 
     List<ReplicatedStore> restored = startAll(3);
     assertThat(restored).allSatisfy(store -> assertThat(read(store)).isEqualTo("saved"));
-    assertThat(directory(0).resolve("staging")).isEmptyDirectory();
+    assertThat(directory(0).resolve("staging")).isDirectoryNotContaining(Files::isDirectory);
     await().ignoreExceptions().until(() -> restored.get(0).kv().put("key", "later") != null);
     close();
 

@@ -118,6 +118,33 @@ public interface Cluster {
   }
 
   /**
+   * Whether the members can return to the previous release, and for how long. Never blocks, so a
+   * follower's result may be a few seconds old.
+   *
+   * @return empty if the cluster uses the storage format of this release, in memory, and on a
+   *     client
+   * @since 0.5.0
+   */
+  default Optional<RollbackWindow> rollbackWindow() {
+    return Optional.empty();
+  }
+
+  /**
+   * Ends the {@link #rollbackWindow} now, and switches to the storage format of this release.
+   * <b>This cannot be undone:</b> older releases then reject the data directories. Does nothing if
+   * the cluster already uses that format, so it is safe to retry. Blocks for at most the request
+   * timeout.
+   *
+   * @throws UnavailableException if there is no leader, or if a member is unreachable or runs an
+   *     older release; the upgrade was not finalized
+   * @throws io.replistore.api.error.IndeterminateException if the outcome is unknown
+   * @throws io.replistore.api.error.NotPermittedException on a client, in a namespace, and on a
+   *     read-only store
+   * @since 0.5.0
+   */
+  default void finalizeUpgrade() {}
+
+  /**
    * Waits until {@link #isReady}. If this member has stopped itself, throws the failure that
    * stopped it.
    *

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>While the cluster has no cluster ID ({@code founding}), the table is written as version 1,
- * which 0.1.0 can read. Versions 4 and 5 have the same layout as 3, and mean {@link
- * ClusterVersion#V0_3} and {@link ClusterVersion#V0_4}.
+ * which 0.1.0 can read. Versions 4 to 6 have the same layout as 3, and mean {@link
+ * ClusterVersion#V0_3} to {@link ClusterVersion#V0_5}.
  */
 public final class MembersCodec {
   private static final byte[] KEY = "members".getBytes(UTF_8);
@@ -56,6 +56,9 @@ public final class MembersCodec {
 
   /** The first version that 0.3.0 rejects. */
   private static final byte FORMAT_4_VERSION = 5;
+
+  /** The first version that 0.4.0 rejects. */
+  private static final byte FORMAT_5_VERSION = 6;
 
   private static final byte NONE = 0;
   private static final byte ADD = 1;
@@ -80,6 +83,7 @@ public final class MembersCodec {
           case V0_2 -> INCARNATIONS_VERSION;
           case V0_3 -> FORMAT_3_VERSION;
           case V0_4 -> FORMAT_4_VERSION;
+          case V0_5 -> FORMAT_5_VERSION;
         });
     out.putInt(table.members().size());
     for (MemberEntry member : table.members()) {
@@ -186,7 +190,7 @@ public final class MembersCodec {
   }
 
   public static MemberTable decode(byte[] value) {
-    int version = Layout.versionOf(value, FORMAT_4_VERSION, "the member table");
+    int version = Layout.versionOf(value, FORMAT_5_VERSION, "the member table");
     ByteBuffer in = ByteBuffer.wrap(value, 1, value.length - 1);
     try {
       MemberTable table =
@@ -202,6 +206,7 @@ public final class MembersCodec {
                 in,
                 table,
                 switch (version) {
+                  case FORMAT_5_VERSION -> ClusterVersion.V0_5;
                   case FORMAT_4_VERSION -> ClusterVersion.V0_4;
                   case FORMAT_3_VERSION -> ClusterVersion.V0_3;
                   default -> ClusterVersion.V0_2;

@@ -1,12 +1,15 @@
 package io.replistore.core.members;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * The release that a peer, or every member, is known to run. {@link #supports} is the only way to
  * find out what may be stored or sent. A peer reports its version in its message header.
  *
  * <p>The cluster's version is part of the {@link MemberTable} and never decreases. The leader
- * raises it once every member has reported that release; from then on, older releases reject the
- * data.
+ * raises it once every member has reported that release and the rollback window has ended; from
+ * then on, older releases reject the data.
  */
 public enum ClusterVersion {
   /** Some member may run 0.1.0. */
@@ -16,10 +19,12 @@ public enum ClusterVersion {
   /** All members run at least 0.3.0. */
   V0_3(3),
   /** All members run at least 0.4.0. */
-  V0_4(4);
+  V0_4(4),
+  /** All members run at least 0.5.0. */
+  V0_5(5);
 
   /** The version of this release. */
-  public static final ClusterVersion CURRENT = V0_4;
+  public static final ClusterVersion CURRENT = V0_5;
 
   private final int format;
 
@@ -58,8 +63,16 @@ public enum ClusterVersion {
 
     private final ClusterVersion since;
 
+    /** What users lack until then; empty if they do not notice. */
+    private final String benefit;
+
     Feature(ClusterVersion since) {
+      this(since, "");
+    }
+
+    Feature(ClusterVersion since, String benefit) {
       this.since = since;
+      this.benefit = benefit;
     }
   }
 
@@ -81,5 +94,18 @@ public enum ClusterVersion {
   /** The storage format that this version introduced. */
   public int format() {
     return format;
+  }
+
+  /** The release that introduced this version, such as {@code 0.4.0}. */
+  public String release() {
+    return name().substring(1).replace('_', '.') + ".0";
+  }
+
+  /** Describes the features of this release that a cluster at this version cannot use. */
+  public List<String> missingFeatures() {
+    return Stream.of(Feature.values())
+        .filter(feature -> !supports(feature) && !feature.benefit.isEmpty())
+        .map(feature -> feature.benefit)
+        .toList();
   }
 }

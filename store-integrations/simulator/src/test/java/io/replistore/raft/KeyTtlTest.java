@@ -33,7 +33,7 @@ class KeyTtlTest {
       assertThat(store.leases().list().leases())
           .singleElement()
           .satisfies(id -> assertThat(store.leases().timeToLive(id).granted()).hasMillis(1_500));
-      assertThat(cluster.directory("a").resolve("IDENTITY")).content().startsWith("format=4");
+      assertThat(cluster.directory("a").resolve("IDENTITY")).content().startsWith("format=5");
     }
   }
 

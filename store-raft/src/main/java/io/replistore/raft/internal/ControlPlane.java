@@ -29,6 +29,7 @@ import io.replistore.raft.internal.membership.change.AddressUpdates;
 import io.replistore.raft.internal.membership.change.MemberChangeDriver;
 import io.replistore.raft.internal.membership.change.MemberChangeRequests;
 import io.replistore.raft.internal.membership.change.MembershipLeader;
+import io.replistore.raft.internal.membership.change.UpgradeFinalizer;
 import io.replistore.raft.internal.membership.control.ConfiguredPeers;
 import io.replistore.raft.internal.membership.control.ControlLoop;
 import io.replistore.raft.internal.membership.control.MembershipController;
@@ -39,6 +40,7 @@ import io.replistore.raft.internal.membership.health.SlowLeaderCheck;
 import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.propose.RaftProposer;
+import io.replistore.raft.internal.upgrade.UpgradeClock;
 import io.replistore.raft.internal.wire.MessageHeader;
 import io.replistore.raft.internal.wire.ReportResponse;
 import java.time.Duration;
@@ -65,6 +67,8 @@ final class ControlPlane implements ControlLoop.Round {
   private final DirectoryWatch directory;
   private final ReplicationControl replication;
   private final MembershipLeader leader;
+  private final UpgradeClock upgrade;
+  private final UpgradeFinalizer finalizer;
   private final MemberChangeDriver driver;
   private final MemberChangeRequests changes;
   private final ConfiguredPeers configured;
@@ -99,6 +103,10 @@ final class ControlPlane implements ControlLoop.Round {
     directory = new DirectoryWatch(context.config(), base.disk(), state, stalls);
     replication = new JRaftReplication(node, requests.transfer(), this::proposeNoOp);
     leader = new MembershipLeader(context, proposer, requests, prober, replication);
+    upgrade = new UpgradeClock(context, peers, base.disk().upgrade(), loop);
+    finalizer =
+        new UpgradeFinalizer(
+            context, prober, proposer::proposeInTerm, requests, state.serving()::reason);
     driver =
         new MemberChangeDriver(
             context,
@@ -109,7 +117,7 @@ final class ControlPlane implements ControlLoop.Round {
                 peers.allAcceptClusterId(table)
                     ? OptionalLong.of(table.isEmpty() ? clusterId.own().id() : clusterId.offer())
                     : OptionalLong.empty(),
-            peers::commonVersion);
+            upgrade::allowedVersion);
     changes = new MemberChangeRequests(context, leader, state.serving()::reason);
     configured = new ConfiguredPeers(context, peers, state::fail);
     splitBrain = new SplitBrainGuard(context, peers, prober, this::probesNonMembers);
@@ -161,8 +169,9 @@ final class ControlPlane implements ControlLoop.Round {
     reporter.check();
     // Start at most one membership change.
     controller.onRound();
+    upgrade.onRound();
     if (context.members().table().version().isBefore(ClusterVersion.CURRENT)) {
-      driver.wake(); // The last member on an older release may have been upgraded.
+      driver.wake(); // The last member may have been upgraded, or the rollback window has ended.
     }
     // Report.
     readiness.onRound();
@@ -281,7 +290,15 @@ final class ControlPlane implements ControlLoop.Round {
 
   ClusterParts parts(ReadBarrier barrier, LeaderTransfers transfers) {
     return new ClusterParts(
-        context, node::role, transfers::request, health, changes, barrier, autopilot);
+        context,
+        node::role,
+        transfers::request,
+        health,
+        changes,
+        barrier,
+        autopilot,
+        upgrade::window,
+        finalizer);
   }
 
   Duration stalledFor() {
@@ -294,6 +311,14 @@ final class ControlPlane implements ControlLoop.Round {
 
   MembershipLeader leader() {
     return leader;
+  }
+
+  UpgradeClock upgrade() {
+    return upgrade;
+  }
+
+  UpgradeFinalizer finalizer() {
+    return finalizer;
   }
 
   SettingsReporter reporter() {

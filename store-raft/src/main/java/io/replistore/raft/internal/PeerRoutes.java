@@ -57,6 +57,10 @@ record PeerRoutes(
                     .autopilotStatus()
                     .map(CompletableFuture::completedFuture)
                     .orElseGet(PeerRoutes::notLeader)),
+        Route.immediate(PeerCall.UPGRADE_PROGRESS, (none, from) -> control.upgrade().progress()),
+        new Route<>(
+            PeerCall.FINALIZE_UPGRADE,
+            (none, from) -> control.finalizer().finalizeHere(from.timeout())),
         Route.immediate(PeerCall.ATTRIBUTES, (none, from) -> attributes.all()),
         Route.immediate(PeerCall.REVISION_AGES, (none, from) -> state.ages().export()),
         Route.immediate(

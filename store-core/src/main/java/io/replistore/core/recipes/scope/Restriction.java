@@ -16,6 +16,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.cluster.MembershipListener;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.maintenance.Maintenance;
@@ -148,6 +149,16 @@ public record Restriction(String scope, boolean isReadOnly) {
     @Override
     public LocalHealth localHealth() {
       return cluster.localHealth();
+    }
+
+    @Override
+    public Optional<RollbackWindow> rollbackWindow() {
+      return cluster.rollbackWindow();
+    }
+
+    @Override
+    public void finalizeUpgrade() {
+      throw restriction.rejection("finalizeUpgrade");
     }
 
     @Override

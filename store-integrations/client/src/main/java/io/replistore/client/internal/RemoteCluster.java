@@ -111,6 +111,11 @@ final class RemoteCluster implements Cluster {
   }
 
   @Override
+  public void finalizeUpgrade() {
+    throw RESTRICTION.rejection("finalizeUpgrade");
+  }
+
+  @Override
   public Membership membership() {
     return RESTRICTION.listing(this::members, this::autopilotStatus);
   }

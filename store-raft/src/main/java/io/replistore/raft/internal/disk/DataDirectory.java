@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * log        Raft's log
  * meta       Raft's term and vote, and the markers of Quarantine and Standing
  * snapshot   the last snapshot
- * staging    backups that restoreFrom has prepared; see {@link #adopt}
+ * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also the UpgradeFile
  * state      the data
  * </pre>
  *
@@ -73,6 +73,7 @@ final class DataDirectory implements AutoCloseable {
 
   private final Path root;
   private final DirectoryLock lock;
+  private final UpgradeFile upgrade;
 
   /**
    * The current identity, which may be ahead of the IDENTITY file. Updated only under this object's
@@ -88,6 +89,7 @@ final class DataDirectory implements AutoCloseable {
   private DataDirectory(Path root, DirectoryLock lock) {
     this.root = root;
     this.lock = lock;
+    this.upgrade = new UpgradeFile(stagingDirectory());
   }
 
   /**
@@ -107,7 +109,8 @@ final class DataDirectory implements AutoCloseable {
           Quarantine.check(directory.metaDirectory(), member);
           DurableFiles.deleteTree(directory.snapshotDirectory().resolve(UNFINISHED));
           directory.finishAdoption();
-          DurableFiles.deleteTree(directory.stagingDirectory());
+          directory.clearStaging();
+          directory.upgrade.load();
         });
   }
 
@@ -127,6 +130,7 @@ final class DataDirectory implements AutoCloseable {
         root,
         directory -> {
           directory.clearForFilling();
+          directory.upgrade.create();
           directory.write(new DirectoryIdentity(cluster, member.name(), 0, 0));
         });
   }
@@ -239,6 +243,23 @@ final class DataDirectory implements AutoCloseable {
     return root.resolve("staging");
   }
 
+  private void clearStaging() throws IOException {
+    if (identity.version() == ClusterVersion.CURRENT
+        || !Files.exists(stagingDirectory().resolve(UpgradeFile.NAME))) {
+      DurableFiles.deleteTree(stagingDirectory());
+      return;
+    }
+    try (Stream<Path> staged = Files.list(stagingDirectory())) {
+      for (Path one : staged.filter(path -> !path.endsWith(UpgradeFile.NAME)).toList()) {
+        DurableFiles.deleteTree(one);
+      }
+    }
+  }
+
+  UpgradeFile upgrade() {
+    return upgrade;
+  }
+
   private synchronized void identify(String cluster, MemberId member) throws IOException {
     if (Files.exists(root.resolve(FILLING))) {
       throw new CorruptionException("a restore or recovery into " + root + " did not complete")
@@ -247,6 +268,7 @@ final class DataDirectory implements AutoCloseable {
     Optional<DirectoryIdentity> found = read(root);
     if (found.isEmpty()) {
       requireEmpty();
+      upgrade.create();
       write(new DirectoryIdentity(cluster, member.name(), 0, 0));
       return;
     }

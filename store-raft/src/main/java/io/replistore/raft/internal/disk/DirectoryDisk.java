@@ -14,6 +14,7 @@ import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.upgrade.UpgradeStorage;
 import io.replistore.raft.internal.wire.ClusterId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
@@ -274,6 +275,11 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void recordVersion(ClusterVersion version) {
     directory.recordVersion(version);
+  }
+
+  @Override
+  public UpgradeStorage upgrade() {
+    return directory.upgrade();
   }
 
   @Override

@@ -35,8 +35,8 @@ import java.util.stream.Stream;
  * or {@code offered=...} while it is not certain. A directory that replaces a lost one, or belongs
  * to an added member, has a line such as {@code incarnation=719264213}. A restored directory has
  * {@code base=} with a prefix of the backup's digest. With any of these lines the format is 2.
- * Older releases then reject the directory, because they would not check cluster IDs. Formats 3 and
- * 4 have the same lines; each marks a cluster whose log may contain commands that the release
+ * Older releases then reject the directory, because they would not check cluster IDs. Formats 3 to
+ * 5 have the same lines; each marks a cluster whose log may contain commands that the release
  * before it cannot read.
  *
  * <p>The first term is written before this member votes in it, later terms with the next change or

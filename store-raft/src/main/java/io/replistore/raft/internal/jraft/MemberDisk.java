@@ -5,6 +5,7 @@ import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.corruption.Standing;
+import io.replistore.raft.internal.upgrade.UpgradeStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,6 +85,10 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
    * block; any thread.
    */
   default void recordVersion(ClusterVersion version) {}
+
+  default UpgradeStorage upgrade() {
+    return UpgradeStorage.NONE;
+  }
 
   /**
    * Records that the cluster has another history, so that this storage is not opened again, if it

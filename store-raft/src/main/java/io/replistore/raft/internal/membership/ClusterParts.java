@@ -2,11 +2,14 @@ package io.replistore.raft.internal.membership;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.membership.change.MemberChangeRequests;
+import io.replistore.raft.internal.membership.change.UpgradeFinalizer;
 import io.replistore.raft.internal.membership.health.HealthView;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -24,4 +27,6 @@ public record ClusterParts(
     HealthView health,
     MemberChangeRequests changes,
     ReadBarrier barrier,
-    AutopilotView autopilot) {}
+    AutopilotView autopilot,
+    Supplier<Optional<RollbackWindow>> rollbackWindow,
+    UpgradeFinalizer finalizer) {}

@@ -11,6 +11,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.cluster.MembershipListener;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
@@ -224,6 +225,20 @@ public final class ClusterView implements ClusterState {
   @Override
   public LocalHealth localHealth() {
     return parts.health().readiness().health();
+  }
+
+  @Override
+  public Optional<RollbackWindow> rollbackWindow() {
+    return parts.rollbackWindow().get();
+  }
+
+  @Override
+  public void finalizeUpgrade() {
+    if (closed) {
+      throw new StoreClosedException();
+    }
+    Deadline deadline = parts.context().timing().deadline(config().requestTimeout());
+    MembershipView.await(parts.finalizer().request(deadline), deadline, true);
   }
 
   @Override

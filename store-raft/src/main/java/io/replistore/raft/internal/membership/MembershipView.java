@@ -213,7 +213,7 @@ final class MembershipView implements FormerMembershipNames {
     return await(current.get().changes().request(change, deadline), deadline, true);
   }
 
-  private <T> T await(CompletableFuture<T> future, Deadline deadline, boolean changes) {
+  static <T> T await(CompletableFuture<T> future, Deadline deadline, boolean changes) {
     // The future itself ends at the deadline, or a moment later.
     long millis = deadline.left().toMillis() + 1_000;
     try {

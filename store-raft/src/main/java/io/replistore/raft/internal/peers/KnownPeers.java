@@ -14,6 +14,7 @@ import io.replistore.raft.internal.wire.ClusterId;
 import io.replistore.raft.internal.wire.MemberSettings;
 import io.replistore.raft.internal.wire.MessageHeader;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -337,5 +338,16 @@ public final class KnownPeers {
       common = peer.version().isBefore(common) ? peer.version() : common;
     }
     return common;
+  }
+
+  /** The members that have not shown this leader that they are running this release. */
+  public List<MemberId> notUpgraded() {
+    return members.others().stream().filter(id -> !isUpgraded(get(id))).toList();
+  }
+
+  private boolean isUpgraded(Peer peer) {
+    return peer.isRunning()
+        && peer.wasContactedSince(leadingSinceNanos)
+        && !peer.version().isBefore(ClusterVersion.CURRENT);
   }
 }

@@ -109,6 +109,11 @@ public record Peer(
     return contact != null && contact.isReachable() && !version().supports(feature);
   }
 
+  /** Whether it is reachable, and runs an older release than this one. */
+  public boolean runsOlderRelease() {
+    return contact != null && contact.isReachable() && version().isBefore(ClusterVersion.CURRENT);
+  }
+
   ClusterVersion version() {
     MessageHeader header = contact == null ? null : contact.header();
     return header == null ? ClusterVersion.V0_1 : header.version();

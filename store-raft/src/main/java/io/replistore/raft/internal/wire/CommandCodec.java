@@ -39,7 +39,9 @@ public final class CommandCodec {
   private static final int CONDITIONAL = 13;
   // Since format 4.
   private static final int BOOTSTRAP_FORMAT_4 = 14;
-  private static final int KIND_MAX = BOOTSTRAP_FORMAT_4;
+  // Since format 5.
+  private static final int BOOTSTRAP_FORMAT_5 = 15;
+  private static final int KIND_MAX = BOOTSTRAP_FORMAT_5;
 
   /** The length of the format version that precedes each command. */
   private static final int FORMAT_LENGTH = 1;
@@ -158,6 +160,7 @@ public final class CommandCodec {
             case V0_1, V0_2 -> BEGIN_MEMBER_CHANGE;
             case V0_3 -> BOOTSTRAP_FORMAT_3;
             case V0_4 -> BOOTSTRAP_FORMAT_4;
+            case V0_5 -> BOOTSTRAP_FORMAT_5;
           };
       out.putInt(kind).putLong(begin.number());
       MemberChangeCodec.write(out, begin.change());
@@ -251,6 +254,7 @@ public final class CommandCodec {
           new Command.SettleMemberChange(in.takeLong("number"), in.takeBoolean("done"));
       case BOOTSTRAP_FORMAT_3 -> readBootstrap(in, ClusterVersion.V0_3);
       case BOOTSTRAP_FORMAT_4 -> readBootstrap(in, ClusterVersion.V0_4);
+      case BOOTSTRAP_FORMAT_5 -> readBootstrap(in, ClusterVersion.V0_5);
       case CONDITIONAL -> readConditional(in);
       default -> throw HessianReader.malformed("command kind");
     };

@@ -11,12 +11,12 @@ import java.util.Arrays;
  * <pre>
  * format (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it runs at
  * least 0.3.0, 8 it is configured as a peer, 16 it needs a leader, 32 it is preparing,
- * 64 it runs at least 0.4.0;
+ * 64 it runs at least 0.4.0, 128 at least 0.5.0;
  * cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
  * </pre>
  *
- * <p>Release 0.1.0 neither sends nor understands it, 0.2.0 ignores the flags from 4 up, and 0.3.0
- * those from 64 up.
+ * <p>Release 0.1.0 neither sends nor understands it, 0.2.0 ignores the flags from 4 up, 0.3.0 those
+ * from 64 up, and 0.4.0 the flag 128.
  *
  * @param clusterId the sender's cluster ID
  * @param hasEntries whether it has log entries
@@ -46,6 +46,7 @@ public record MessageHeader(
   private static final int NEEDS_LEADER = 16;
   private static final int PREPARING = 32;
   private static final int SINCE_0_4 = 64;
+  private static final int SINCE_0_5 = 128;
 
   /** A header as 0.2.0 sends it. */
   public MessageHeader(ClusterId clusterId, boolean hasEntries, int incarnation, long base) {
@@ -59,6 +60,7 @@ public record MessageHeader(
             | (hasEntries ? HAS_ENTRIES : 0)
             | (version.isBefore(ClusterVersion.V0_3) ? 0 : SINCE_0_3)
             | (version.isBefore(ClusterVersion.V0_4) ? 0 : SINCE_0_4)
+            | (version.isBefore(ClusterVersion.V0_5) ? 0 : SINCE_0_5)
             | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0)
             | (needsLeader ? NEEDS_LEADER : 0)
             | (isPreparing ? PREPARING : 0);
@@ -97,6 +99,9 @@ public record MessageHeader(
   }
 
   private static ClusterVersion versionOf(int flags) {
+    if ((flags & SINCE_0_5) != 0) {
+      return ClusterVersion.V0_5;
+    }
     if ((flags & SINCE_0_4) != 0) {
       return ClusterVersion.V0_4;
     }

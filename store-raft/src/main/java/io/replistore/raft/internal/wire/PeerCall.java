@@ -136,6 +136,15 @@ public final class PeerCall<Q, R> {
   public static final PeerCall<MemberId, Map.Entry<MemberId, String>> ADDRESS =
       new PeerCall<>(15, Priority.NORMAL, MEMBER, LOCATION);
 
+  /** The state of the rollback window. Releases up to 0.4.0 reject it as unreadable. */
+  public static final PeerCall<Empty, UpgradeProgress> UPGRADE_PROGRESS =
+      new PeerCall<>(
+          16, Priority.NORMAL, EMPTY, Format.of(UpgradeProgress::encode, UpgradeProgress::decode));
+
+  /** Ends the rollback window. Releases up to 0.4.0 reject it as unreadable. */
+  public static final PeerCall<Empty, Empty> FINALIZE_UPGRADE =
+      new PeerCall<>(17, Priority.NORMAL, EMPTY, EMPTY);
+
   /** A request or a response without content. */
   public enum Empty {
     VALUE

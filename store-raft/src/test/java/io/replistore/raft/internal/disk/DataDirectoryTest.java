@@ -18,6 +18,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class DataDirectoryTest {
     try (DataDirectory directory = open()) {
       assertThat(directory.newestSnapshotIndex()).isEqualTo(isCommitted ? 1 : 0);
       assertThat(root().resolve("adopted")).doesNotExist();
-      assertThat(root().resolve("staging")).doesNotExist();
+      assertThat(root().resolve("staging/1")).doesNotExist();
     }
   }
 
@@ -256,7 +257,7 @@ class DataDirectoryTest {
   void open_bitFlipRaisesTheFormatNumber_isDamageAndNotANewerRelease() throws IOException {
     open().close();
     Path identity = root().resolve("IDENTITY");
-    Files.writeString(identity, Files.readString(identity).replace("format=1", "format=5"));
+    Files.writeString(identity, Files.readString(identity).replace("format=1", "format=9"));
 
     assertThatThrownBy(this::open).isInstanceOf(CorruptionException.class);
   }
@@ -264,14 +265,14 @@ class DataDirectoryTest {
   @Test
   void open_ofANewerRelease_isRejected() throws IOException {
     Files.createDirectories(root());
-    Files.writeString(root().resolve("IDENTITY"), "format=5\nsomething else\n");
+    Files.writeString(root().resolve("IDENTITY"), "format=9\nsomething else\n");
 
     assertThatThrownBy(this::open)
         .isInstanceOfSatisfying(
             UnsupportedFormatException.class,
             e -> {
-              assertThat(e.found()).isEqualTo(5);
-              assertThat(e.supported()).isEqualTo(4);
+              assertThat(e.found()).isEqualTo(9);
+              assertThat(e.supported()).isEqualTo(5);
             });
   }
 
@@ -329,5 +330,22 @@ class DataDirectoryTest {
     assertThatThrownBy(this::open)
         .isInstanceOfSatisfying(
             InvalidConfigException.class, e -> assertThat(e.option()).isEqualTo("dataDirectory"));
+  }
+
+  @Test
+  void open_upgradeFileIsDamaged_restartsTheRollbackWindow() throws IOException {
+    try (DataDirectory directory = open()) {
+      directory.upgrade().save(Duration.ofSeconds(100));
+    }
+    try (DataDirectory directory = open()) {
+      assertThat(directory.upgrade().elapsed()).hasSeconds(100);
+    }
+    Path file = root().resolve("staging/UPGRADE");
+    Files.writeString(file, Files.readString(file).replace("=100", "=900"));
+
+    try (DataDirectory directory = open()) {
+      assertThat(directory.upgrade().elapsed()).isZero();
+      assertThat(directory.upgrade().isNew()).isFalse();
+    }
   }
 }

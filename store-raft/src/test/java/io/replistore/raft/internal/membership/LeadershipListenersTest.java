@@ -35,7 +35,15 @@ class LeadershipListenersTest {
     MemberContext context = new FakeContext(members, leadership, new ManualTicker()).get();
     return new ClusterView(
         new ClusterParts(
-            context, () -> Role.FOLLOWER, null, FakeHealth.view(context), null, null, null),
+            context,
+            () -> Role.FOLLOWER,
+            null,
+            FakeHealth.view(context),
+            null,
+            null,
+            null,
+            null,
+            null),
         new LocalAttributes(),
         events);
   }

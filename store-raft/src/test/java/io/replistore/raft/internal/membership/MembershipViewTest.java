@@ -67,7 +67,9 @@ class MembershipViewTest {
           null,
           requests,
           null,
-          new AutopilotView(context, null, new SettingsReporter(context, () -> true)));
+          new AutopilotView(context, null, new SettingsReporter(context, () -> true)),
+          null,
+          null);
   private final MembershipView membership = new MembershipView(() -> parts);
 
   /** For b, a remains a member until a request to forget it arrives. */

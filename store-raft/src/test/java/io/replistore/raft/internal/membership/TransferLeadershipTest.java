@@ -52,7 +52,15 @@ class TransferLeadershipTest {
         };
     return new ClusterView(
         new ClusterParts(
-            context, () -> Role.FOLLOWER, transfer, FakeHealth.view(context), null, null, null),
+            context,
+            () -> Role.FOLLOWER,
+            transfer,
+            FakeHealth.view(context),
+            null,
+            null,
+            null,
+            null,
+            null),
         new LocalAttributes(),
         Runnable::run);
   }

@@ -88,7 +88,7 @@ class CommandCodecTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9294e046", "919f94e046"})
+  @ValueSource(strings = {"9294e046", "91bf94e046"})
   void decodeEntry_ofANewerRelease_reportsIt(String hex) {
     assertThatThrownBy(() -> CommandCodec.decodeEntry(HexFormat.of().parseHex(hex)))
         .isInstanceOf(UnsupportedFormatException.class)

@@ -28,7 +28,9 @@ class PeerCallTest {
             PeerCall.ATTRIBUTES,
             PeerCall.KEEP_ALIVE_ALL,
             PeerCall.CORRUPTION_CHECK,
-            PeerCall.ADDRESS);
+            PeerCall.ADDRESS,
+            PeerCall.UPGRADE_PROGRESS,
+            PeerCall.FINALIZE_UPGRADE);
 
     for (int number = 0; number < released.size(); number++) {
       assertThat(PeerCall.of(number, false)).isSameAs(released.get(number));

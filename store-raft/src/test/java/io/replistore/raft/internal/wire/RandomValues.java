@@ -97,7 +97,7 @@ public final class RandomValues {
               new MemberChange.Bootstrap(
                   List.of(new MemberEntry(member(), "h:1", true)),
                   7,
-                  random.nextBoolean() ? ClusterVersion.V0_3 : ClusterVersion.V0_4));
+                  ClusterVersion.values()[random.nextInt(2, ClusterVersion.values().length)]));
       case 8 -> new Command.BeginMemberChange(random.nextLong(), memberChange());
       case 9 -> new Command.SettleMemberChange(random.nextLong(), random.nextBoolean());
       case 0 -> new Command.Put(put(), nonNegative());

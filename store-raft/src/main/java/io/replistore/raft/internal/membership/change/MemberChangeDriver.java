@@ -60,7 +60,7 @@ public final class MemberChangeDriver {
   private final TermProposer proposer;
   private final BooleanSupplier transfer;
   private final Function<MemberTable, OptionalLong> clusterId;
-  private final Function<MemberTable, ClusterVersion> commonVersion;
+  private final Function<MemberTable, ClusterVersion> allowedVersion;
   private final Retries retries;
   private final AtomicBoolean isRunning = new AtomicBoolean();
   private final AtomicLong wakes = new AtomicLong();
@@ -89,7 +89,7 @@ public final class MemberChangeDriver {
    * @param proposer commits changes to the member table
    * @param transfer starts a leadership transfer to another voter; returns whether it started
    * @param clusterId the cluster ID to assign for this table; empty while that must wait
-   * @param commonVersion the newest release that all members of this table are known to run
+   * @param allowedVersion the version that this table may be given now
    */
   public MemberChangeDriver(
       MemberContext context,
@@ -97,7 +97,7 @@ public final class MemberChangeDriver {
       TermProposer proposer,
       BooleanSupplier transfer,
       Function<MemberTable, OptionalLong> clusterId,
-      Function<MemberTable, ClusterVersion> commonVersion) {
+      Function<MemberTable, ClusterVersion> allowedVersion) {
     this.members = context.members();
     this.leadership = context.leadership();
     this.retries = context.timing().retries();
@@ -105,7 +105,7 @@ public final class MemberChangeDriver {
     this.proposer = proposer;
     this.transfer = transfer;
     this.clusterId = clusterId;
-    this.commonVersion = commonVersion;
+    this.allowedVersion = allowedVersion;
   }
 
   /** The table or the leader has changed. Starts a run on another thread. */
@@ -155,7 +155,7 @@ public final class MemberChangeDriver {
     }
     if (table.pending().isEmpty()) {
       transfers = 0;
-      return table.version().isBefore(commonVersion.apply(table))
+      return table.version().isBefore(allowedVersion.apply(table))
           ? bootstrap(table, table.members(), view.term())
           : CompletableFuture.completedFuture(Next.REST);
     }
@@ -178,7 +178,7 @@ public final class MemberChangeDriver {
       return CompletableFuture.completedFuture(Next.REST);
     }
     MemberChange change =
-        new MemberChange.Bootstrap(founders, id.getAsLong(), commonVersion.apply(table));
+        new MemberChange.Bootstrap(founders, id.getAsLong(), allowedVersion.apply(table));
     return propose(new Command.BeginMemberChange(ChangeNumbers.ofLeader(), change), term);
   }
 

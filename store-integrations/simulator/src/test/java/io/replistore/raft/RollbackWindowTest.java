@@ -1,0 +1,149 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.RollbackWindow;
+import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.PreviousRelease;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.Simulation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * When a cluster switches its format. {@code RollingUpgradeTest} has members that really run 0.4.0.
+ */
+@Simulated(seeds = 1)
+@Tag("heavy")
+class RollbackWindowTest {
+  private static final Duration WINDOW = Duration.ofSeconds(100);
+
+  @TempDir Path root;
+
+  private TcpCluster upgraded(int size, Duration window) {
+    TcpCluster cluster = new TcpCluster(root, size, o -> o.finalizeUpgradeAfter(window));
+    cluster.names().forEach(name -> PreviousRelease.create(cluster.directory(name), name));
+    cluster.startAll();
+    cluster.any().kv().put("k", "v");
+    return cluster;
+  }
+
+  private static void pass(int seconds) {
+    Simulation.current().sleep(Duration.ofSeconds(seconds));
+  }
+
+  private static RollbackWindow window(ReplicatedStore store) {
+    return store.cluster().rollbackWindow().orElseThrow();
+  }
+
+  private static void assertFormat(TcpCluster cluster, int format) {
+    for (String name : cluster.names()) {
+      assertThat(cluster.directory(name).resolve("IDENTITY"))
+          .content()
+          .startsWith("format=" + format);
+      assertThat(cluster.get(name).cluster().rollbackWindow().isPresent()).isEqualTo(format == 4);
+    }
+  }
+
+  @Test
+  void window_continuesAcrossFailoversAndRestarts() {
+    try (TcpCluster cluster = upgraded(3, WINDOW)) {
+      pass(45);
+      cluster.any().cluster().transferLeadership(MemberId.of(cluster.follower()));
+      pass(45);
+      cluster.names().forEach(cluster::stop);
+      pass(1_000);
+      cluster.startAll();
+      pass(8);
+      assertFormat(cluster, 4);
+      assertThat(cluster.any().cluster().health().isHealthy()).isTrue();
+
+      pass(50);
+      assertFormat(cluster, 5);
+    }
+  }
+
+  @Test
+  void window_soleMemberWasRolledBack_startsAgain() {
+    try (TcpCluster cluster = upgraded(1, WINDOW)) {
+      pass(90);
+      cluster.stop("a");
+      PreviousRelease.open(cluster.directory("a"));
+
+      assertThat(window(cluster.start("a")).remaining()).contains(WINDOW);
+    }
+  }
+
+  @Test
+  void window_zero_endsImmediately() {
+    try (TcpCluster cluster = upgraded(3, Duration.ZERO)) {
+      pass(12);
+      assertFormat(cluster, 5);
+    }
+  }
+
+  @Test
+  void bootstrap_oneMemberStartsLate_hasNoWindow() {
+    try (TcpCluster cluster = new TcpCluster(root, 3, o -> o)) {
+      cluster.bootstrap(List.of("a", "b"));
+      cluster.any().kv().put("k", "v");
+      List.of("a", "b").forEach(cluster::stop);
+      cluster.startAll();
+      pass(20);
+
+      assertFormat(cluster, 5);
+    }
+  }
+
+  @Test
+  void finalizeUpgrade_onAFollower_needsAllMembers() {
+    try (TcpCluster cluster = upgraded(3, ChronoUnit.FOREVER.getDuration())) {
+      pass(10);
+      String down = cluster.follower();
+      cluster.stop(down);
+      ReplicatedStore store = cluster.get(cluster.follower());
+
+      assertThatThrownBy(store.cluster()::finalizeUpgrade)
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("[" + down + "]");
+      await().until(() -> window(store).awaitedMembers().equals(List.of(MemberId.of(down))));
+      assertThat(window(store).describe())
+          .startsWith("a rollback to 0.4.0 is possible until the upgrade is finalized");
+
+      cluster.start(down);
+      pass(10);
+      assertFormat(cluster, 4);
+      assertThatThrownBy(store.readOnly().cluster()::finalizeUpgrade)
+          .isInstanceOf(NotPermittedException.class);
+      store.cluster().finalizeUpgrade();
+      assertThat(store.cluster().rollbackWindow()).isEmpty();
+      store.cluster().finalizeUpgrade();
+      pass(2);
+      assertFormat(cluster, 5);
+    }
+  }
+
+  @Test
+  void finalizeUpgrade_noLeader_changesNothing() {
+    try (TcpCluster cluster = upgraded(3, WINDOW)) {
+      pass(10);
+      List.of("b", "c").forEach(cluster::stop);
+      pass(10);
+
+      assertThatThrownBy(cluster.any().cluster()::finalizeUpgrade)
+          .isInstanceOf(NoLeaderException.class);
+      assertThat(cluster.any().cluster().rollbackWindow()).isPresent();
+    }
+  }
+}
