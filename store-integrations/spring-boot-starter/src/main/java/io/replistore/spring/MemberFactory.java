@@ -136,6 +136,9 @@ final class MemberFactory {
         .sessionTtl(properties.sessionTtl())
         .electionTimeout(properties.electionTimeout())
         .corruptionCheckInterval(properties.corruptionCheckInterval())
+        .finalizeUpgradeAfter(
+            PropertyFormats.durationOrNever(
+                "replistore.finalize-upgrade-after", properties.finalizeUpgradeAfter()))
         .selfRepair(properties.selfRepair())
         .limits(properties.limits())
         .autoCompaction(properties.compaction());

@@ -15,8 +15,9 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 import org.springframework.lang.Nullable;
 
 /**
- * Also adds and removes members, at {@code /actuator/replistore/NAME}. A separate class, so that
- * applications that already expose the endpoint do not get these routes by an upgrade.
+ * Also adds and removes members, at {@code /actuator/replistore/NAME}, and finalizes an upgrade. A
+ * separate class, so that applications that already expose the endpoint do not get these routes by
+ * an upgrade.
  */
 @EndpointWebExtension(endpoint = ReplistoreEndpoint.class)
 final class MembershipOperations extends WebOperations {
@@ -42,6 +43,20 @@ final class MembershipOperations extends WebOperations {
   @DeleteOperation
   WebEndpointResponse<Map<String, Object>> remove(@Selector String member) {
     return change(() -> cluster.membership().remove(MemberId.of(member)));
+  }
+
+  /** The path has two segments, because any single one may be the name of a member. */
+  @WriteOperation
+  WebEndpointResponse<Map<String, Object>> finalizeUpgrade(
+      @Selector String subject, @Selector String action) {
+    if (!subject.equals("upgrade") || !action.equals("finalize")) {
+      return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+    }
+    return respond(
+        () -> {
+          cluster.finalizeUpgrade();
+          return Map.of("finalized", true);
+        });
   }
 
   private static WebEndpointResponse<Map<String, Object>> change(Supplier<List<Member>> change) {

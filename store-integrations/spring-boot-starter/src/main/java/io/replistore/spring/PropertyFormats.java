@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -65,6 +66,17 @@ final class PropertyFormats {
       throw new InvalidConfigException(name, text, "must be at least 100ms; the default is 1h");
     }
     return value;
+  }
+
+  /** For the time until a step that cannot be undone, so the unit must be explicit. */
+  static Duration durationOrNever(String name, String text) {
+    if (text.equalsIgnoreCase("never")) {
+      return ChronoUnit.FOREVER.getDuration();
+    }
+    if (!text.matches("(?i)0|[0-9]+(ms|[smhd])|P[0-9T].*")) {
+      throw new InvalidConfigException(name, text, "must be 0, never, or a duration such as 7d");
+    }
+    return duration(name, text);
   }
 
   private static void checkMillis(String name, String text, Duration value) {

@@ -49,6 +49,7 @@ public final class ReplistoreEndpoint {
     response.put("term", health.term().value());
     health.leaderAbsence().ifPresent(why -> response.put("leaderAbsence", why.toString()));
     response.put("members", health.members().stream().map(ReplistoreEndpoint::describe).toList());
+    cluster.rollbackWindow().ifPresent(window -> response.put("rollbackWindow", window.describe()));
     response.putAll(application.get());
     return response;
   }

@@ -49,6 +49,8 @@ import org.springframework.util.unit.DataSize;
  * @param electionTimeout Time without a heartbeat from the leader before an election starts.
  * @param corruptionCheckInterval How often the instances compare hashes of their data. Zero turns
  *     the check off.
+ * @param finalizeUpgradeAfter How long all instances must run a new release before it can no longer
+ *     be rolled back: a duration, or "never".
  * @param selfRepair Whether an instance with damaged data replaces it with a copy from the others.
  * @param history How long old revisions are retained, even if they fill the quota. Zero retains
  *     them forever. By default one hour, or less when the store gets close to its quota.
@@ -85,6 +87,7 @@ record ReplistoreProperties(
     @DefaultValue("15s") Duration sessionTtl,
     @DefaultValue("400ms") Duration electionTimeout,
     @DefaultValue("1h") Duration corruptionCheckInterval,
+    @DefaultValue("7d") String finalizeUpgradeAfter,
     @DefaultValue("true") boolean selfRepair,
     @Nullable Duration history,
     @DefaultValue("2GB") DataSize quota,

@@ -69,6 +69,10 @@ record StoreHealth(String status, Map<String, Object> details) {
       if (!health.reason().isEmpty()) {
         details.put("reason", health.reason());
       }
+      store
+          .cluster()
+          .rollbackWindow()
+          .ifPresent(window -> details.put("rollbackWindow", window.describe()));
       if (status.failure().isEmpty()) {
         return new StoreHealth(unlessFailed.apply(health), details);
       }

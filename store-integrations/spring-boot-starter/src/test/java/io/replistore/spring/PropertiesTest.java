@@ -10,6 +10,7 @@ import io.replistore.core.BackupFolder;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -178,6 +179,7 @@ class PropertiesTest {
           force-new-cluster | true            | member:clusterId:lastIndex
           election-timeout | 5m               | must be from
           corruption-check-interval | 31d     | must be from
+          finalize-upgrade-after | 7          | 0, never, or a duration
           quota            | 2                | 2 bytes; write 2MB or 2GB
           quota            | lots             | such as 512MB
           quota            | 99999999999TB    | too large
@@ -325,5 +327,14 @@ class PropertiesTest {
         .run(
             context ->
                 assertThat(context).hasNotFailed().doesNotHaveBean(InstanceRegistration.class));
+  }
+
+  @Test
+  void finalizeUpgradeAfter_isADurationOrNever() {
+    assertThat(config().finalizeUpgradeAfter()).hasDays(7);
+    set("finalize-upgrade-after", "0");
+    assertThat(config().finalizeUpgradeAfter()).isZero();
+    set("finalize-upgrade-after", "never");
+    assertThat(config().finalizeUpgradeAfter()).isEqualTo(ChronoUnit.FOREVER.getDuration());
   }
 }

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.PreviousRelease;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
@@ -215,5 +216,36 @@ class ReplistoreEndpointTest {
     off.run(context -> assertThat(context).doesNotHaveBean("replistoreHealthIndicator"));
     off.withPropertyValues("management.health.replistore.enabled=true")
         .run(context -> assertThat(context).hasBean("replistoreHealthIndicator"));
+  }
+
+  @Test
+  void finalizeUpgrade_accessGranted_endsTheRollbackWindow() {
+    PreviousRelease.create(directory, "a");
+    RUNNER
+        .withPropertyValues(
+            EXPOSED,
+            UNRESTRICTED,
+            "replistore.member=a",
+            "replistore.address=127.0.0.1:" + LoopbackPorts.free(1).get(0),
+            "replistore.request-timeout=1m",
+            "replistore.data-directory=" + directory)
+        .run(
+            context -> {
+              ReplicatedStore store = context.getBean(ReplicatedStore.class);
+              ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
+              String path = "replistore/{subject}/{action}";
+              await().until(() -> endpoint.health().containsKey("rollbackWindow"));
+
+              assertThat(
+                      post(context, path, Map.of("subject", "upgrade", "action", "undo"))
+                          .getStatus())
+                  .isEqualTo(404);
+              assertThat(StoreHealth.overall(store).details()).containsKey("rollbackWindow");
+              assertThat(
+                      post(context, path, Map.of("subject", "upgrade", "action", "finalize"))
+                          .getStatus())
+                  .isEqualTo(200);
+              assertThat(endpoint.health()).doesNotContainKey("rollbackWindow");
+            });
   }
 }

@@ -1,8 +1,10 @@
 package io.replistore.server;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +26,24 @@ final class Durations {
   static Duration of(Flags flags, String flag, String otherwise) {
     String text = flags.text(flag, otherwise);
     return parse(flag, text.matches("[0-9]+") ? text + "ns" : text);
+  }
+
+  /** The value of a flag that also accepts days and {@code never}, but needs a unit. */
+  static Optional<Duration> orNever(Flags flags, String flag) {
+    if (!flags.has(flag)) {
+      return Optional.empty();
+    }
+    String text = flags.text(flag, "");
+    if (text.equalsIgnoreCase("never")) {
+      return Optional.of(ChronoUnit.FOREVER.getDuration());
+    }
+    if (text.matches("[0-9]{1,9}d")) {
+      return Optional.of(Duration.parse("P" + text));
+    }
+    if (!text.matches("0|(" + PART + ")+")) {
+      throw Flags.invalid(flag, text, "0, never, or a duration such as 36h or 7d");
+    }
+    return Optional.of(parse(flag, text));
   }
 
   /** Appends {@code unit} to a bare number, and leaves any other text unchanged. */

@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The flags of etcd 3.4 to 3.6, and how each is handled; {@code --console} is our own. */
+/**
+ * The flags of etcd 3.4 to 3.6, and how each is handled; {@code --console} and {@code
+ * --finalize-upgrade-after} are our own.
+ */
 final class KnownFlags {
   private static final Set<String> USED =
       words(
@@ -21,7 +24,7 @@ final class KnownFlags {
           peer-key-file peer-trusted-ca-file peer-client-cert-auth watch-progress-notify-interval
           experimental-watch-progress-notify-interval host-whitelist cors log-level
           auth-token auth-token-ttl bcrypt-cost auto-tls peer-auto-tls self-signed-cert-validity
-          console client-crl-file peer-crl-file max-concurrent-streams
+          console finalize-upgrade-after client-crl-file peer-crl-file max-concurrent-streams
           peer-client-cert-file peer-client-key-file grpc-keepalive-min-time
           tls-min-version tls-max-version cipher-suites
           peer-cert-allowed-cn peer-cert-allowed-hostname

@@ -90,6 +90,7 @@ final class MemberOptions {
             .autoCompaction(autoCompaction());
     PeerListeners.bind(builder, listening, Urls.isEncrypted(own));
     CorruptCheckFlags.interval(flags).ifPresent(builder::corruptionCheckInterval);
+    Durations.orNever(flags, "finalize-upgrade-after").ifPresent(builder::finalizeUpgradeAfter);
     long entries = flags.number("snapshot-count", 0);
     if (entries < 0) {
       throw Flags.invalid("snapshot-count", Long.toString(entries), "at least 0");

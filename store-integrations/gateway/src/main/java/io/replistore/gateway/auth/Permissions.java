@@ -32,7 +32,6 @@ import io.replistore.gateway.shaded.etcd.LockPb.UnlockRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest.AlarmAction;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.DefragmentRequest;
-import io.replistore.gateway.shaded.etcd.MaintenancePb.DowngradeRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.HashKVRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.HashRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotRequest;
@@ -155,7 +154,6 @@ public final class Permissions {
         StatusRequest.class,
         AlarmRequest.class,
         DefragmentRequest.class,
-        DowngradeRequest.class,
         LeaseKeepAliveRequest.class);
   }
 

@@ -48,11 +48,12 @@ public final class HealthPages {
   void health(Exchange exchange, Caller caller) {
     Optional<String> reason = reason(exchange, caller);
     if (reason.isPresent() || isSerializable(exchange)) {
-      report(exchange, reason.orElse(""));
+      report(exchange, caller, reason.orElse(""));
     } else {
       read(
           caller,
-          failure -> report(exchange, failure.map(text -> "RANGE ERROR:" + text).orElse("")));
+          failure ->
+              report(exchange, caller, failure.map(text -> "RANGE ERROR:" + text).orElse("")));
     }
   }
 
@@ -106,10 +107,18 @@ public final class HealthPages {
                     .map(StoreException::describe)));
   }
 
-  private static void report(Exchange exchange, String reason) {
+  private static void report(Exchange exchange, Caller caller, String reason) {
     JsonObject body = new JsonObject();
     body.addProperty("health", Boolean.toString(reason.isEmpty()));
     body.addProperty("reason", reason);
+    // Only on request, because scripts compare the whole body with that of etcd.
+    if (!exchange.parameter("verbose").isEmpty()) {
+      caller
+          .store()
+          .cluster()
+          .rollbackWindow()
+          .ifPresent(window -> body.addProperty("rollbackWindow", window.describe()));
+    }
     exchange.respond(reason.isEmpty() ? 200 : 503, "application/json", body.toString());
   }
 

@@ -21,6 +21,7 @@ public final class Ctl {
       alarm list
       move-leader ID
       snapshot save FILE
+      finalize-upgrade  (ends the rollback window; cannot be undone)
 
       Global flags: --endpoints HOST:PORT,...  --cacert FILE  --cert FILE  --key FILE
       --command-timeout 5s  --user NAME:PASSWORD
@@ -62,7 +63,7 @@ public final class Ctl {
       }
       case "get", "put", "del", "watch" ->
           onFirstReachable(endpoint -> new KeyCommands(arguments, out, endpoint).run(command));
-      case "member", "alarm", "move-leader", "snapshot" ->
+      case "member", "alarm", "move-leader", "snapshot", "finalize-upgrade" ->
           onFirstReachable(endpoint -> new MemberCommands(arguments, out).run(command, endpoint));
       default -> throw new CtlException("unknown command " + command + "; see --help");
     }

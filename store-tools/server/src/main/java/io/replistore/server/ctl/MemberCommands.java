@@ -1,6 +1,7 @@
 package io.replistore.server.ctl;
 
 import io.replistore.core.backup.BackupFile;
+import io.replistore.gateway.service.admin.MaintenanceCalls;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc.ClusterBlockingStub;
 import io.replistore.gateway.shaded.etcd.ClusterPb.Member;
@@ -12,6 +13,7 @@ import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmMember;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DowngradeRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.MoveLeaderRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotResponse;
@@ -81,8 +83,24 @@ final class MemberCommands {
       case "member" -> members(endpoint);
       case "alarm" -> alarms(endpoint);
       case "move-leader" -> moveLeader(endpoint);
+      case "finalize-upgrade" -> finalizeUpgrade(endpoint);
       default -> snapshot(endpoint);
     }
+  }
+
+  private void finalizeUpgrade(Endpoint endpoint) {
+    DowngradeRequest request =
+        DowngradeRequest.newBuilder()
+            .setAction(DowngradeRequest.DowngradeAction.CANCEL)
+            .setVersion(MaintenanceCalls.FINALIZE)
+            .build();
+    if (!maintenance(endpoint).downgrade(request).getVersion().equals(MaintenanceCalls.FINALIZE)) {
+      throw new CtlException(
+          "the upgrade was not finalized, because "
+              + endpoint.address()
+              + " runs an older release");
+    }
+    out.println("Upgrade finalized");
   }
 
   private void alarms(Endpoint endpoint) {

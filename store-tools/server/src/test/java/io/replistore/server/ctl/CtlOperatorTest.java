@@ -8,6 +8,8 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.LoopbackPorts;
+import io.replistore.core.PreviousRelease;
 import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
@@ -17,11 +19,16 @@ import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
+import io.replistore.raft.RaftStore;
+import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestClusterOptions;
 import io.replistore.raft.testing.TestMember;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -191,6 +198,34 @@ class CtlOperatorTest {
       assertThat(run(gateway, 0, "member", "list")).hasLineCount(3).doesNotContain(id);
       assertThat(run(gateway, 1, "member", "remove", id))
           .isEqualTo("Error: etcdserver: member not found\n");
+    }
+  }
+
+  @Test
+  void finalizeUpgrade_endsTheRollbackWindow(@TempDir Path directory) throws Exception {
+    PreviousRelease.create(directory, "a");
+    RaftStoreConfig config =
+        RaftStoreConfig.builder()
+            .clusterName("c")
+            .self("a", "127.0.0.1:" + LoopbackPorts.free(1).get(0))
+            .requestTimeout(Duration.ofMinutes(1))
+            .dataDirectory(directory)
+            .build();
+    try (ReplicatedStore store = RaftStore.open(config);
+        EtcdGateway gateway = gateway(store)) {
+      await()
+          .until(() -> store.cluster().isReady() && store.cluster().rollbackWindow().isPresent());
+      assertThat(page(gateway, "/health")).doesNotContain("rollback");
+      assertThat(page(gateway, "/health?verbose")).contains("a rollback to 0.4.0 is possible");
+
+      assertThat(run(gateway, 0, "finalize-upgrade")).isEqualTo("Upgrade finalized\n");
+      assertThat(store.cluster().rollbackWindow()).isEmpty();
+    }
+  }
+
+  private static String page(EtcdGateway gateway, String path) throws IOException {
+    try (InputStream in = URI.create("http://" + address(gateway) + path).toURL().openStream()) {
+      return new String(in.readAllBytes(), UTF_8);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.maintenance.StoreHash;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
@@ -41,6 +42,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The Maintenance service of this member. */
 public final class MaintenanceCalls {
+  /** Cancelling a downgrade with this version finalizes the upgrade. The response repeats it. */
+  public static final String FINALIZE = "finalize";
+
   /** Clients treat 0 as an unknown size. */
   private static final long SIZE_MIN = 4096;
 
@@ -193,10 +197,26 @@ public final class MaintenanceCalls {
     if (request.getAction() != DowngradeAction.CANCEL) {
       throw EtcdStatus.DOWNGRADE_INVALID.exception();
     }
+    if (request.getVersion().equals(FINALIZE)) {
+      return context.blocking(() -> finalizeUpgrade(caller));
+    }
     return CompletableFuture.completedFuture(
         DowngradeResponse.newBuilder()
             .setHeader(context.header(caller))
             .setVersion(Versions.CLUSTER_MINOR)
             .build());
+  }
+
+  private DowngradeResponse finalizeUpgrade(Caller caller) {
+    try {
+      caller.store().cluster().finalizeUpgrade();
+    } catch (UnavailableException e) {
+      // etcd's texts cannot name the members that must be upgraded first.
+      throw Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException();
+    }
+    return DowngradeResponse.newBuilder()
+        .setHeader(context.header(caller))
+        .setVersion(FINALIZE)
+        .build();
   }
 }
