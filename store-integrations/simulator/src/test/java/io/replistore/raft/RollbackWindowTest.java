@@ -11,12 +11,15 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.PreviousRelease;
+import io.replistore.core.storage.DurableFiles;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +147,54 @@ class RollbackWindowTest {
       assertThatThrownBy(cluster.any().cluster()::finalizeUpgrade)
           .isInstanceOf(NoLeaderException.class);
       assertThat(cluster.any().cluster().rollbackWindow()).isPresent();
+    }
+  }
+
+  @Test
+  void window_processNeverRunsForLong_ends() {
+    try (TcpCluster cluster = upgraded(1, Duration.ofSeconds(30))) {
+      for (int run = 0; run < 6; run++) {
+        pass(20);
+        cluster.stop("a");
+        cluster.start("a");
+      }
+
+      assertFormat(cluster, 5);
+    }
+  }
+
+  @Test
+  void forceNewCluster_keepsTheFormat() throws IOException {
+    try (TcpCluster cluster = upgraded(3, WINDOW)) {
+      for (int format : List.of(4, 5)) {
+        cluster.names().forEach(cluster::stop);
+        DurableFiles.deleteTree(cluster.directory("b"));
+        DurableFiles.deleteTree(cluster.directory("c"));
+        RaftRecovery.forceNewCluster(
+            cluster.config("a").build(),
+            cluster.directory("a"),
+            Set.of(MemberId.of("b"), MemberId.of("c")));
+        cluster.names().forEach(cluster::start);
+        pass(30);
+
+        assertFormat(cluster, format);
+        cluster.any().cluster().finalizeUpgrade();
+      }
+    }
+  }
+
+  @Test
+  void restore_intoAnUnwrittenMember_hasNoWindow() {
+    Path backup = root.resolve("backup");
+    try (TcpCluster cluster = new TcpCluster(root, 1, o -> o)) {
+      PreviousRelease.create(cluster.directory("a"), "a");
+      cluster.start("a").maintenance().backup(backup);
+      cluster.stop("a");
+      RaftRecovery.restore(cluster.config("a").build(), backup);
+      cluster.start("a");
+      pass(10);
+
+      assertFormat(cluster, 5);
     }
   }
 }

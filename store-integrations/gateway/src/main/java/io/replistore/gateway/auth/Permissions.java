@@ -32,6 +32,7 @@ import io.replistore.gateway.shaded.etcd.LockPb.UnlockRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest.AlarmAction;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.DefragmentRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DowngradeRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.HashKVRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.HashRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotRequest;
@@ -116,6 +117,11 @@ public final class Permissions {
 
   /** The timing for {@code request}. One that is not listed gets the barrier, which is safe. */
   public static Timing timing(Message request) {
+    if (request instanceof DowngradeRequest downgrade) {
+      return downgrade.getVersion().equals(Wire.FINALIZE_UPGRADE)
+          ? Timing.AFTER_BARRIER
+          : Timing.LOCALLY;
+    }
     return request instanceof MemberListRequest list && !list.getLinearizable()
         ? Timing.LOCALLY
         : TIMINGS.getOrDefault(request.getClass(), Timing.AFTER_BARRIER);

@@ -11,6 +11,9 @@ import io.replistore.gateway.shaded.google.protobuf.UnsafeByteOperations;
 
 /** Keys, values and ranges. */
 public final class Wire {
+  /** Cancelling a downgrade with this version finalizes the upgrade. The response repeats it. */
+  public static final String FINALIZE_UPGRADE = "finalize";
+
   private Wire() {}
 
   public static Bytes bytes(ByteString bytes) {

@@ -131,6 +131,7 @@ final class DataDirectory implements AutoCloseable {
         directory -> {
           directory.clearForFilling();
           directory.upgrade.create();
+          DurableFiles.syncTree(directory.stagingDirectory());
           directory.write(new DirectoryIdentity(cluster, member.name(), 0, 0));
         });
   }

@@ -90,6 +90,15 @@ public final class DirectoryDisk implements MemberDisk {
     }
   }
 
+  /** The format of {@code directory}, if that is at least 3. */
+  public static ClusterVersion versionOf(Path directory) {
+    try {
+      return DataDirectory.read(directory).orElseThrow().version();
+    } catch (IOException e) {
+      throw unreadable(directory, e);
+    }
+  }
+
   /** Whether the member in {@code directory} has taken part in a cluster that started empty. */
   public static boolean hasStartedEmpty(Path directory) {
     try {

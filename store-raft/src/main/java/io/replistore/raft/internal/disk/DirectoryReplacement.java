@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Replaces the content of a locked data directory, which may be a mount point and cannot be
@@ -18,6 +20,10 @@ import java.nio.file.StandardCopyOption;
 final class DirectoryReplacement {
   private static final String NEW = "recovery.committed";
   static final String OLD = "before-recovery";
+
+  /** With {@code staging}, because the {@link UpgradeFile} in it describes the content. */
+  private static final List<String> REPLACED =
+      Stream.concat(Stream.of("staging"), DataDirectory.CONTENT.stream()).toList();
 
   private DirectoryReplacement() {}
 
@@ -39,7 +45,7 @@ final class DirectoryReplacement {
       return;
     }
     DurableFiles.createDirectories(root.resolve(OLD));
-    for (String name : DataDirectory.CONTENT) {
+    for (String name : REPLACED) {
       if (Files.exists(root.resolve(NEW).resolve(name))) {
         if (Files.exists(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
           move(name, root, root.resolve(OLD));

@@ -13,6 +13,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.core.backup.RevisionJump;
 import io.replistore.core.backup.StateSaver;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
@@ -308,8 +309,19 @@ public final class ForceNewCluster {
         .filter(member -> !member.id().equals(config.self()))
         .map(ForceNewCluster::expected)
         .forEach(members::add);
+    // A finalized upgrade stays so. Older formats rise again when the other members have returned.
+    ClusterVersion stored = DirectoryDisk.versionOf(copy);
+    ClusterVersion version = stored.isBefore(ClusterVersion.V0_5) ? ClusterVersion.V0_2 : stored;
     MemberTable table =
-        new MemberTable(members, Set.of(), Optional.empty(), List.of(), clusterId.id());
+        new MemberTable(
+            members,
+            Set.of(),
+            Optional.empty(),
+            List.of(),
+            clusterId.id(),
+            Optional.empty(),
+            List.of(),
+            version);
     long base = RANDOM.nextLong() | 1;
     long firstTerm = Math.max(DirectorySeed.termByClock(), summary.lastTerm().value() + 1);
     Long unused =

@@ -39,7 +39,7 @@ public final class UpgradeClock {
   /** A longer gap between two rounds means that this process was suspended. */
   private static final Duration STEP_MAX = Duration.ofSeconds(15);
 
-  private static final Duration SAVE_INTERVAL = Duration.ofSeconds(30);
+  private static final long SAVE_SECONDS_MAX = 30;
   private static final Duration LOG_INTERVAL = Duration.ofDays(1);
 
   private final MemberContext context;
@@ -49,10 +49,12 @@ public final class UpgradeClock {
   private final Executor loop;
   private final AtomicBoolean isSaving = new AtomicBoolean();
   private volatile UpgradeProgress progress;
+  private volatile boolean hasSeenOlderRelease;
 
   // Only used by the loop.
   private long countedTerm;
   private long countedNanos;
+  private long saveSeconds = 1;
   private @Nullable Logged logged;
 
   private record Logged(boolean isCounting, long nanos) {}
@@ -77,7 +79,8 @@ public final class UpgradeClock {
 
   /** A new cluster stays below format 3 until its leader has seen all initial members. */
   private boolean isNewCluster(MemberTable table) {
-    return table.version().isBefore(ClusterVersion.V0_3)
+    return !hasSeenOlderRelease
+        && table.version().isBefore(ClusterVersion.V0_3)
         && storage.isNew()
         && members.incarnation(members.self()).number() == Incarnation.FIRST;
   }
@@ -100,6 +103,9 @@ public final class UpgradeClock {
   }
 
   public void onRound() {
+    if (members.others().stream().anyMatch(id -> peers.get(id).runsOlderRelease())) {
+      hasSeenOlderRelease = true;
+    }
     if (window().isPresent()) {
       advance(context.leadership().view());
       saveIfDue();
@@ -155,8 +161,10 @@ public final class UpgradeClock {
   /** Saves on another thread, because the loop must notice a disk that hangs. */
   private void saveIfDue() {
     Duration unsaved = progress.elapsed().minus(storage.elapsed());
-    if ((unsaved.isNegative() || unsaved.compareTo(SAVE_INTERVAL) >= 0)
+    if ((unsaved.isNegative() || unsaved.toSeconds() >= saveSeconds)
         && isSaving.compareAndSet(false, true)) {
+      // Often at first, so that a process that never runs for long makes progress too.
+      saveSeconds = Math.min(2 * saveSeconds, SAVE_SECONDS_MAX);
       context.timing().retries().soon(this::save);
     }
   }

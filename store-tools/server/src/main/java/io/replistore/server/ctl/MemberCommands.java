@@ -1,7 +1,6 @@
 package io.replistore.server.ctl;
 
 import io.replistore.core.backup.BackupFile;
-import io.replistore.gateway.service.admin.MaintenanceCalls;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc.ClusterBlockingStub;
 import io.replistore.gateway.shaded.etcd.ClusterPb.Member;
@@ -20,6 +19,7 @@ import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotResponse;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusResponse;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
+import io.replistore.gateway.translate.Wire;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -92,9 +92,9 @@ final class MemberCommands {
     DowngradeRequest request =
         DowngradeRequest.newBuilder()
             .setAction(DowngradeRequest.DowngradeAction.CANCEL)
-            .setVersion(MaintenanceCalls.FINALIZE)
+            .setVersion(Wire.FINALIZE_UPGRADE)
             .build();
-    if (!maintenance(endpoint).downgrade(request).getVersion().equals(MaintenanceCalls.FINALIZE)) {
+    if (!maintenance(endpoint).downgrade(request).getVersion().equals(Wire.FINALIZE_UPGRADE)) {
       throw new CtlException(
           "the upgrade was not finalized, because "
               + endpoint.address()

@@ -42,9 +42,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The Maintenance service of this member. */
 public final class MaintenanceCalls {
-  /** Cancelling a downgrade with this version finalizes the upgrade. The response repeats it. */
-  public static final String FINALIZE = "finalize";
-
   /** Clients treat 0 as an unknown size. */
   private static final long SIZE_MIN = 4096;
 
@@ -197,7 +194,7 @@ public final class MaintenanceCalls {
     if (request.getAction() != DowngradeAction.CANCEL) {
       throw EtcdStatus.DOWNGRADE_INVALID.exception();
     }
-    if (request.getVersion().equals(FINALIZE)) {
+    if (request.getVersion().equals(Wire.FINALIZE_UPGRADE)) {
       return context.blocking(() -> finalizeUpgrade(caller));
     }
     return CompletableFuture.completedFuture(
@@ -216,7 +213,7 @@ public final class MaintenanceCalls {
     }
     return DowngradeResponse.newBuilder()
         .setHeader(context.header(caller))
-        .setVersion(FINALIZE)
+        .setVersion(Wire.FINALIZE_UPGRADE)
         .build();
   }
 }

@@ -34,7 +34,7 @@ public record UpgradeFinalizer(
     MemberChangeDriver.TermProposer proposer,
     ReadBarrier barrier,
     Supplier<@Nullable StoreException> rejection) {
-  /** Asks the leader, and completes when this member uses the new format too. */
+  /** Asks the leader, and then waits until the deadline for this member to switch too. */
   public CompletableFuture<Void> request(Deadline deadline) {
     if (isFinalized() && rejection.get() == null) {
       return CompletableFuture.completedFuture(null);
@@ -57,7 +57,13 @@ public record UpgradeFinalizer(
     return prober
         .pollAll(context.members().others(), timeout.dividedBy(2))
         .thenCompose(polled -> propose(timeout.dividedBy(2)))
-        .thenApply(outcome -> PeerCall.Empty.VALUE);
+        .thenApply(
+            outcome -> {
+              if (!isFinalized()) {
+                throw new IndeterminateException("the new format was not applied: " + outcome);
+              }
+              return PeerCall.Empty.VALUE;
+            });
   }
 
   private CompletableFuture<Outcome> propose(Duration timeout) {
@@ -127,7 +133,9 @@ public record UpgradeFinalizer(
 
     @Override
     protected void onRetry(Throwable cause) {
-      if (cause instanceof NotLeaderSignal || cause instanceof PeerCalls.NotSentException) {
+      if (cause instanceof NotLeaderSignal
+          || cause instanceof NoLeaderException
+          || cause instanceof PeerCalls.NotSentException) {
         undecided.decrementAndGet();
       }
     }
