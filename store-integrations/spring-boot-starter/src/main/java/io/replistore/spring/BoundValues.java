@@ -25,6 +25,7 @@ final class BoundValues implements PlaceholdersResolver {
   private final Iterable<PropertySource<?>> sources;
   private final PlaceholdersResolver lenient;
   private final Set<String> values = new HashSet<>();
+  private final Set<String> names = new HashSet<>();
 
   /** Looks up placeholders in {@code sources}. */
   BoundValues(Iterable<PropertySource<?>> sources) {
@@ -52,7 +53,13 @@ final class BoundValues implements PlaceholdersResolver {
     return remember(STRICT.replacePlaceholders(text, this::find));
   }
 
+  /** The names that placeholders have referred to so far, with or without a value. */
+  Set<String> referencedNames() {
+    return Set.copyOf(names);
+  }
+
   private @Nullable String find(String name) {
+    names.add(name);
     for (PropertySource<?> source : sources) {
       Object value = source.getProperty(name);
       if (value != null) {

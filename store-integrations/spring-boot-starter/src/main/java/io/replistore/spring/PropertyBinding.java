@@ -3,6 +3,7 @@ package io.replistore.spring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -98,18 +99,24 @@ final class PropertyBinding {
    * A function that creates and validates a {@code type} from the properties below {@code name}.
    */
   <T> Function<Binder, T> creator(String name, Class<T> type) {
-    return creator(
-        name,
-        type,
-        AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class),
-        AnnotatedElementUtils.hasAnnotation(type, Validated.class));
+    ConfigurationProperties options =
+        AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
+    Validator[] validators =
+        validators(type, AnnotatedElementUtils.hasAnnotation(type, Validated.class));
+    return binder -> binder.bindOrCreate(name, Bindable.of(type), handler(options, validators));
   }
 
-  /** The same with annotations that may come from a {@code Bean} method. */
-  <T> Function<Binder, T> creator(
-      String name, Class<T> type, @Nullable ConfigurationProperties options, boolean isValidated) {
-    Validator[] validators = validators(type, isValidated).toArray(Validator[]::new);
-    return binder -> binder.bindOrCreate(name, Bindable.of(type), handler(options, validators));
+  /** The same for a {@link TrialInstance}. The annotations may come from a {@code Bean} method. */
+  Consumer<Binder> trial(Class<?> type, ConfigurationProperties options, boolean isValidated) {
+    Validator[] validators = validators(type, isValidated);
+    return binder ->
+        TrialInstance.check(binder, options.prefix(), type, handler(options, validators));
+  }
+
+  /** Whether a constructor or a validator can reject a {@code type} for a missing property. */
+  boolean mayRequireProperties(Class<?> type, boolean isValidated) {
+    return !TrialInstance.isBoundBySetters(type)
+        || Stream.of(validators(type, isValidated)).anyMatch(one -> one.supports(type));
   }
 
   /** Handlers have state, so each binding needs new ones. */
@@ -128,7 +135,7 @@ final class PropertyBinding {
     return handler;
   }
 
-  private List<Validator> validators(Class<?> type, boolean isValidated) {
+  private Validator[] validators(Class<?> type, boolean isValidated) {
     List<Validator> validators = new ArrayList<>(sharedValidators);
     if (isValidated
         && ClassUtils.isPresent("jakarta.validation.Validator", context.getClassLoader())) {
@@ -138,7 +145,7 @@ final class PropertyBinding {
       validators.add(
           Validator.forType(type, (self, errors) -> ((Validator) self).validate(self, errors)));
     }
-    return validators;
+    return validators.toArray(Validator[]::new);
   }
 
   private synchronized Validator beanValidator() {

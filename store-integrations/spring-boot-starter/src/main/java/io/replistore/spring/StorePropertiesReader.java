@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,8 @@ import org.springframework.validation.annotation.Validated;
  * Validates the values of the store's property source. A value that fails a bean's binding would
  * otherwise stop every instance from starting, and with them the store in which to correct it. So
  * every {@code ConfigurationProperties} class and {@code Value} is bound on trial, as are the log
- * levels. No trial is skipped by its prefix: a deleted key or a placeholder can affect any of them.
+ * levels. Constructors and setters can have side effects, so a class is instantiated only if its
+ * {@link StoredInputs} have changed, or at startup if it may require a deleted key.
  *
  * <p>A trial can fail although the bean works, for example if a {@code Bean} method sets a required
  * property. Trials are therefore {@linkplain #relax relaxed}, but only if no known values pass
@@ -47,6 +48,8 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   private final MutablePropertySources environment;
   private final PropertyBinding binding;
   private final List<Trial> trials = new ArrayList<>();
+  private final List<ClassTrial> classes = new ArrayList<>();
+  private final Map<ClassTrial, Map<String, Object>> acceptedInputs = new ConcurrentHashMap<>();
   private final Set<Trial> passed = ConcurrentHashMap.newKeySet();
   private volatile Tolerance tolerance = Tolerance.NONE;
 
@@ -63,12 +66,16 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     List<String> problems(StoredProperties stored, MutablePropertySources sources);
   }
 
+  /** The trials of a properties class, with and without an instance. */
+  private record ClassTrial(
+      String prefix, Trial instance, Trial setters, boolean mayRequireProperties) {}
+
   StorePropertiesReader(
       String prefix, ConfigurableApplicationContext context, PropertyBinding binding) {
     this.prefix = prefix;
     this.environment = context.getEnvironment().getPropertySources();
     this.binding = binding;
-    addTrial((binder, sources) -> LogLevels.read(binder));
+    trials.add(trial((binder, sources) -> LogLevels.read(binder)));
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
     for (String name : beans.getBeanDefinitionNames()) {
       Class<?> type = beans.getType(name, false);
@@ -99,16 +106,24 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
             || (factory != null && AnnotatedElementUtils.hasAnnotation(factory, Validated.class));
     boolean onlyHoldsProperties =
         ofClass != null || (isValidated && !AutoCloseable.class.isAssignableFrom(type));
+    Trial setters =
+        trial(
+            (binder, sources) -> {
+              if (!bound.ignoreInvalidFields()) {
+                new SetterTypes(binder, ConfigurationPropertySources.from(sources))
+                    .check(ConfigurationPropertyName.of(bound.prefix()), type);
+              }
+            });
     if (onlyHoldsProperties && canInstantiate(type, definition)) {
-      Function<Binder, ?> creator = binding.creator(bound.prefix(), type, bound, isValidated);
-      addTrial((binder, sources) -> creator.apply(binder));
-    } else if (!bound.ignoreInvalidFields()) {
-      addTrial(
-          (binder, sources) -> {
-            new SetterTypes(binder, ConfigurationPropertySources.from(sources))
-                .check(ConfigurationPropertyName.of(bound.prefix()), type);
-            return type;
-          });
+      Consumer<Binder> instance = binding.trial(type, bound, isValidated);
+      classes.add(
+          new ClassTrial(
+              bound.prefix(),
+              trial((binder, sources) -> instance.accept(binder)),
+              setters,
+              binding.mayRequireProperties(type, isValidated)));
+    } else {
+      trials.add(setters);
     }
   }
 
@@ -136,19 +151,18 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     }
   }
 
-  private void addTrial(BiFunction<Binder, MutablePropertySources, ?> bind) {
-    trials.add(
-        (stored, sources) -> {
-          BoundValues values = new BoundValues(sources);
-          try {
-            Object unused = bind.apply(binding.binder(sources, values), sources);
-            return List.of();
-          } catch (BindException e) {
-            return stored.explain(e, values);
-          } catch (RuntimeException | LinkageError e) {
-            return List.of(values.mask(StoreException.describe(e)));
-          }
-        });
+  private Trial trial(BiConsumer<Binder, MutablePropertySources> bind) {
+    return (stored, sources) -> {
+      BoundValues values = new BoundValues(sources);
+      try {
+        bind.accept(binding.binder(sources, values), sources);
+        return List.of();
+      } catch (BindException e) {
+        return stored.explain(e, values);
+      } catch (RuntimeException | LinkageError e) {
+        return List.of(values.mask(StoreException.describe(e)));
+      }
+    };
   }
 
   @Override
@@ -161,9 +175,13 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
               + "\", because they are read before the store opens; delete these keys");
     }
     MutablePropertySources sources = sourcesWith(stored.asMap());
+    StoredInputs inputs = new StoredInputs(stored.asMap(), sources);
     List<String> problems =
-        trials.stream()
-            .flatMap(trial -> problems(trial, stored, sources).stream())
+        Stream.concat(
+                trials.stream().map(trial -> problems(trial, tolerance, stored, sources)),
+                classes.stream()
+                    .map(one -> classProblems(one, inputs.of(one.prefix()), stored, sources)))
+            .flatMap(List::stream)
             .distinct()
             .toList();
     if (!problems.isEmpty()) {
@@ -172,8 +190,33 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     return stored.asMap();
   }
 
+  private List<String> classProblems(
+      ClassTrial trial,
+      Map<String, Object> inputs,
+      StoredProperties stored,
+      MutablePropertySources sources) {
+    Map<String, Object> before = acceptedInputs.get(trial);
+    if (inputs.equals(before)) {
+      return List.of();
+    }
+    Tolerance tolerated = tolerance;
+    if (!trial.mayRequireProperties() && trial.setters().problems(stored, sources).isEmpty()) {
+      if (before == null && inputs.isEmpty()) {
+        acceptedInputs.put(trial, inputs);
+        return List.of();
+      }
+      // The start does not try such a class without the store, and so does not relax for it.
+      tolerated = tolerated == Tolerance.NONE ? Tolerance.SAME_PROBLEMS : tolerated;
+    }
+    List<String> problems = problems(trial.instance(), tolerated, stored, sources);
+    if (problems.isEmpty()) {
+      acceptedInputs.put(trial, inputs);
+    }
+    return problems;
+  }
+
   private List<String> problems(
-      Trial trial, StoredProperties stored, MutablePropertySources sources) {
+      Trial trial, Tolerance tolerance, StoredProperties stored, MutablePropertySources sources) {
     List<String> problems = trial.problems(stored, sources);
     if (problems.isEmpty()) {
       passed.add(trial);

@@ -1,0 +1,84 @@
+package io.replistore.spring;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.PropertySource;
+
+/** Finds the stored properties that a binding depends on, without running it. */
+final class StoredInputs {
+  private final Map<String, Object> stored;
+  private final Map<String, ConfigurationPropertyName> storedNames = new HashMap<>();
+  private final Iterable<PropertySource<?>> sources;
+  private final List<ConfigurationProperty> withPlaceholders = new ArrayList<>();
+
+  /** For the environment {@code sources}, which include {@code stored}. */
+  StoredInputs(Map<String, Object> stored, Iterable<PropertySource<?>> sources) {
+    this.stored = stored;
+    this.sources = sources;
+    stored.keySet().forEach(name -> storedNames.put(name, relaxed(name)));
+    for (ConfigurationPropertySource source : ConfigurationPropertySources.from(sources)) {
+      if (source instanceof IterableConfigurationPropertySource names) {
+        names.forEach(name -> addIfPlaceholder(source, name));
+      }
+    }
+  }
+
+  private void addIfPlaceholder(
+      ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    try {
+      ConfigurationProperty property = source.getConfigurationProperty(name);
+      if (property != null && property.getValue() instanceof String text && text.contains("${")) {
+        withPlaceholders.add(property);
+      }
+    } catch (RuntimeException e) {
+      // A source may fail for a property that nothing uses, for example if it decrypts values.
+    }
+  }
+
+  /** Those at or below {@code prefix}, and those that placeholders there refer to, at any depth. */
+  Map<String, Object> of(String prefix) {
+    ConfigurationPropertyName parent = relaxed(prefix);
+    List<ConfigurationPropertyName> referenced = referencedFrom(prefix);
+    Map<String, Object> inputs = new HashMap<>(stored);
+    storedNames.forEach(
+        (text, name) -> {
+          if (!contains(parent, name) && !referenced.contains(name)) {
+            inputs.remove(text);
+          }
+        });
+    return inputs;
+  }
+
+  private List<ConfigurationPropertyName> referencedFrom(String prefix) {
+    ConfigurationPropertyName parent = relaxed(prefix);
+    // The environment variable MY_SHOP_URL sets my-shop.url, but is listed as my.shop.url.
+    ConfigurationPropertyName legacy = relaxed(prefix.replace('-', '.'));
+    BoundValues values = new BoundValues(sources);
+    for (ConfigurationProperty property : withPlaceholders) {
+      if (contains(parent, property.getName()) || contains(legacy, property.getName())) {
+        try {
+          values.resolvePlaceholders(property.getValue());
+        } catch (RuntimeException e) {
+          // The names in a circular reference are recorded, and the binding reports it.
+        }
+      }
+    }
+    return values.referencedNames().stream().map(StoredInputs::relaxed).toList();
+  }
+
+  private static boolean contains(
+      ConfigurationPropertyName parent, ConfigurationPropertyName name) {
+    return parent.equals(name) || parent.isAncestorOf(name);
+  }
+
+  private static ConfigurationPropertyName relaxed(String name) {
+    return ConfigurationPropertyName.adapt(name, '.');
+  }
+}
