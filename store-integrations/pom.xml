@@ -37,6 +37,7 @@
     <shedlock.version>7.10.1</shedlock.version>
     <shedlock-tests.version>6.6.1</shedlock-tests.version>
     <spring-integration.version>6.5.10</spring-integration.version>
+    <spring-integration7.version>7.2.0</spring-integration7.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring3.version>6.2.19</spring3.version>
     <spring-boot.version>4.2.0</spring-boot.version>

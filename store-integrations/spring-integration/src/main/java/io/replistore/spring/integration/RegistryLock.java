@@ -6,6 +6,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.AcquireTimeoutException;
+import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.SessionLostException;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class RegistryLock implements Lock {
   /** After this time the acquisition is retried, which loses the position in the queue. */
   private static final Duration TIMEOUT = Duration.ofDays(1);
+
+  /** An attempt can fail immediately during an outage. */
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
   private final SessionRecipes recipes;
   private final FencedLock lock;
@@ -67,7 +71,7 @@ final class RegistryLock implements Lock {
     // Lock.tryLock() ignores the interrupt flag, which would fail the request to the store.
     boolean interrupted = Thread.interrupted();
     try {
-      locked = local && (isReentry(mine) || take(mine, query(() -> lock.tryLock().orElse(null))));
+      locked = local && (isReentry(mine) || take(mine, attempt(0)));
       return locked;
     } finally {
       leaveUnless(locked, local, mine);
@@ -107,29 +111,37 @@ final class RegistryLock implements Lock {
 
   /** Returns null on timeout. The timeout may exceed the store's maximum wait. */
   private @Nullable HeldLock waitUntil(long deadline) throws InterruptedException {
-    HeldLock held;
-    do {
-      held = awaitLock(deadline);
-    } while (held == null && deadline - System.nanoTime() > 0);
-    return held;
+    while (true) {
+      HeldLock held = attempt(deadline - System.nanoTime());
+      if (Thread.interrupted()) {
+        if (held != null) {
+          held.close();
+        }
+        throw new InterruptedException();
+      }
+      long left = deadline - System.nanoTime();
+      if (held != null || left <= 0) {
+        return held;
+      }
+      TimeUnit.NANOSECONDS.sleep(Math.min(left, RETRY_DELAY.toNanos()));
+    }
   }
 
-  /** Returns null if the timeout or the maximum wait of one attempt expires. */
-  private @Nullable HeldLock awaitLock(long deadline) throws InterruptedException {
+  /**
+   * Returns null if the lock is held elsewhere, the thread is interrupted, or the store does not
+   * respond. An outage has several exceptions, because a member needs some time to notice that it
+   * has no leader.
+   */
+  private @Nullable HeldLock attempt(long nanos) {
     try {
-      HeldLock held = query(() -> request(deadline - System.nanoTime()));
-      if (held != null && Thread.interrupted()) {
-        held.close();
-        throw new InterruptedException();
-      }
-      return held;
-    } catch (AcquireTimeoutException | NoLeaderException e) {
+      return query(() -> request(nanos));
+    } catch (AcquireTimeoutException | NoLeaderException | DeadlineExceededException e) {
       return null;
     } catch (UnavailableException e) {
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
+      if (e.getClass() == UnavailableException.class || Thread.currentThread().isInterrupted()) {
+        return null;
       }
-      throw e;
+      throw e; // a rejection, for example by a full store
     }
   }
 

@@ -1,10 +1,14 @@
 package io.replistore.spring.integration;
 
 import io.replistore.api.coordination.SessionRecipes;
+import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.integration.util.CheckedCallable;
+import org.springframework.integration.util.CheckedRunnable;
 
 /**
  * Locks for Spring Integration, which all instances of the application share. As with its other
@@ -16,14 +20,18 @@ import org.springframework.integration.support.locks.LockRegistry;
  * hold count unchanged. A waiting call continues with the next session, at the end of the queue.
  * With your own session it throws, because that session is not replaced.
  *
+ * <p>While the store is unreachable or has no leader, {@code tryLock} returns false and {@code
+ * lock} keeps waiting.
+ *
  * <pre>{@code
  * @Bean
- * LockRegistry lockRegistry(ReplicatedStore store) {
+ * ReplistoreLockRegistry lockRegistry(ReplicatedStore store) {
  *   return new ReplistoreLockRegistry(store.coordination());
  * }
  * }</pre>
  *
- * <p>For Spring Integration 6.5 and 7.
+ * <p>For Spring Integration 6.5 and 7. On 7, refer to it by this class or as {@code
+ * LockRegistry<?>}.
  *
  * @since 0.2.0
  */
@@ -50,5 +58,35 @@ public final class ReplistoreLockRegistry implements LockRegistry {
   @Override
   public Lock obtain(Object key) {
     return new RegistryLock(recipes, key.toString(), used);
+  }
+
+  // LockRegistry has a type parameter only since Spring Integration 7. With a type argument,
+  // reflection on this class would fail on 6.5. Without one, the compiler erases the inherited
+  // methods on 7, so they are declared again.
+
+  @Override
+  public <E extends Throwable> void executeLocked(Object key, CheckedRunnable<E> task)
+      throws E, InterruptedException {
+    LockRegistry.super.executeLocked(key, task);
+  }
+
+  @Override
+  public <T, E extends Throwable> T executeLocked(Object key, CheckedCallable<T, E> task)
+      throws E, InterruptedException {
+    return LockRegistry.super.executeLocked(key, task);
+  }
+
+  @Override
+  public <E extends Throwable> void executeLocked(
+      Object key, Duration timeout, CheckedRunnable<E> task)
+      throws E, InterruptedException, TimeoutException {
+    LockRegistry.super.executeLocked(key, timeout, task);
+  }
+
+  @Override
+  public <T, E extends Throwable> T executeLocked(
+      Object key, Duration timeout, CheckedCallable<T, E> task)
+      throws E, InterruptedException, TimeoutException {
+    return LockRegistry.super.executeLocked(key, timeout, task);
   }
 }

@@ -7,11 +7,18 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.HoldLostException;
+import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.SessionLostException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.Proxies;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.Comparator;
@@ -21,11 +28,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ReplistoreLockRegistryTest {
   /** Each call has its own thread, however few CPUs there are. */
@@ -163,5 +173,47 @@ class ReplistoreLockRegistryTest {
 
     assertThatThrownBy(lock::unlock).isInstanceOf(HoldLostException.class);
     assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);
+  }
+
+  static List<UnavailableException> outage() {
+    return List.of(
+        new UnavailableException("the attempt is being rolled back"),
+        new DeadlineExceededException(Duration.ofSeconds(1)),
+        new NoLeaderException());
+  }
+
+  @ParameterizedTest
+  @MethodSource("outage")
+  void outage_tryLockReturnsFalse_andLockWaits(UnavailableException failure) throws Exception {
+    assertThat(failing(failure, 1).tryLock()).isFalse();
+    assertThat(failing(failure, Integer.MAX_VALUE).tryLock(1, TimeUnit.MILLISECONDS)).isFalse();
+
+    failing(failure, 2).lock();
+    assertThat(there.obtain("a").tryLock()).isFalse();
+  }
+
+  @Test
+  void tryLock_rejectedByTheStore_throws() {
+    OverloadedException rejection = new OverloadedException("limit", 1);
+    assertThatThrownBy(failing(rejection, 1)::tryLock).isSameAs(rejection);
+  }
+
+  /** The lock "a", whose first attempts fail. */
+  private Lock failing(UnavailableException failure, int attempts) {
+    AtomicInteger left = new AtomicInteger(attempts);
+    FencedLock real = store.coordination().lock("a");
+    FencedLock lock =
+        Proxies.of(
+            FencedLock.class,
+            real,
+            (method, args) -> {
+              if (!method.getName().equals("name") && left.getAndDecrement() > 0) {
+                throw failure;
+              }
+              return Proxies.call(real, method, args);
+            });
+    return new ReplistoreLockRegistry(
+            Proxies.of(SessionRecipes.class, store.coordination(), (method, args) -> lock))
+        .obtain("a");
   }
 }
