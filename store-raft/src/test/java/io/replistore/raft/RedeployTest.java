@@ -78,6 +78,9 @@ class RedeployTest {
       try (ReplicatedStore store = RaftStore.open(config)) {
         store.kv().put("k", "v");
         store.kv().get("k");
+        for (int i = 0; i < 20; i++) { // enough for the counter to pause once
+          store.coordination().counter("c").incrementAndGet();
+        }
         store.watch().key("k", signal -> {}).close();
       }
       try (TestCluster cluster = TestCluster.open()) {

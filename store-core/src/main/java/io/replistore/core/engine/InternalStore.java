@@ -16,6 +16,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.engine.request.TxnBuilder;
 import io.replistore.core.recipes.request.ReserveAccess;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store as the library itself uses it; see {@link
@@ -93,5 +94,19 @@ record InternalStore(
   @Override
   public void close() {
     store.close();
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // a store creates each of its views once
+  public boolean equals(@Nullable Object other) {
+    return this == other;
+  }
+
+  /**
+   * Recipes use this in keys. With a record's own method, the JDK would retain our class loader.
+   */
+  @Override
+  public int hashCode() {
+    return store.hashCode();
   }
 }

@@ -159,7 +159,10 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 state.threads()::callListener,
                 state.threads()::dispatch,
                 new AsyncCalls(
-                    callbacks, callbacks::admit, state.threads().dispatcher().isInline()),
+                    callbacks,
+                    callbacks::admit,
+                    state.threads().dispatcher().isInline(),
+                    state.timings()),
                 state.ticker(),
                 state.limits(),
                 state.ages(),

@@ -1,6 +1,7 @@
 package io.replistore.core.recipes;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.core.engine.state.LatencyRecorder;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.session.RecipeContext;
@@ -27,7 +28,7 @@ public final class TestContexts {
     return new RecipeContext(
         listeners,
         own,
-        new AsyncCalls(callbacks, () -> {}, true),
+        new AsyncCalls(callbacks, () -> {}, true, new LatencyRecorder(ticker)),
         ticker,
         StoreLimits.DEFAULT,
         ages,

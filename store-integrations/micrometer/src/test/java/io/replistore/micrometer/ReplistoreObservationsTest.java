@@ -2,18 +2,22 @@ package io.replistore.micrometer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.testing.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ReplistoreObservationsTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
   private final ObservationRegistry observations = ObservationRegistry.create();
-  private final List<Observation.Context> ended = new ArrayList<>();
+  private final List<Observation.Context> ended = new CopyOnWriteArrayList<>();
 
   /** Records what a tracer would see. */
   private final class Collector implements ObservationHandler<Observation.Context> {
@@ -86,5 +90,40 @@ class ReplistoreObservationsTest {
     assertThat(ended)
         .extracting(Observation.Context::getContextualName)
         .containsExactly("replistore lease_grant");
+  }
+
+  @Test
+  void recipeWrites_sentByTheStoresThreads_belongToTheirCallers() {
+    try (TestCluster cluster = TestCluster.open()) {
+      ReplicatedStore member = cluster.leader().store();
+      SharedCounter counter = member.coordination().counter("c");
+      var semaphore = member.coordination().semaphore("s", 100);
+      assertThat(semaphore.tryAcquire(1)).isPresent();
+      List<Runnable> calls =
+          List.of(
+              counter::incrementAndGet,
+              counter::incrementAndGetAsync,
+              counter::incrementAndGetAsync,
+              counter::incrementAndGet,
+              () -> counter.compareAndSetAsync(4, 0).join(),
+              () -> member.coordination().lock("l").tryLockAsync().join(),
+              () -> semaphore.tryAcquireAsync(100).join());
+      try (ReplistoreObservations traces = new ReplistoreObservations(member, observations)) {
+        List<Observation> callers = new ArrayList<>();
+        for (Runnable call : calls) {
+          Observation caller = Observation.start("caller", observations);
+          callers.add(caller);
+          caller.scoped(call);
+        }
+
+        await().until(() -> ended.size() >= calls.size());
+        assertThat(ended)
+            .<Object>extracting(Observation.Context::getParentObservation)
+            .containsExactlyInAnyOrderElementsOf(callers);
+        assertThat(ended)
+            .extracting(Observation.Context::getContextualName)
+            .containsOnly("replistore txn");
+      }
+    }
   }
 }

@@ -4,9 +4,9 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.engine.state.LatencyRecorder;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.coordination.Recipes;
-import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.RevisionAges;
@@ -47,18 +47,18 @@ final class ClientRecipes {
               thread.setDaemon(true);
               return thread;
             });
-    this.context = context(listeners, new SystemTicker("recipes"));
+    this.context = create(RecipeContext.class, listeners, new SystemTicker("recipes"));
   }
 
   /** {@link RollingUpgradeTest} also runs this class on releases, whose constructors differ. */
-  private static RecipeContext context(Executor listeners, Ticker ticker) {
-    Constructor<?> constructor = RecipeContext.class.getConstructors()[0];
+  private static <T> T create(Class<T> record, Executor listeners, Ticker ticker) {
+    Constructor<?> constructor = record.getConstructors()[0];
     Object[] arguments =
         Stream.of(constructor.getParameterTypes())
             .map(type -> argument(type, listeners, ticker))
             .toArray();
     try {
-      return (RecipeContext) constructor.newInstance(arguments);
+      return record.cast(constructor.newInstance(arguments));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
@@ -72,7 +72,10 @@ final class ClientRecipes {
       case "RevisionAges" -> new RevisionAges(ticker, () -> {});
       case "MemoryBudget" -> MemoryBudget.onHeap();
       case "LongSupplier" -> (LongSupplier) () -> 0;
-      case "AsyncCalls" -> new AsyncCalls(listeners, () -> {}, false);
+      case "AsyncCalls" -> create(type, listeners, ticker);
+      case "Runnable" -> (Runnable) () -> {};
+      case "boolean" -> false;
+      case "RequestTimings" -> new LatencyRecorder(ticker);
       case "Supplier" -> (Supplier<Duration>) () -> Duration.ZERO;
       default -> throw new IllegalStateException("no argument of " + type);
     };

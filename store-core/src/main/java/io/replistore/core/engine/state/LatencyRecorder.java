@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.threads.ListenerCall;
+import io.replistore.core.time.RequestTimings;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.util.ArrayList;
@@ -21,11 +22,12 @@ import org.slf4j.LoggerFactory;
  * Measures request latencies and reports them to all listeners. Without listeners, the cost is one
  * check of an empty list.
  */
-public final class LatencyRecorder implements TimingListener {
+public final class LatencyRecorder implements TimingListener, RequestTimings {
   private static final Logger log = LoggerFactory.getLogger(LatencyRecorder.class);
 
   private final Ticker ticker;
   private final List<TimingListener> listeners = new CopyOnWriteArrayList<>();
+  private final ThreadLocal<@Nullable Boolean> suspended = new ThreadLocal<>();
 
   public LatencyRecorder(Ticker ticker) {
     this.ticker = ticker;
@@ -38,9 +40,9 @@ public final class LatencyRecorder implements TimingListener {
     return () -> listeners.remove(added);
   }
 
-  /** Measures a blocking request. */
+  @Override
   public <T> T measure(Operation operation, Supplier<T> request) {
-    if (listeners.isEmpty()) {
+    if (isOff()) {
       return request.get();
     }
     Measurement measurement = new Measurement(operation);
@@ -54,10 +56,10 @@ public final class LatencyRecorder implements TimingListener {
     }
   }
 
-  /** Measures an asynchronous request. */
+  @Override
   public <T> CompletableFuture<T> measureLater(
       Operation operation, Supplier<CompletableFuture<T>> request) {
-    if (listeners.isEmpty()) {
+    if (isOff()) {
       return request.get();
     }
     Measurement measurement = new Measurement(operation);
@@ -71,6 +73,23 @@ public final class LatencyRecorder implements TimingListener {
     var unused =
         response.whenComplete((value, failure) -> measurement.end(reasonOf(value, failure)));
     return response;
+  }
+
+  @Override
+  public <T> T unmeasured(Supplier<T> step) {
+    if (isOff()) {
+      return step.get();
+    }
+    suspended.set(true);
+    try {
+      return step.get();
+    } finally {
+      suspended.remove();
+    }
+  }
+
+  private boolean isOff() {
+    return listeners.isEmpty() || suspended.get() != null;
   }
 
   /** The failure of a request, including a rejection by the state machine. */

@@ -71,20 +71,27 @@ final class AsyncAcquirer<T> {
       Supplier<CompletableFuture<Boolean>> mayBeFree, Function<Optional<Acquisition>, T> handle) {
     return run(
         () ->
-            mayBeFree
-                .get()
-                .thenCompose(
-                    isWorthIt ->
-                        isWorthIt
-                            ? enterOnce()
-                            : CompletableFuture.completedFuture(Optional.<Acquisition>empty())),
+            calls()
+                .asOneTxn(
+                    () ->
+                        calls()
+                            .step(mayBeFree)
+                            .thenCompose(
+                                isWorthIt ->
+                                    isWorthIt
+                                        ? enterOnce()
+                                        : CompletableFuture.completedFuture(
+                                            Optional.<Acquisition>empty()))),
         handle);
   }
 
   private <S> CompletableFuture<T> run(Supplier<CompletableFuture<S>> call, Function<S, T> last) {
-    AsyncCalls calls = sessions.context().async();
-    calls.deliver(calls.admit(call), last.andThen(this::offer), result);
+    calls().deliver(calls().admit(call), last.andThen(this::offer), result);
     return result;
+  }
+
+  private AsyncCalls calls() {
+    return sessions.context().async();
   }
 
   private T offer(T value) {
@@ -118,7 +125,7 @@ final class AsyncAcquirer<T> {
   private CompletableFuture<Optional<Acquisition>> enterOnce() {
     return sessions
         .next()
-        .thenApply(session -> enter(session, RequestTimeouts.DEFAULT))
+        .thenApply(session -> calls().step(() -> enter(session, RequestTimeouts.DEFAULT)))
         .thenCompose(
             place ->
                 place.outcome().thenApply(held -> held ? Optional.of(place) : Optional.empty()));

@@ -9,6 +9,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.PermitsMismatchException;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.GetResult;
+import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.RequestTimeouts;
@@ -90,14 +91,13 @@ public final class QueueSemaphore implements FencedSemaphore {
             () ->
                 prepareAsync("tryAcquire", RequestTimeouts.DEFAULT)
                     .thenCompose(
-                        checked ->
-                            sessions
-                                .part()
-                                .async()
-                                .kv()
-                                .range(holders.all(), o -> o.limit(permits)))
+                        checked -> sessions.context().async().step(this::firstHoldersAsync))
                     .thenApply(first -> !isTaken(wanted, first.keyValues())),
             held -> held.map(place -> new LockHandle.Permits(name, place, wanted)));
+  }
+
+  private CompletableFuture<RangeResult> firstHoldersAsync() {
+    return sessions.part().async().kv().range(holders.all(), o -> o.limit(permits));
   }
 
   private void checkWanted(int wanted) {

@@ -14,6 +14,8 @@ import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Pauses;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -43,6 +45,7 @@ final class Additions {
 
   private final NumberCell cell;
   private final RecipeContext context;
+  private final Pauses pauses;
   private final Consumer<Additions> onEnd;
 
   private final Object lock = new Object();
@@ -56,9 +59,9 @@ final class Additions {
 
   /** The busy counters of a store. Scopes with the same keys are equal. */
   private static final class All {
-    private final Map<Key, Additions> counters = new ConcurrentHashMap<>();
-
-    private record Key(ReplicatedStore part, Bytes key) {}
+    /** The key is no record, because the JDK retains a class of the last record that it hashed. */
+    private final Map<Map.Entry<ReplicatedStore, Bytes>, Additions> counters =
+        new ConcurrentHashMap<>();
   }
 
   /** One caller's addition. */
@@ -78,22 +81,21 @@ final class Additions {
     }
   }
 
-  private Additions(NumberCell cell, RecipeContext context, Consumer<Additions> onEnd) {
+  private Additions(NumberCell cell, SessionSource sessions, Consumer<Additions> onEnd) {
     this.cell = cell;
-    this.context = context;
+    this.context = sessions.context();
+    this.pauses = sessions.registry().pauses();
     this.onEnd = onEnd;
   }
 
   /** Enqueues {@code addition} for {@code cell}, and returns the queue that it has joined. */
   static Additions submit(SessionSource sessions, NumberCell cell, Addition addition) {
-    Map<All.Key, Additions> counters = sessions.registry().common(All.class, All::new).counters;
-    All.Key key = new All.Key(sessions.part(), cell.key());
+    var counters = sessions.registry().common(All.class, All::new).counters;
+    var key = Map.entry(sessions.part(), cell.key());
     while (true) {
       Additions additions =
           counters.computeIfAbsent(
-              key,
-              absent ->
-                  new Additions(cell, sessions.context(), idle -> counters.remove(key, idle)));
+              key, absent -> new Additions(cell, sessions, idle -> counters.remove(key, idle)));
       if (additions.offer(addition)) {
         return additions;
       }
@@ -155,7 +157,9 @@ final class Additions {
       return;
     }
     CompletableFuture<?> unused =
-        cell.readAsync()
+        context
+            .async()
+            .step(cell::readAsync)
             .whenComplete(
                 (seen, failure) -> {
                   if (failure == null) {
@@ -184,7 +188,7 @@ final class Additions {
     }
     long sentNanos = context.ticker().nanos();
     CompletableFuture<?> unused =
-        cell.replaceAsync(seen, batch.get(batch.size() - 1).sum, context::runBlocking)
+        cell.replaceAsync(seen, batch.get(batch.size() - 1).sum, context)
             .whenComplete(
                 (outcome, failure) -> {
                   if (failure != null) {
@@ -274,10 +278,8 @@ final class Additions {
       next(this::read);
       return;
     }
-    // In real time, because the store's clock stops when the store closes.
     long pauseNanos = Math.min(2 * tookNanos, PAUSE_NANOS_MAX);
-    CompletableFuture.delayedExecutor(pauseNanos, TimeUnit.NANOSECONDS, this::next)
-        .execute(this::read);
+    pauses.after(Duration.ofNanos(pauseNanos), () -> next(this::read));
   }
 
   /** Runs {@code step} as a new task, so that immediate responses do not grow the stack. */

@@ -12,16 +12,17 @@ import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
+import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.ToLongFunction;
 
 /**
@@ -141,19 +142,21 @@ final class NumberCell {
   }
 
   /**
-   * Like {@link #replace}, without blocking.
-   *
-   * @param blocking searches the history after a lost response, which is rare
+   * Like {@link #replace}, without blocking, as a step of a call that is measured as a whole. The
+   * rare search of the history after a lost response blocks a thread of {@code context}.
    */
-  CompletableFuture<Outcome> replaceAsync(Seen seen, long number, Executor blocking) {
+  CompletableFuture<Outcome> replaceAsync(Seen seen, long number, RecipeContext context) {
     MarkedNumber next = new MarkedNumber(number, Nonces.next());
     TxnRequest change = change(seen, next);
-    return Futures.of(() -> store.async().txn(change))
+    AsyncCalls calls = context.async();
+    return Futures.of(() -> calls.step(() -> store.async().txn(change)))
         .thenApply(result -> outcome(result, next))
         .exceptionallyCompose(
             failure ->
                 Futures.cause(failure) instanceof IndeterminateException lost
-                    ? CompletableFuture.supplyAsync(() -> find(seen, change, next, lost), blocking)
+                    ? CompletableFuture.supplyAsync(
+                        () -> calls.step(() -> find(seen, change, next, lost)),
+                        context::runBlocking)
                     : CompletableFuture.failedFuture(failure));
   }
 

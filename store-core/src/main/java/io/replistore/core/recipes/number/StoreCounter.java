@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.number;
 
+import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.coordination.CounterSwap;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.SharedCounter;
@@ -13,6 +14,7 @@ import io.replistore.core.recipes.session.SessionSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A counter in a cell. */
 public final class StoreCounter implements SharedCounter {
@@ -41,19 +43,20 @@ public final class StoreCounter implements SharedCounter {
     }
     sessions.checkPermitted("updateAndGet");
     Addition addition = new Addition(delta);
-    return Additions.submit(sessions, cell, addition).await(addition);
+    return async()
+        .timings()
+        .measure(Operation.TXN, () -> Additions.submit(sessions, cell, addition).await(addition));
   }
 
   @Override
   public CompletableFuture<CounterValue> addAndGetAsync(long delta) {
-    return async()
-        .start(
-            () -> {
-              sessions.checkPermitted("updateAndGet");
-              Addition addition = new Addition(delta);
-              Additions.submit(sessions, cell, addition);
-              return addition.result;
-            });
+    return writeAsync(
+        "updateAndGet",
+        () -> {
+          Addition addition = new Addition(delta);
+          Additions.submit(sessions, cell, addition);
+          return addition.result;
+        });
   }
 
   @Override
@@ -101,12 +104,12 @@ public final class StoreCounter implements SharedCounter {
 
   private CompletableFuture<CounterSwap> swapAsync(
       Predicate<CounterValue> isExpected, long update) {
-    return async()
-        .start(
-            () -> {
-              sessions.checkPermitted("compareAndSet");
-              return cell.readAsync().thenCompose(seen -> swapAsync(seen, isExpected, update, 0));
-            });
+    return writeAsync(
+        "compareAndSet",
+        () ->
+            async()
+                .step(cell::readAsync)
+                .thenCompose(seen -> swapAsync(seen, isExpected, update, 0)));
   }
 
   /** Needs no backoff, because a conflict is retried only if it left the value unchanged. */
@@ -118,12 +121,22 @@ public final class StoreCounter implements SharedCounter {
     if (conflicts == ConflictRetry.ATTEMPTS_MAX) {
       throw new ContendedException(conflicts);
     }
-    return cell.replaceAsync(seen, update, sessions.context()::runBlocking)
+    return cell.replaceAsync(seen, update, sessions.context())
         .thenCompose(
             outcome ->
                 outcome.done()
                     ? CompletableFuture.completedFuture(new CounterSwap(true, value(outcome)))
                     : swapAsync(outcome.now().orElseThrow(), isExpected, update, conflicts + 1));
+  }
+
+  private <T> CompletableFuture<T> writeAsync(
+      String operation, Supplier<CompletableFuture<T>> steps) {
+    return async()
+        .start(
+            () -> {
+              sessions.checkPermitted(operation);
+              return async().asOneTxn(steps);
+            });
   }
 
   private AsyncCalls async() {

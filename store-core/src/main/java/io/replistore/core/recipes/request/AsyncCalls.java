@@ -1,6 +1,8 @@
 package io.replistore.core.recipes.request;
 
+import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.time.RequestTimings;
 import io.replistore.core.util.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -15,8 +17,10 @@ import java.util.function.Supplier;
  * @param admission throws if too many completed futures wait for those threads
  * @param isInline whether the store has no threads. Its futures then make no progress while a
  *     listener runs, so a blocking call must not wait for one.
+ * @param timings measures the requests of the store
  */
-public record AsyncCalls(Executor threads, Runnable admission, boolean isInline) {
+public record AsyncCalls(
+    Executor threads, Runnable admission, boolean isInline, RequestTimings timings) {
   /** Starts {@code call}, unless the callback threads are overloaded. Never throws. */
   public <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> call) {
     CompletableFuture<T> result = new CompletableFuture<>();
@@ -31,6 +35,22 @@ public record AsyncCalls(Executor threads, Runnable admission, boolean isInline)
           admission.run();
           return call.get();
         });
+  }
+
+  /**
+   * Measures {@code call} as one transaction of the calling thread. It must send its requests as
+   * {@linkplain #step steps}: on a thread of the library, each would start a trace of its own.
+   */
+  public <T> CompletableFuture<T> asOneTxn(Supplier<CompletableFuture<T>> call) {
+    return isInline ? call.get() : timings.measureLater(Operation.TXN, call);
+  }
+
+  /**
+   * Sends requests for a call that is measured as a whole. A store without threads measures the
+   * requests themselves, because it runs them, and the application's listeners, in the caller.
+   */
+  public <T> T step(Supplier<T> requests) {
+    return isInline ? requests.get() : timings.unmeasured(requests);
   }
 
   /** Completes {@code result} from {@code source}; {@code last} runs on the callback thread too. */

@@ -11,6 +11,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.time.Pauses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class SessionRegistry implements AutoCloseable {
   private final SessionGrants grants = new SessionGrants();
   private final Semaphore revocations = new Semaphore(REVOCATIONS_MAX);
   private final GracePeriod gracePeriod;
+  private final Pauses pauses;
   private final Set<SessionLease> kept = ConcurrentHashMap.newKeySet();
   private final Map<Class<?>, Object> common = new ConcurrentHashMap<>();
   private volatile boolean closed;
@@ -64,6 +66,7 @@ public final class SessionRegistry implements AutoCloseable {
     this.store = store;
     this.context = context;
     this.gracePeriod = new GracePeriod(store);
+    this.pauses = new Pauses(context.ticker());
   }
 
   /** The options of the default session, and those that other sessions start from. */
@@ -73,6 +76,11 @@ public final class SessionRegistry implements AutoCloseable {
 
   public RecipeContext context() {
     return context;
+  }
+
+  /** Pauses that end early when the store closes. */
+  public Pauses pauses() {
+    return pauses;
   }
 
   GracePeriod gracePeriod() {
@@ -191,6 +199,7 @@ public final class SessionRegistry implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    pauses.close();
     List<CompletableFuture<Void>> revoked =
         kept.stream()
             .filter(lease -> lease.end(LossReason.STORE_CLOSED))

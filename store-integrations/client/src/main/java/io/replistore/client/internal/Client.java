@@ -163,7 +163,7 @@ public final class Client {
             new RecipeContext(
                 pools::callListener,
                 pools::dispatch,
-                new AsyncCalls(callbacks, callbacks::admit, false),
+                new AsyncCalls(callbacks, callbacks::admit, false, timings),
                 threads.ticker(),
                 limits,
                 ages,

@@ -1,0 +1,18 @@
+package io.replistore.core.time;
+
+import io.replistore.api.cluster.TimingListener.Operation;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Reports requests to the timing listeners of a store, and thus to its metrics and traces. */
+public interface RequestTimings {
+  /** Measures a blocking request. */
+  <T> T measure(Operation operation, Supplier<T> request);
+
+  /** Measures an asynchronous request. */
+  <T> CompletableFuture<T> measureLater(
+      Operation operation, Supplier<CompletableFuture<T>> request);
+
+  /** Runs {@code step} without measuring the requests that it begins on this thread. */
+  <T> T unmeasured(Supplier<T> step);
+}
