@@ -102,7 +102,10 @@ public abstract class StorageCheckpointContract {
     put(storage, INDEX, "b", "2");
     storage.flush();
     assertThat(contents(checkpoint)).isEqualTo(before);
-    DurableFiles.deleteTree(checkpoint);
+    // Not the directory: Wine lists a deleted file while another hard link to it is open.
+    for (Path file : before.keySet()) {
+      Files.delete(checkpoint.resolve(file));
+    }
     assertThat(entries(storage, INDEX)).containsExactly("a=1", "b=2");
   }
 

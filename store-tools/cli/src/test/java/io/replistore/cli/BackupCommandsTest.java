@@ -55,8 +55,9 @@ class BackupCommandsTest {
                 + tuesday
                 + ": valid, 4 keys at revision 9\n");
     assertThat(run.status()).isZero();
+    String escaped = monday.toString().replace("\\", "\\\\");
     assertThat(CommandRun.of("verify", "--json", monday).out())
-        .startsWith("{\"file\":\"" + monday + "\",\"summary\":{\"header\":{\"format\":1,")
+        .startsWith("{\"file\":\"" + escaped + "\",\"summary\":{\"header\":{\"format\":1,")
         .contains("\"keys\":4,");
   }
 

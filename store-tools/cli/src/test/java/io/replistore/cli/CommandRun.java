@@ -26,7 +26,9 @@ record CommandRun(int status, String out, String errors) {
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
     String[] texts = Arrays.stream(arguments).map(Object::toString).toArray(String[]::new);
     int status = Replistore.run(out, errors, texts);
-    return new CommandRun(status, out.toString(UTF_8), errors.toString(UTF_8));
+    // Messages have the platform's line ends, whereas data always has LF.
+    return new CommandRun(
+        status, out.toString(UTF_8), errors.toString(UTF_8).replace(System.lineSeparator(), "\n"));
   }
 
   /** Runs {@code script} in a shell that defines {@code replistore}. */

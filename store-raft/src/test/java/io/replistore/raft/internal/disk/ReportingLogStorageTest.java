@@ -116,7 +116,9 @@ class ReportingLogStorageTest {
     try {
       Files.createDirectories(to);
       for (Path file : filesOf(from, "")) {
-        Files.copy(file, to.resolve(file.getFileName()));
+        if (!file.endsWith("LOCK")) { // Windows cannot read it while the log is open
+          Files.copy(file, to.resolve(file.getFileName()));
+        }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -77,7 +77,7 @@ class ReportingSnapshotStorageTest {
 
     assertThatThrownBy(writer::sync)
         .isInstanceOf(FileSystemException.class)
-        .hasMessageContaining("directory");
+        .hasMessageContaining(root.resolve("snapshots/probe").toString());
   }
 
   /** jraft would then open the existing snapshot, but expect another index. */

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only Windows protects open files, so other obstacles stand in for them. */
@@ -37,6 +39,7 @@ class RetryingSnapshotStorageTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "reports this obstacle as a missing path")
   void close_renameOfTheSnapshotFailsOnce_isRetried() throws IOException {
     Path snapshots = root.resolve("snapshots");
     SnapshotWriter writer =

@@ -63,7 +63,9 @@ class MemoryLogStorageTest {
   }
 
   @Test
-  void randomSteps_behavesLikeTheLogOnDisk() {
+  void randomSteps_behavesLikeTheLogOnDisk() throws ClassNotFoundException {
+    // Otherwise jraft registers its default options, and later tests cannot register ours.
+    Class.forName("io.replistore.raft.internal.disk.LogOptions");
     long seed = new Random().nextLong();
     Random random = new Random(seed);
     LogStorage memory = synced();
