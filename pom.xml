@@ -57,7 +57,10 @@
     <!-- Runtime dependencies of consumers. -->
     <slf4j.version>2.0.20</slf4j.version>
     <rocksdb.version>9.11.2</rocksdb.version>
-    <caffeine.version>3.2.4</caffeine.version>
+    <caffeine.version>3.3.1</caffeine.version>
+    <!-- Inside both kernels, relocated. protoc has the version of its library. -->
+    <netty.version>4.2.21.Final</netty.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <!-- Inside store-raft-kernel only, relocated. -->
     <hessian.version>3.5.6</hessian.version>
     <!-- For store-server, and the tests of the Kubernetes example. -->
@@ -137,6 +140,10 @@
     <api.phase.0.3.0>${api.phase}</api.phase.0.3.0>
     <api.phase.0.2.0>${api.phase.0.3.0}</api.phase.0.2.0>
     <api.phase.0.1.0>${api.phase.0.2.0}</api.phase.0.1.0>
+    <!-- A module that bundles libraries sets a phase before its shading, and the group IDs that it
+         leaves out; see build/bundling/README.md. -->
+    <bundle.phase>none</bundle.phase>
+    <bundle.excluded></bundle.excluded>
     <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
     <test.excluded>heavy,slow,exhaustive,stress</test.excluded>
     <!-- Whether the starter's tests run a second time, with Spring Boot 4: none or test. -->
@@ -172,10 +179,29 @@
         <version>${project.version}</version>
         <classifier>testkit</classifier>
       </dependency>
+      <!-- Within one build, Maven passes a kernel's pom to other modules, not the reduced one. They
+           must not see the original libraries beside the relocated classes. -->
       <dependency>
         <groupId>io.replistore</groupId>
         <artifactId>store-raft-kernel</artifactId>
         <version>${project.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.replistore</groupId>
+        <artifactId>store-gateway-kernel</artifactId>
+        <version>${project.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.replistore</groupId>
@@ -317,6 +343,21 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>${dependency-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>list-bundle</id>
+              <phase>${bundle.phase}</phase>
+              <goals>
+                <goal>list</goal>
+              </goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <excludeGroupIds>${bundle.excluded}</excludeGroupIds>
+                <outputAbsoluteArtifactFilename>true</outputAbsoluteArtifactFilename>
+                <outputFile>${project.build.directory}/bundle.txt</outputFile>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -704,6 +745,20 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>${exec-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>describe-bundle</id>
+              <phase>${bundle.phase}</phase>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+                <executable>${java.home}/bin/java</executable>
+                <commandlineArgs>-XX:TieredStopAtLevel=1 ../../build/bundling/DescribeBundle.java ../.. ${project.groupId}:${project.artifactId}:${project.version} target/bundle.txt target/bundle.zip</commandlineArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -19,16 +19,53 @@
     <shaded>io.replistore.gateway.shaded</shaded>
 
     <grpc.version>1.85.1</grpc.version>
-    <!-- The version of the library and of protoc, which generates the messages. -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <common-protos.version>2.85.0</common-protos.version>
+    <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
+    <gson.version>2.15.0</gson.version>
+    <guava.version>33.8.0-jre</guava.version>
+
+    <bundle.phase>generate-resources</bundle.phase>
+    <!-- SLF4J, and annotations for compilers. -->
+    <bundle.excluded>org.slf4j,com.google.android,com.google.code.findbugs,org.codehaus.mojo,org.jspecify</bundle.excluded>
 
     <!-- Third-party and generated code is exempt from our formatter and checks. -->
     <spotless.check.skip>true</spotless.check.skip>
     <spotless.apply.skip>true</spotless.apply.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- They all go into one jar, in the newest version that any of them requires. -->
-    <enforcer.skip>true</enforcer.skip>
   </properties>
+
+  <!-- Newer than the versions that gRPC brings. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.api.grpc</groupId>
+        <artifactId>proto-google-common-protos</artifactId>
+        <version>${common-protos.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${errorprone-annotations.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <!-- Not bundled. -->
@@ -37,44 +74,59 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
-    <!-- Bundled. Optional, because within one build Maven passes this pom to downstream
-         modules, not the reduced one, and they must not see the originals beside the relocated
-         classes. -->
+    <!-- Bundled. None may be optional, because the enforcer would ignore it. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
       <version>${grpc.version}</version>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
       <version>${grpc.version}</version>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
       <version>${grpc.version}</version>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
-      <optional>true</optional>
     </dependency>
     <!-- Reads and writes messages as JSON. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
       <version>${protobuf.version}</version>
-      <optional>true</optional>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>enforce</id>
+            <configuration>
+              <rulesToSkip>dependencyConvergence</rulesToSkip>
+              <rules>
+                <requireUpperBoundDeps>
+                  <excludes>
+                    <!-- Not bundled. -->
+                    <exclude>org.jspecify:jspecify</exclude>
+                  </excludes>
+                </requireUpperBoundDeps>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
@@ -179,10 +231,11 @@
               <createDependencyReducedPom>true</createDependencyReducedPom>
               <minimizeJar>true</minimizeJar>
               <artifactSet>
-                <excludes>
-                  <exclude>org.slf4j:*</exclude>
-                </excludes>
+                <excludes>${bundle.excluded}</excludes>
               </artifactSet>
+              <extraJars>
+                <extraJar>${project.build.directory}/bundle.zip</extraJar>
+              </extraJars>
               <relocations>
                 <relocation>
                   <pattern>com.google.</pattern>
@@ -214,22 +267,17 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
-                    <exclude>META-INF/LICENSE*</exclude>
-                    <exclude>META-INF/NOTICE*</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
-                    <!-- pom.properties is kept: it lists the bundled versions, also for
-                         scanners. -->
-                    <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/proguard/**</exclude>
                     <exclude>META-INF/services/reactor.blockhound.integration.BlockHoundIntegration</exclude>
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>module-info.class</exclude>
-                    <!-- Annotations for compilers. -->
-                    <exclude>android/**</exclude>
-                    <exclude>javax/annotation/**</exclude>
-                    <exclude>org/codehaus/mojo/**</exclude>
-                    <exclude>org/jspecify/**</exclude>
+                    <!-- Replaced by bundle.zip. -->
+                    <exclude>META-INF/LICENSE*</exclude>
+                    <exclude>META-INF/NOTICE*</exclude>
+                    <exclude>META-INF/licenses/**</exclude>
+                    <exclude>META-INF/maven/**</exclude>
                   </excludes>
                 </filter>
                 <!-- An include keeps its classes under minimizeJar even if they are
@@ -268,16 +316,31 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>META-INF/NOTICE</resource>
-                  <file>${project.basedir}/src/legal/NOTICE</file>
-                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
                     <Automatic-Module-Name>io.replistore.gateway.kernel</Automatic-Module-Name>
                   </manifestEntries>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Runs after the shade plugin, because it is declared after it. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>check-relocation</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 ../bundling/CheckRelocation.java target/${project.build.finalName}.jar</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -22,9 +22,14 @@
 
     <jraft.version>1.4.1</jraft.version>
     <jsr305.version>3.0.2</jsr305.version>
-    <netty.version>4.1.140.Final</netty.version>
-    <!-- The version of the library and of protoc, which generates jraft's messages. -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <disruptor.version>4.0.0</disruptor.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <metrics-core.version>4.2.40</metrics-core.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <jctools-core.version>4.0.7</jctools-core.version>
+
+    <bundle.phase>generate-resources</bundle.phase>
+    <bundle.excluded>org.rocksdb,org.slf4j</bundle.excluded>
 
     <!-- Third-party and generated code is exempt from our formatter and checks. -->
     <spotless.check.skip>true</spotless.check.skip>
@@ -32,20 +37,17 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
-  <repositories>
-    <!-- Holds the stand-in for the parent of jraft-core, which was never published. -->
-    <repository>
-      <id>in-tree</id>
-      <url>file://${maven.multiModuleProjectDirectory}/.mvn/repo</url>
-      <releases>
-        <checksumPolicy>ignore</checksumPolicy>
-        <updatePolicy>never</updatePolicy>
-      </releases>
-      <snapshots>
-        <enabled>false</enabled>
-      </snapshots>
-    </repository>
-  </repositories>
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <!-- Not bundled. -->
@@ -65,25 +67,60 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- Bundled. Optional, because within one build Maven passes this pom to downstream
-         modules, not the reduced one, and they must not see the originals beside the relocated
-         classes. -->
+    <!-- Bundled. None may be optional, because the enforcer would ignore it. -->
     <dependency>
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
       <version>${jraft.version}</version>
-      <optional>true</optional>
+      <!-- Each dependency of jraft is excluded or declared in this pom, so that jraft's parent pom
+           has no effect on the jar. -->
       <exclusions>
         <exclusion>
           <groupId>com.alipay.sofa</groupId>
           <artifactId>bolt</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>net.java.dev.jna</groupId>
+          <artifactId>jna</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.openjdk.jmh</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+        </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.lmax</groupId>
+      <artifactId>disruptor</artifactId>
+      <version>${disruptor.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>${commons-io.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.dropwizard.metrics</groupId>
+      <artifactId>metrics-core</artifactId>
+      <version>${metrics-core.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+      <version>${commons-lang3.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.jctools</groupId>
+      <artifactId>jctools-core</artifactId>
+      <version>${jctools-core.version}</version>
     </dependency>
     <dependency>
       <groupId>com.alipay.sofa</groupId>
       <artifactId>hessian</artifactId>
-      <optional>true</optional>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -94,25 +131,34 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
-      <version>${netty.version}</version>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
-      <artifactId>netty-codec</artifactId>
-      <version>${netty.version}</version>
-      <optional>true</optional>
+      <artifactId>netty-codec-base</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
-      <optional>true</optional>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>enforce</id>
+            <configuration>
+              <rulesToSkip>dependencyConvergence</rulesToSkip>
+              <rules>
+                <requireUpperBoundDeps />
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -237,11 +283,11 @@
               <createDependencyReducedPom>true</createDependencyReducedPom>
               <minimizeJar>true</minimizeJar>
               <artifactSet>
-                <excludes>
-                  <exclude>org.rocksdb:*</exclude>
-                  <exclude>org.slf4j:*</exclude>
-                </excludes>
+                <excludes>${bundle.excluded}</excludes>
               </artifactSet>
+              <extraJars>
+                <extraJar>${project.build.directory}/bundle.zip</extraJar>
+              </extraJars>
               <relocations>
                 <relocation>
                   <pattern>com.alipay.</pattern>
@@ -302,17 +348,16 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
-                    <exclude>META-INF/LICENSE.txt</exclude>
-                    <exclude>META-INF/NOTICE</exclude>
-                    <exclude>META-INF/NOTICE.txt</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
-                    <!-- pom.properties is kept: it lists the bundled versions, also for
-                         scanners. -->
-                    <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/reactor.blockhound.integration.BlockHoundIntegration</exclude>
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>module-info.class</exclude>
+                    <!-- Replaced by bundle.zip. -->
+                    <exclude>META-INF/LICENSE*</exclude>
+                    <exclude>META-INF/NOTICE*</exclude>
+                    <exclude>META-INF/licenses/**</exclude>
+                    <exclude>META-INF/maven/**</exclude>
                   </excludes>
                 </filter>
                 <!-- An include keeps its classes under minimizeJar even if they are
@@ -377,7 +422,6 @@
                        To be kept, a class is named without the end of its file; to be copied, with it. -->
                   <artifact>com.alipay.sofa:hessian</artifact>
                   <includes>
-                    <include>META-INF/maven/**</include>
                     <include>com/caucho/hessian/io/AbstractHessianOutput</include>
                     <include>com/caucho/hessian/io/AbstractHessianOutput.class</include>
                     <include>com/caucho/hessian/io/Hessian2Constants</include>
@@ -401,28 +445,19 @@
                 <filter>
                   <artifact>io.netty:*</artifact>
                   <includes>
-                    <include>META-INF/maven/**</include>
                     <include>io/netty/**</include>
                   </includes>
                   <excludes>
                     <!-- Replaced by src/main/java. -->
                     <exclude>io/netty/util/concurrent/GlobalEventExecutor*</exclude>
-                    <!-- Unused codecs; they add licences, or deserialize objects. -->
-                    <exclude>io/netty/handler/codec/compression/**</exclude>
+                    <!-- Unused codecs; one deserializes objects. -->
                     <exclude>io/netty/handler/codec/json/**</exclude>
-                    <exclude>io/netty/handler/codec/marshalling/**</exclude>
-                    <exclude>io/netty/handler/codec/protobuf/**</exclude>
                     <exclude>io/netty/handler/codec/serialization/**</exclude>
-                    <exclude>io/netty/handler/codec/xml/**</exclude>
                   </excludes>
                 </filter>
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>META-INF/NOTICE</resource>
-                  <file>${project.basedir}/src/legal/NOTICE</file>
-                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
                     <Automatic-Module-Name>io.replistore.raft.kernel</Automatic-Module-Name>
@@ -464,16 +499,19 @@
               <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/Uncompress.java target/${project.build.finalName}.jar</commandlineArgs>
             </configuration>
           </execution>
+          <execution>
+            <id>check-relocation</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 ../bundling/CheckRelocation.java target/${project.build.finalName}.jar</commandlineArgs>
+            </configuration>
+          </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
-        <configuration>
-          <pomElements>
-            <repositories>remove</repositories>
-          </pomElements>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -25,7 +25,6 @@
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-gateway-kernel</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -21,8 +21,9 @@
     <api.phase.0.1.0>none</api.phase.0.1.0>
     <main.class>io.replistore.cli.Replistore</main.class>
     <program>${project.build.directory}/replistore</program>
+    <bundle.phase>prepare-package</bundle.phase>
     <picocli.version>4.7.7</picocli.version>
-    <jackson3.version>3.1.8</jackson3.version>
+    <jackson3.version>3.3.0</jackson3.version>
   </properties>
 
   <dependencies>
@@ -84,6 +85,14 @@
 
   <build>
     <plugins>
+      <!-- These two write bundle.zip; see build/bundling/README.md. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -118,21 +127,25 @@
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>runnable</shadedClassifierName>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <extraJars>
+                <extraJar>${project.build.directory}/bundle.zip</extraJar>
+              </extraJars>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <!-- Replaced by bundle.zip. -->
+                    <exclude>META-INF/LICENSE*</exclude>
+                    <exclude>META-INF/NOTICE*</exclude>
+                    <exclude>META-INF/licenses/**</exclude>
+                    <exclude>META-INF/maven/**</exclude>
                   </excludes>
                 </filter>
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                  <!-- The header would contain the build year, which breaks reproducible builds. -->
-                  <addHeader>false</addHeader>
-                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>${main.class}</mainClass>
                   <manifestEntries>

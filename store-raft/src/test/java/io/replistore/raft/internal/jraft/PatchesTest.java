@@ -52,7 +52,7 @@ class PatchesTest {
         assertThat(MODULE.resolve("pom.xml"))
             .content()
             .containsPattern("<exclude>" + name.replace('.', '/') + "\\$?\\*<");
-        assertThat(MODULE.resolve("src/legal/NOTICE"))
+        assertThat(MODULE.resolveSibling("bundling/notices.txt"))
             .content()
             .containsPattern("\\b" + name.substring(name.lastIndexOf('.') + 1) + "\\b");
       }

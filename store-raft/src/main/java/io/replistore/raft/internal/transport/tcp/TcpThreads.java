@@ -37,6 +37,7 @@ final class TcpThreads implements AutoCloseable {
 
   private volatile boolean closed;
 
+  @SuppressWarnings("deprecation") // Netty 4.2 still supports its former event loop API.
   TcpThreads(String member) {
     String prefix = "replistore-" + member + "-";
     ThreadFactory factory = DaemonThreadFactory.named(prefix + "network");

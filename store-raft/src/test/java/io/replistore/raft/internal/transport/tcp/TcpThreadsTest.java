@@ -25,6 +25,7 @@ class TcpThreadsTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // Netty 4.2 still supports its former event loop API.
   void loop_endsAfterError_failsTheMember() throws IOException {
     Pipe pipe = Pipe.open();
     try (TcpThreads threads = open();
