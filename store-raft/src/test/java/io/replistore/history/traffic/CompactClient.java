@@ -29,7 +29,7 @@ final class CompactClient extends Client {
       // A short history must be compacted too.
       long logged = traffic().logged();
       long revision = logged - random().nextLong(Math.min(KEPT_MAX, 1 + logged / 4));
-      if (revision > last) {
+      if (revision > last && traffic().compacts()) {
         compact(revision);
       }
     }

@@ -18,6 +18,7 @@ public final class Traffic {
   private final Map<String, Object> shared = new ConcurrentHashMap<>();
   private final AtomicLong compacted = new AtomicLong();
   private final WholeWatches wholeWatches;
+  private volatile boolean compacts = true;
 
   /** Starts no client yet. */
   public Traffic(
@@ -53,6 +54,20 @@ public final class Traffic {
     for (Thread thread : threads.values()) {
       thread.join();
     }
+  }
+
+  /** Retains the history that is written during {@code action}. */
+  public void withoutCompaction(Runnable action) {
+    compacts = false;
+    try {
+      action.run();
+    } finally {
+      compacts = true;
+    }
+  }
+
+  boolean compacts() {
+    return compacts;
   }
 
   boolean isOver() {

@@ -19,6 +19,8 @@ import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.watch.Watcher;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.upgrade.Application;
+import io.replistore.raft.upgrade.Application.Step;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.assertj.core.util.Throwables;
 
 /**
  * Runs one member. Each line on standard input is a JSON object: first the configuration, then
@@ -41,6 +44,8 @@ import java.util.concurrent.Executors;
  * immediately at the end of the input.
  */
 public final class FaultDriver {
+  static final String CLUSTER = "fault";
+
   private static final int PORT_DEFAULT = 7400;
   private static final Duration PROGRESS = Duration.ofMillis(200);
 
@@ -52,10 +57,15 @@ public final class FaultDriver {
   private final LockRequests locks;
   private final Map<String, ExecutorService> clients = new ConcurrentHashMap<>();
   private final Map<String, Watcher> watchers = new ConcurrentHashMap<>();
+  private final boolean upgraded;
+
+  /** Created on first use, because the earliest releases lack its API. */
+  private Application application;
 
   private FaultDriver(PrintStream out, JsonNode config) {
     this.out = out;
     this.store = RaftStore.open(configOf(config));
+    upgraded = config.path("upgraded").asBoolean();
     locks = new LockRequests(store, wire);
     replacing = new Replacing(store);
     replacing.start();
@@ -98,7 +108,7 @@ public final class FaultDriver {
     boolean joins = joins(config);
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
-            .clusterName("fault")
+            .clusterName(CLUSTER)
             .self(
                 joins
                     ? Replacing.nameOf(config.get("name").asText(), data)
@@ -108,6 +118,7 @@ public final class FaultDriver {
             .bindHost(ip)
             .allowPlaintextOutsideLoopback()
             .electionTimeout(Duration.ofMillis(config.path("election_ms").asLong(500)))
+            .requestTimeout(Duration.ofMillis(config.path("request_ms").asLong(5000)))
             .snapshotEntries(config.path("snapshot_every").asLong(200))
             .limits(StoreLimits.builder().leaseTtlMin(Duration.ofMillis(500)).build());
     String[] peers = peers(config, joins);
@@ -190,6 +201,7 @@ public final class FaultDriver {
           head(store.maintenance().backup(Path.of(request.get("file").asText())).header());
       case "watch" -> watch(request, responded);
       case "cancel" -> cancel(request);
+      case "application" -> runApplication(request);
       case "lead" -> {
         store.cluster().transferLeadership(store.cluster().self());
         yield status();
@@ -205,6 +217,23 @@ public final class FaultDriver {
       default ->
           throw new InvalidArgumentException("op", request.get("op").asText(), "unsupported");
     };
+  }
+
+  private synchronized ObjectNode runApplication(JsonNode request) {
+    try {
+      if (application == null) {
+        application = new Application(store, upgraded);
+      }
+      application.run(
+          Step.valueOf(request.get("step").asText()),
+          request.get("turn").asInt(),
+          Path.of(request.get("backups").asText()));
+      return status();
+    } catch (RuntimeException | AssertionError | LinkageError e) {
+      // Only the message reaches the test.
+      String release = upgraded ? "this version" : "the previous release";
+      throw new IllegalStateException("with " + release + ": " + Throwables.getStackTrace(e), e);
+    }
   }
 
   private ObjectNode head(Header header) {

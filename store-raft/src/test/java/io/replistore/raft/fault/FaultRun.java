@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.history.History;
 import io.replistore.history.HistoryChecker;
+import io.replistore.history.Neighbors;
 import io.replistore.history.Report;
 import io.replistore.history.traffic.Ending;
 import io.replistore.history.traffic.Recorder;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -52,6 +54,8 @@ final class FaultRun {
   private final Plan plan;
   private final Recorder recorder = new Recorder();
   private final WholeWatches wholeWatches = new WholeWatches(recorder);
+  private final Random random;
+  private Traffic traffic;
 
   /**
    * The length of a run.
@@ -67,6 +71,7 @@ final class FaultRun {
   FaultRun(long seed, Plan plan) {
     this.seed = seed;
     this.plan = plan;
+    this.random = new Random(seed);
   }
 
   Recorder recorder() {
@@ -79,58 +84,73 @@ final class FaultRun {
 
   /** Runs on a cluster that notifies this run's watches of each member that it opens. */
   Report on(Function<FaultRun, FaultCluster> opener) throws InterruptedException {
-    Random random = new Random(seed);
-    try (FaultCluster cluster = opener.apply(this)) {
+    return on(opener, Neighbors.NONE, this::injectFaults);
+  }
+
+  /** Runs {@code script} instead of the plan's random faults. */
+  <C extends FaultCluster> Report on(
+      Function<FaultRun, C> opener, Neighbors neighbors, Consumer<C> script)
+      throws InterruptedException {
+    try (C cluster = opener.apply(this)) {
       Ending ending = new Ending(cluster, recorder, wholeWatches, TIMEOUT);
       TrafficOptions options =
           new TrafficOptions(seed, REQUEST_TIMEOUT, plan.pause(), plan.leaseTtl());
-      Traffic traffic = new Traffic(cluster, recorder, wholeWatches, options);
+      traffic = new Traffic(cluster, recorder, wholeWatches, options);
       CLIENTS.forEach(traffic::start);
       try {
         awaitProgress();
-        injectFaults(cluster, random);
+        script.accept(cluster);
       } finally {
         recorder.disturb("heal", cluster::heal);
         traffic.stop();
       }
-      ending.conclude("healed");
+      ending.conclude("healed", neighbors);
       if (plan.restart()) {
         cluster.restartAll();
-        ending.conclude("restarted");
+        ending.conclude("restarted", neighbors);
       }
     }
     History history = recorder.history();
-    return new HistoryChecker(LEASE_SLACK).check(history);
+    return new HistoryChecker(LEASE_SLACK, neighbors).check(history);
   }
 
   /** Injects each kind once, in random order, before repeating any. */
-  private void injectFaults(FaultCluster cluster, Random random) {
+  private void injectFaults(FaultCluster cluster) {
     List<Fault> bag = new ArrayList<>();
     for (int i = 0; i < plan.faults(); i++) {
       if (bag.isEmpty()) {
         bag.addAll(cluster.faults());
         Collections.shuffle(bag, random);
       }
-      Fault fault = bag.remove(0);
-      recorder.disturb(
-          fault.name(),
-          () -> {
-            fault.inject().accept(random);
-            pause(random);
-            cluster.heal();
-          });
-      awaitProgress();
-      pause(random);
+      inject(cluster, bag.remove(0));
     }
   }
 
+  /** Injects a fault, heals it, and waits until the members serve requests. */
+  void inject(FaultCluster cluster, Fault fault) {
+    recorder.disturb(
+        fault.name(),
+        () -> {
+          fault.inject().accept(random);
+          pause();
+          cluster.heal();
+        });
+    awaitProgress();
+    pause();
+  }
+
+  /** Retains the history that is written during {@code action}, as incremental backups need. */
+  void withoutCompaction(Runnable action) {
+    traffic.withoutCompaction(action);
+  }
+
   /** Without faults the members must serve requests, however slow the machine is. */
-  private void awaitProgress() {
+  void awaitProgress() {
     int enough = recorder.responded() + PROGRESS_OPERATIONS;
     await("successful operations").atMost(TIMEOUT).until(() -> recorder.responded() >= enough);
   }
 
-  private void pause(Random random) {
+  private void pause() {
     LockSupport.parkNanos((long) (plan.lasting().toNanos() * (0.5 + random.nextDouble())));
   }
 }

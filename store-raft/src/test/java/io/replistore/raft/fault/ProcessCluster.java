@@ -11,16 +11,18 @@ import io.replistore.history.Operation.Incarnation;
 import io.replistore.history.traffic.Endpoint;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Three members in separate processes, over loopback. They can be killed, or start with a released
- * version and get a rolling upgrade.
+ * version and switch between that and this version.
  */
 final class ProcessCluster implements FaultCluster {
   private static final int SIZE = 3;
@@ -31,7 +33,8 @@ final class ProcessCluster implements FaultCluster {
   private final Path root;
   private final FaultRun run;
   private final Map<String, LoopDisk> disks;
-  private final Map<String, String> releases = new ConcurrentHashMap<>();
+  private final String released;
+  private final Set<String> onRelease = new HashSet<>();
   private final Map<String, Integer> ports = new TreeMap<>();
   private final Map<String, ProcessEndpoint> open = new ConcurrentHashMap<>();
   private int incarnations;
@@ -56,12 +59,13 @@ final class ProcessCluster implements FaultCluster {
     this.root = root;
     this.run = run;
     this.disks = disks;
+    this.released = released;
     List<Integer> free = LoopbackPorts.free(SIZE);
     for (int i = 0; i < SIZE; i++) {
       String name = String.valueOf((char) ('a' + i));
       ports.put(name, free.get(i));
       if (!released.isEmpty()) {
-        releases.put(name, released);
+        onRelease.add(name);
       }
     }
     try {
@@ -77,18 +81,21 @@ final class ProcessCluster implements FaultCluster {
         disks.containsKey(name)
             ? disks.get(name).root().resolve("data")
             : root.resolve(name).resolve("data");
-    ObjectNode config = member(name).put("data", data.toString());
+    ObjectNode config = peer(name).put("data", data.toString());
+    if (!released.isEmpty()) {
+      // The application does not retry, so its requests must outlast the stalls of a busy machine.
+      config.put("request_ms", 60_000).put("election_ms", 2_000);
+      config.put("upgraded", !onRelease.contains(name));
+    }
     ArrayNode peers = config.putArray("peers");
-    ports.keySet().forEach(peer -> peers.add(member(peer)));
+    ports.keySet().forEach(peer -> peers.add(peer(peer)));
     // Earlier class path entries take precedence, so the rest may stay.
     String classPath =
-        releases.containsKey(name)
-            ? releases.get(name) + File.pathSeparator + THIS_VERSION
-            : THIS_VERSION;
+        onRelease.contains(name) ? released + File.pathSeparator + THIS_VERSION : THIS_VERSION;
     return new MemberProcess(classPath, config, root.resolve(name), root.resolve(name + ".log"));
   }
 
-  private ObjectNode member(String name) {
+  private ObjectNode peer(String name) {
     return json.createObjectNode()
         .put("name", name)
         .put("ip", LOOPBACK)
@@ -154,34 +161,27 @@ final class ProcessCluster implements FaultCluster {
     return any(random);
   }
 
-  /** Kills a member of the released version, which restarts with this version. */
-  private void upgrade(Random random) {
-    List<String> old = List.copyOf(releases.keySet());
-    String next = old.get(random.nextInt(old.size()));
-    releases.remove(next);
-    kill(next);
+  ProcessEndpoint member(String name) {
+    return open.get(name);
   }
 
-  /** Transfers leadership to an upgraded member, while others still run the released version. */
-  private void leadWithThisVersion(Random random) {
-    names().stream()
-        .filter(name -> !releases.containsKey(name))
-        .map(open::get)
-        .findFirst()
-        .ifPresent(
-            upgraded ->
-                await("an upgraded leader")
-                    .ignoreExceptionsInstanceOf(StoreException.class)
-                    .untilAsserted(upgraded::lead));
+  /** Kills a member, which restarts with this version if it ran the release, and vice versa. */
+  void switchRelease(String name) {
+    if (!onRelease.remove(name)) {
+      onRelease.add(name);
+    }
+    kill(name);
+  }
+
+  /** Transfers leadership to a member. */
+  void lead(String name) {
+    await(name + " as the leader")
+        .ignoreExceptionsInstanceOf(StoreException.class)
+        .untilAsserted(member(name)::lead);
   }
 
   @Override
   public List<Fault> faults() {
-    if (!releases.isEmpty()) {
-      return List.of(
-          new Fault("upgrade one", this::upgrade),
-          new Fault("lead with this version", this::leadWithThisVersion));
-    }
     return List.of(
         new Fault("kill all", random -> names().forEach(this::kill)),
         new Fault("kill the leader", random -> kill(leader(random))),

@@ -17,6 +17,8 @@ import io.replistore.history.History.MemberEnd;
 import io.replistore.history.Operation.Incarnation;
 import io.replistore.history.Request;
 import io.replistore.history.traffic.Endpoint;
+import io.replistore.raft.upgrade.Application;
+import io.replistore.raft.upgrade.Application.Step;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ProcessEndpoint implements Endpoint {
   private static final Duration LOCAL_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration BACKUP_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration STEP_TIMEOUT = Duration.ofMinutes(3);
 
   private final Incarnation incarnation;
   private final MemberProcess process;
@@ -72,6 +75,22 @@ final class ProcessEndpoint implements Endpoint {
   /** Transfers leadership to this member. */
   void lead() {
     local(requests.named("lead"));
+  }
+
+  /** Runs a step of the {@link Application} in this member's process. */
+  void run(Step step, int turn, Path backups) {
+    ObjectNode request =
+        requests
+            .named("application")
+            .put("step", step.name())
+            .put("turn", turn)
+            .put("backups", backups.toString());
+    JsonNode response = process.query(request, STEP_TIMEOUT);
+    if (response.has("error")) {
+      throw new AssertionError(
+          "%s failed in turn %d on %s: %s"
+              .formatted(step, turn, incarnation, response.get("msg").asText()));
+    }
   }
 
   @Override

@@ -1,0 +1,215 @@
+package io.replistore.raft.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigView;
+import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.ItemQueue;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.SharedBarrier;
+import io.replistore.api.coordination.SharedDelayQueue;
+import io.replistore.api.coordination.SharedLatch;
+import io.replistore.api.coordination.SharedPriorityQueue;
+import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.error.QueueFullException;
+import io.replistore.api.keyspace.KeySpace;
+import io.replistore.api.kv.KeyValueStore;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.api.topic.Topic;
+import io.replistore.api.topic.TopicBatch;
+import io.replistore.api.topic.TopicGap;
+import io.replistore.api.topic.TopicListener;
+import io.replistore.api.topic.TopicStart;
+import io.replistore.api.topic.TopicSubscription;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * Everything that outlasts the process that stored it. Members of both releases, and stores that
+ * were restored from their backups, take turns: each checks what the previous turn left, and leaves
+ * something for the next.
+ *
+ * <p>Add a constant for each feature that stores something new. The previous release runs this code
+ * too, so call newer API only if {@link Turn#upgraded}.
+ */
+enum StoredState {
+  KEY_TTL {
+    @Override
+    void advance(Turn turn) {
+      ReplicatedStore store = turn.store();
+      if (!turn.isFirst()) {
+        LeaseId lease = store.kv().get("key").find().orElseThrow().lease();
+        assertThat(store.leases().timeToLive(lease).granted()).isEqualTo(Turn.NEVER);
+        await().until(() -> !store.kv().get("brief").exists());
+      }
+      store.kv().put("key", turn.value(), o -> o.ttl(Turn.NEVER));
+      store.kv().put("brief", turn.value(), o -> o.ttl(Duration.ofMillis(500)));
+    }
+  },
+  COUNTER {
+    @Override
+    void advance(Turn turn) {
+      assertThat(turn.recipes().counter("c").incrementAndGet().value())
+          .isEqualTo(turn.number() + 1);
+    }
+  },
+  SEQUENCE {
+    @Override
+    void advance(Turn turn) {
+      long id = turn.recipes().sequence("s").next();
+      if (!turn.isFirst()) {
+        assertThat(id).isGreaterThan(Long.parseLong(turn.store().kv().get("last").utf8()));
+      }
+      turn.store().kv().put("last", Long.toString(id));
+    }
+  },
+  LATCH {
+    @Override
+    void advance(Turn turn) {
+      SharedLatch latch = turn.recipes().latch("l");
+      assertThat(latch.trySetCount(1_000)).isEqualTo(turn.isFirst());
+      assertThat(latch.countDown()).isEqualTo(999 - turn.number());
+    }
+  },
+  BARRIER {
+    @Override
+    void advance(Turn turn) {
+      SharedBarrier barrier = turn.recipes().barrier("b");
+      assertThat(barrier.release()).isEqualTo(!turn.isFirst());
+      assertThat(barrier.hold()).isTrue();
+    }
+  },
+  QUEUE {
+    @Override
+    void advance(Turn turn) {
+      SharedQueue queue = turn.session().queue("q", o -> o.sizeMax(2));
+      queue.add(turn.value());
+      if (!turn.isFirst()) {
+        assertThatThrownBy(() -> queue.add("third")).isInstanceOf(QueueFullException.class);
+      }
+      completePrevious(queue, turn);
+      assertThat(queue.size()).isEqualTo(1);
+    }
+  },
+  PRIORITY_QUEUE {
+    @Override
+    void advance(Turn turn) {
+      SharedPriorityQueue queue = turn.session().priorityQueue("q");
+      queue.add("last", 2);
+      queue.add(turn.value(), 1);
+      completePrevious(queue, turn);
+      assertThat(queue.size()).isEqualTo(turn.number() + 2);
+    }
+  },
+  DELAY_QUEUE {
+    @Override
+    void advance(Turn turn) {
+      SharedDelayQueue queue = turn.session().delayQueue("q");
+      completePrevious(queue, turn);
+      queue.add("not due", Turn.NEVER);
+      queue.add(turn.value(), Duration.ofMillis(1));
+      assertThat(queue.size()).isEqualTo(turn.number() + 2);
+    }
+  },
+  DELAYED_RETRY {
+    @Override
+    void advance(Turn turn) {
+      SharedQueue queue = turn.session().queue("q");
+      queue.add(turn.value());
+      take(queue, turn.value(), claim -> claim.release(Turn.NEVER));
+      assertThat(queue.size()).isEqualTo(turn.number() + 1);
+    }
+  },
+  /** Each item fails in two turns. */
+  DEAD_LETTERS {
+    @Override
+    void advance(Turn turn) {
+      SharedQueue queue = turn.session().queue("q", o -> o.deliveriesMax(2));
+      if (turn.number() >= 2) {
+        take(queue.deadLetters(), Integer.toString(turn.number() - 2), Claim::complete);
+      }
+      if (!turn.isFirst()) {
+        take(queue, turn.previousValue(), claim -> assertThat(claim.deliveries()).isEqualTo(2));
+      }
+      queue.add(turn.value());
+      take(queue, turn.value(), Claim::release);
+    }
+  },
+  KEY_SPACE_AND_STM {
+    @Override
+    void advance(Turn turn) {
+      KeySpace<String, Long> keys = turn.recipes().keySpace("k/", Codec.utf8(), Codec.int64());
+      turn.recipes().stm().run(tx -> tx.put(keys, "turns", tx.get(keys, "turns").orElse(0L) + 1));
+      assertThat(keys.get("turns").orElseThrow().value()).isEqualTo(turn.number() + 1);
+    }
+  },
+  /** Leaves an invalid value, so that the view stores a copy of the last valid one. */
+  CONFIG {
+    @Override
+    void advance(Turn turn) {
+      KeyValueStore kv = turn.store().kv();
+      try (ConfigView<Integer> view =
+          turn.recipes().config("c/", values -> values.integer("turn", -1))) {
+        view.ready().join();
+        assertThat(view.value()).isEqualTo(turn.number() - 1);
+
+        long changed = view.change(edit -> edit.put("turn", turn.value())).revision().value();
+        kv.put("c/turn", "invalid");
+        await()
+            .until(
+                () ->
+                    kv.range(KeyRange.prefix("/coordination/config/")).keyValues().stream()
+                        .anyMatch(copy -> copy.modRevision().value() > changed));
+      }
+    }
+  },
+  TOPIC {
+    @Override
+    void advance(Turn turn) {
+      Topic<String> topic = turn.recipes().topic("t", Codec.utf8());
+      topic.publish(turn.value());
+      List<String> received = new CopyOnWriteArrayList<>();
+      TopicListener<String> listener =
+          new TopicListener<>() {
+            @Override
+            public void onMessages(TopicBatch<String> batch) {
+              batch.messages().forEach(message -> received.add(message.value()));
+            }
+
+            @Override
+            public void onGap(TopicGap gap) {
+              received.add(gap.toString());
+            }
+          };
+      try (TopicSubscription unused = topic.subscribe(TopicStart.oldest(), listener)) {
+        await().until(() -> received.contains(turn.value()));
+      }
+      assertThat(received)
+          .isEqualTo(IntStream.rangeClosed(0, turn.number()).mapToObj(Integer::toString).toList());
+    }
+  };
+
+  abstract void advance(Turn turn);
+
+  private static void completePrevious(ItemQueue queue, Turn turn) {
+    if (!turn.isFirst()) {
+      take(queue, turn.previousValue(), Claim::complete);
+    }
+  }
+
+  private static void take(ItemQueue queue, String expected, Consumer<Claim> action) {
+    try (QueueConsumer consumer = queue.consumer();
+        Claim claim = consumer.take(Turn.TIMEOUT).orElseThrow()) {
+      assertThat(claim.utf8()).isEqualTo(expected);
+      action.accept(claim);
+    }
+  }
+}
