@@ -78,33 +78,37 @@ final class CommandApplier {
   }
 
   private Result apply(Command command) {
-    if (command instanceof Command.Conditional conditional) {
-      check(conditional.condition());
-      return apply(conditional.write());
-    }
-    if (command instanceof Command.Put put) {
-      space.admit(put, put.quotaBytes());
-      return requests.put(put.op());
-    }
-    if (command instanceof Command.Txn txn) {
-      space.admit(txn, txn.quotaBytes());
-      return requests.txn(txn.request(), txn.responseBytesMax());
-    }
-    if (command instanceof Command.Delete delete) {
-      return requests.delete(delete.op(), delete.responseBytesMax());
-    }
-    if (command instanceof Command.Compact compact) {
-      return compact(compact.revision());
-    }
-    if (command instanceof Command.BeginMemberChange begin) {
-      members.begin(begin.number(), begin.change());
-      return acknowledged();
-    }
-    if (command instanceof Command.SettleMemberChange settle) {
-      members.settle(settle.number(), settle.done());
-      return acknowledged();
-    }
-    return applyLease(command);
+    return switch (command.kind()) {
+      case CONDITIONAL -> {
+        Command.Conditional conditional = (Command.Conditional) command;
+        check(conditional.condition());
+        yield apply(conditional.write());
+      }
+      case PUT -> put((Command.Put) command);
+      case DELETE -> delete((Command.Delete) command);
+      case TXN -> txn((Command.Txn) command);
+      case COMPACT -> compact(((Command.Compact) command).revision());
+      case LEASE_GRANT -> grant((Command.LeaseGrant) command);
+      case LEASE_REVOKE -> revoke((Command.LeaseRevoke) command);
+      case LEASE_EXPIRE -> {
+        leases.expire(writer, ((Command.LeaseExpire) command).leases());
+        yield acknowledged();
+      }
+      case LEASE_CHECKPOINT -> {
+        leases.checkpoint(writer, ((Command.LeaseCheckpoint) command).entries());
+        yield acknowledged();
+      }
+      case BEGIN_MEMBER_CHANGE -> {
+        Command.BeginMemberChange begin = (Command.BeginMemberChange) command;
+        members.begin(begin.number(), begin.change());
+        yield acknowledged();
+      }
+      case SETTLE_MEMBER_CHANGE -> {
+        Command.SettleMemberChange settle = (Command.SettleMemberChange) command;
+        members.settle(settle.number(), settle.done());
+        yield acknowledged();
+      }
+    };
   }
 
   private void check(WriteCondition condition) {
@@ -114,25 +118,29 @@ final class CommandApplier {
     }
   }
 
-  private Result applyLease(Command command) {
-    if (command instanceof Command.LeaseGrant grant) {
-      space.admit(grant, grant.quotaBytes());
-      leases.grant(writer, entry.index(), grant.id(), grant.ttlMillis());
-      return new Lease(header(), grant.id(), Duration.ofMillis(grant.ttlMillis()));
-    }
-    if (command instanceof Command.LeaseRevoke revoke) {
-      leases.revoke(writer, revoke.id(), revoke.within());
-      return new LeaseRevoked(header(), revoke.id());
-    }
-    if (command instanceof Command.LeaseExpire expire) {
-      leases.expire(writer, expire.leases());
-      return acknowledged();
-    }
-    if (command instanceof Command.LeaseCheckpoint checkpoint) {
-      leases.checkpoint(writer, checkpoint.entries());
-      return acknowledged();
-    }
-    throw new IllegalStateException("unknown command");
+  private Result put(Command.Put put) {
+    space.admit(put, put.quotaBytes());
+    return requests.put(put.op());
+  }
+
+  private Result delete(Command.Delete delete) {
+    return requests.delete(delete.op(), delete.responseBytesMax());
+  }
+
+  private Result txn(Command.Txn txn) {
+    space.admit(txn, txn.quotaBytes());
+    return requests.txn(txn.request(), txn.responseBytesMax());
+  }
+
+  private Result grant(Command.LeaseGrant grant) {
+    space.admit(grant, grant.quotaBytes());
+    leases.grant(writer, entry.index(), grant.id(), grant.ttlMillis());
+    return new Lease(header(), grant.id(), Duration.ofMillis(grant.ttlMillis()));
+  }
+
+  private Result revoke(Command.LeaseRevoke revoke) {
+    leases.revoke(writer, revoke.id(), revoke.within());
+    return new LeaseRevoked(header(), revoke.id());
   }
 
   private CompactResult compact(long revision) {

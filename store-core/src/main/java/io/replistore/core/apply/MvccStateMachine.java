@@ -141,15 +141,26 @@ public final class MvccStateMachine implements StateMachine {
    * writer}.
    */
   private boolean readsCommitted(LogEntry entry, MvccWriter writer) {
-    Command command = entry.command().unconditional();
-    return deduplicator.willReplay(entry)
-        || (entry.command() instanceof Command.Conditional conditional
-            && conditional.condition().leases().stream().anyMatch(writer::hasMovedKeys))
-        || command instanceof Command.Compact
-        || (command instanceof Command.LeaseRevoke revoke && writer.hasMovedKeys(revoke.id()))
-        || (command instanceof Command.LeaseExpire expire
-            && expire.leases().stream().anyMatch(lease -> writer.hasMovedKeys(lease.id())))
-        || (command instanceof Command.Txn txn && readsPast(txn.request()));
+    return deduplicator.willReplay(entry) || readsCommitted(entry.command(), writer);
+  }
+
+  private static boolean readsCommitted(Command command, MvccWriter writer) {
+    return switch (command.kind()) {
+      case CONDITIONAL -> {
+        Command.Conditional conditional = (Command.Conditional) command;
+        yield conditional.condition().leases().stream().anyMatch(writer::hasMovedKeys)
+            || readsCommitted(conditional.write(), writer);
+      }
+      case TXN -> readsPast(((Command.Txn) command).request());
+      case COMPACT -> true;
+      case LEASE_REVOKE -> writer.hasMovedKeys(((Command.LeaseRevoke) command).id());
+      case LEASE_EXPIRE -> {
+        Command.LeaseExpire expire = (Command.LeaseExpire) command;
+        yield expire.leases().stream().anyMatch(lease -> writer.hasMovedKeys(lease.id()));
+      }
+      case PUT, DELETE, LEASE_GRANT, LEASE_CHECKPOINT, BEGIN_MEMBER_CHANGE, SETTLE_MEMBER_CHANGE ->
+          false;
+    };
   }
 
   private static boolean readsPast(TxnRequest request) {

@@ -53,19 +53,24 @@ record ResponseReplayer(MemberId self, MvccStore store) {
 
   /** The result of a command whose response contains no keys; null for other commands. */
   private static @Nullable Result knownResult(Command command, Header header) {
-    if (command instanceof Command.Put put && !put.op().options().previous()) {
-      return new PutResult(header, null);
-    }
-    if (command instanceof Command.Compact) {
-      return new CompactResult(header);
-    }
-    if (command instanceof Command.LeaseGrant grant) {
-      return new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis()));
-    }
-    if (command instanceof Command.LeaseRevoke revoke) {
-      return new LeaseRevoked(header, revoke.id());
-    }
-    return null;
+    return switch (command.kind()) {
+      case PUT ->
+          ((Command.Put) command).op().options().previous() ? null : new PutResult(header, null);
+      case COMPACT -> new CompactResult(header);
+      case LEASE_GRANT -> {
+        Command.LeaseGrant grant = (Command.LeaseGrant) command;
+        yield new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis()));
+      }
+      case LEASE_REVOKE -> new LeaseRevoked(header, ((Command.LeaseRevoke) command).id());
+      case CONDITIONAL,
+          DELETE,
+          TXN,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          null;
+    };
   }
 
   /** Replays {@code command} on the preceding state; {@code otherwise} if that is compacted. */
@@ -85,15 +90,25 @@ record ResponseReplayer(MemberId self, MvccStore store) {
   }
 
   private static Result execute(Command command, RequestApplier requests) {
-    if (command instanceof Command.Put put) {
-      return requests.put(put.op());
-    }
-    if (command instanceof Command.Delete delete) {
-      return requests.delete(delete.op(), delete.responseBytesMax());
-    }
-    if (command instanceof Command.Txn txn) {
-      return requests.txn(txn.request(), txn.responseBytesMax());
-    }
-    throw new IllegalStateException("unexpected duplicate of " + command);
+    return switch (command.kind()) {
+      case PUT -> requests.put(((Command.Put) command).op());
+      case DELETE -> {
+        Command.Delete delete = (Command.Delete) command;
+        yield requests.delete(delete.op(), delete.responseBytesMax());
+      }
+      case TXN -> {
+        Command.Txn txn = (Command.Txn) command;
+        yield requests.txn(txn.request(), txn.responseBytesMax());
+      }
+      case CONDITIONAL,
+          COMPACT,
+          LEASE_GRANT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          throw new IllegalStateException("unexpected duplicate of " + command);
+    };
   }
 }

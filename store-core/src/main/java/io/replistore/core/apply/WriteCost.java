@@ -22,16 +22,20 @@ public final class WriteCost {
 
   /** The cost of {@code command}; 0 if the quota never rejects it. */
   public long of(Command command) {
-    if (command instanceof Command.Conditional conditional) {
-      return of(conditional.write());
-    }
-    if (command instanceof Command.Put put) {
-      return of(put.op());
-    }
-    if (command instanceof Command.Txn txn) {
-      return of(txn.request());
-    }
-    return command instanceof Command.LeaseGrant ? StoreSize.LEASE_BYTES : 0;
+    return switch (command.kind()) {
+      case CONDITIONAL -> of(command.unconditional());
+      case PUT -> of(((Command.Put) command).op());
+      case TXN -> of(((Command.Txn) command).request());
+      case LEASE_GRANT -> StoreSize.LEASE_BYTES;
+      case DELETE,
+          COMPACT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          0;
+    };
   }
 
   private long of(Op.Put put) {

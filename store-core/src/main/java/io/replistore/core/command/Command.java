@@ -16,6 +16,27 @@ import java.util.List;
  * stop every member at every start.
  */
 public sealed interface Command {
+  /**
+   * One constant for each record, because Java 17 cannot switch over types. Decide about a command
+   * in a switch <em>expression</em> without {@code default}, which stops compiling when one is
+   * added.
+   */
+  enum Kind {
+    CONDITIONAL,
+    PUT,
+    DELETE,
+    TXN,
+    COMPACT,
+    LEASE_GRANT,
+    LEASE_REVOKE,
+    LEASE_EXPIRE,
+    LEASE_CHECKPOINT,
+    BEGIN_MEMBER_CHANGE,
+    SETTLE_MEMBER_CHANGE
+  }
+
+  Kind kind();
+
   /** A command without effect. The log has no code for one, and all releases read this. */
   static Command noOp() {
     return new LeaseCheckpoint(List.of());
@@ -34,19 +55,27 @@ public sealed interface Command {
    */
   record Conditional(WriteCondition condition, Command write) implements Command {
     public Conditional {
-      require(
-          write instanceof Put
-              || write instanceof Delete
-              || write instanceof Txn
-              || write instanceof Compact
-              || write instanceof LeaseGrant
-              || write instanceof LeaseRevoke,
-          "only a client's write can be conditional");
+      boolean isClientWrite =
+          switch (write.kind()) {
+            case PUT, DELETE, TXN, COMPACT, LEASE_GRANT, LEASE_REVOKE -> true;
+            case CONDITIONAL,
+                LEASE_EXPIRE,
+                LEASE_CHECKPOINT,
+                BEGIN_MEMBER_CHANGE,
+                SETTLE_MEMBER_CHANGE ->
+                false;
+          };
+      require(isClientWrite, "only a client's write can be conditional");
     }
 
     @Override
     public Command unconditional() {
       return write;
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.CONDITIONAL;
     }
   }
 
@@ -60,6 +89,11 @@ public sealed interface Command {
     public Put {
       requireQuota(quotaBytes);
     }
+
+    @Override
+    public Kind kind() {
+      return Kind.PUT;
+    }
   }
 
   /**
@@ -71,6 +105,11 @@ public sealed interface Command {
   record Delete(Op.Delete op, long responseBytesMax) implements Command {
     public Delete {
       require(responseBytesMax > 0, "responseBytesMax must be positive");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.DELETE;
     }
   }
 
@@ -86,6 +125,11 @@ public sealed interface Command {
       requireQuota(quotaBytes);
       require(responseBytesMax > 0, "responseBytesMax must be positive");
     }
+
+    @Override
+    public Kind kind() {
+      return Kind.TXN;
+    }
   }
 
   /**
@@ -96,6 +140,11 @@ public sealed interface Command {
   record Compact(long revision) implements Command {
     public Compact {
       require(revision >= 0, "the compact revision must not be negative");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.COMPACT;
     }
   }
 
@@ -111,6 +160,11 @@ public sealed interface Command {
       requireQuota(quotaBytes);
       require(!id.isNone(), "the lease ID must not be NONE");
       require(ttlMillis > 0, "the TTL must be positive");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_GRANT;
     }
   }
 
@@ -129,6 +183,11 @@ public sealed interface Command {
     /** Revokes the lease regardless of where its keys are. */
     public LeaseRevoke(LeaseId id) {
       this(id, KeyRange.all());
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_REVOKE;
     }
   }
 
@@ -157,6 +216,11 @@ public sealed interface Command {
     public LeaseExpire {
       leases = List.copyOf(leases);
     }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_EXPIRE;
+    }
   }
 
   /**
@@ -168,6 +232,11 @@ public sealed interface Command {
   record LeaseCheckpoint(List<Remaining> entries) implements Command {
     public LeaseCheckpoint {
       entries = List.copyOf(entries);
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_CHECKPOINT;
     }
   }
 
@@ -189,7 +258,12 @@ public sealed interface Command {
    * @param number the random number of the change
    * @param change what to change
    */
-  record BeginMemberChange(long number, MemberChange change) implements Command {}
+  record BeginMemberChange(long number, MemberChange change) implements Command {
+    @Override
+    public Kind kind() {
+      return Kind.BEGIN_MEMBER_CHANGE;
+    }
+  }
 
   /**
    * Settles the pending membership change. Ignored if a different change is pending.
@@ -197,7 +271,12 @@ public sealed interface Command {
    * @param number the number of the change
    * @param done true if it was completed, false if it is rolled back
    */
-  record SettleMemberChange(long number, boolean done) implements Command {}
+  record SettleMemberChange(long number, boolean done) implements Command {
+    @Override
+    public Kind kind() {
+      return Kind.SETTLE_MEMBER_CHANGE;
+    }
+  }
 
   private static void requireQuota(long quotaBytes) {
     require(quotaBytes >= 0, "the quota must not be negative");

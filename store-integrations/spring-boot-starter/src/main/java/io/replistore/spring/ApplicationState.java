@@ -1,12 +1,12 @@
 package io.replistore.spring;
 
-import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.Sort;
 import io.replistore.core.recipes.config.RejectionText;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.spring.internal.GroupStatus;
 import io.replistore.spring.internal.PartitionGroups;
 import java.util.LinkedHashMap;
@@ -45,10 +45,10 @@ record ApplicationState(
     state.put("partitions", partitions);
     try {
       state.put("rejectedConfigurations", rejected());
-      Map<String, Object> leaders = holders("/coordination/election/", "leader", state);
+      Map<String, Object> leaders = holders(RecipeKind.ELECTION, "leader", state);
       elections.get().forEach(name -> leaders.putIfAbsent(name, Map.of("leader", "")));
       state.put("elections", leaders);
-      state.put("locks", holders("/coordination/lock/", "holder", state));
+      state.put("locks", holders(RecipeKind.LOCK, "holder", state));
 
     } catch (StoreException e) {
       state.put("error", StoreException.describe(e));
@@ -56,15 +56,13 @@ record ApplicationState(
     return state;
   }
 
-  /**
-   * The oldest key of each queue under {@code prefix}. Notes in {@code state} if there are more.
-   */
-  private Map<String, Object> holders(String prefix, String role, Map<String, Object> state) {
+  /** The oldest key of each queue of that kind. Notes in {@code state} if there are more. */
+  private Map<String, Object> holders(RecipeKind kind, String role, Map<String, Object> state) {
     RangeResult keys =
         store
             .kv()
             .range(
-                KeyRange.prefix(prefix),
+                kind.all(),
                 o ->
                     o.serializable()
                         .sort(Sort.ascending(Sort.Target.CREATE_REVISION))
@@ -74,12 +72,11 @@ record ApplicationState(
     }
     Map<String, Object> holders = new TreeMap<>();
     for (KeyValue key : keys.keyValues()) {
-      String escaped = key.key().utf8().substring(prefix.length()).split("/", 2)[0];
       Map<String, Object> holder = new LinkedHashMap<>();
       holder.put(role, key.value().utf8());
       holder.put("lease", key.lease().toString());
       holder.put("token", key.createRevision().value());
-      holders.putIfAbsent(escaped.replace("%2F", "/").replace("%25", "%"), holder);
+      holders.putIfAbsent(kind.nameOf(key.key()), holder);
     }
     return holders;
   }

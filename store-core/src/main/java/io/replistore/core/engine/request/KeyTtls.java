@@ -94,24 +94,47 @@ final class KeyTtls implements Proposer {
   }
 
   private static Optional<Duration> firstTtl(Command command) {
-    if (command.unconditional() instanceof Command.Put put) {
-      return put.op().options().ttl();
-    }
-    return command.unconditional() instanceof Command.Txn txn
-        ? TxnPuts.firstTtl(txn.request())
-        : Optional.empty();
+    return switch (command.kind()) {
+      case CONDITIONAL -> firstTtl(command.unconditional());
+      case PUT -> ((Command.Put) command).op().options().ttl();
+      case TXN -> TxnPuts.firstTtl(((Command.Txn) command).request());
+      case DELETE,
+          COMPACT,
+          LEASE_GRANT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          Optional.empty();
+    };
   }
 
   /** {@code command} with {@code change} applied to the options of all its puts. */
   private static Command map(Command command, UnaryOperator<PutOptions> change) {
-    if (command instanceof Command.Conditional conditional) {
-      return new Command.Conditional(conditional.condition(), map(conditional.write(), change));
-    }
-    if (command instanceof Command.Put put) {
-      return new Command.Put(TxnPuts.map(put.op(), change), put.quotaBytes());
-    }
-    Command.Txn txn = (Command.Txn) command;
-    return new Command.Txn(
-        TxnPuts.map(txn.request(), change), txn.responseBytesMax(), txn.quotaBytes());
+    return switch (command.kind()) {
+      case CONDITIONAL -> {
+        Command.Conditional conditional = (Command.Conditional) command;
+        yield new Command.Conditional(conditional.condition(), map(conditional.write(), change));
+      }
+      case PUT -> {
+        Command.Put put = (Command.Put) command;
+        yield new Command.Put(TxnPuts.map(put.op(), change), put.quotaBytes());
+      }
+      case TXN -> {
+        Command.Txn txn = (Command.Txn) command;
+        yield new Command.Txn(
+            TxnPuts.map(txn.request(), change), txn.responseBytesMax(), txn.quotaBytes());
+      }
+      case DELETE,
+          COMPACT,
+          LEASE_GRANT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          command;
+    };
   }
 }

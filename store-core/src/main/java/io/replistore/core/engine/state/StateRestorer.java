@@ -5,7 +5,7 @@ import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.core.backup.BackupLoader;
 import io.replistore.core.backup.format.BackupSource;
-import io.replistore.core.recipes.session.HeldKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.storage.OrderedStorage;
 
 /**
@@ -30,6 +30,6 @@ public record StateRestorer(RestoreOptions options, StoreLimits limits) {
    * @throws io.replistore.api.error.InvalidArgumentException if {@code storage} is not empty
    */
   public BackupSummary load(BackupSource backup, OrderedStorage storage, long index, long term) {
-    return new BackupLoader(options, limits, HeldKeys::contains).load(backup, storage, index, term);
+    return new BackupLoader(options, limits, RecipeKind::isHeld).load(backup, storage, index, term);
   }
 }

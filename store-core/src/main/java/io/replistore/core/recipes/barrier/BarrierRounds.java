@@ -23,6 +23,7 @@ import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.time.Deadline;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,7 @@ final class BarrierRounds {
   BarrierRounds(ReplicatedStore store, String name, int participants, int comparesMax) {
     this.comparesMax = comparesMax;
     this.store = store;
-    this.keys = RecipeKeys.of("double-barrier", name);
+    this.keys = RecipeKind.DOUBLE_BARRIER.keys(name);
     this.places = keys.inner("waiting");
     this.waiting = places.all();
     this.ready = keys.key("ready");

@@ -10,7 +10,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.request.Nonces;
-import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class StoreBarrier implements SharedBarrier {
 
   public StoreBarrier(SessionSource sessions, String name) {
     this.store = sessions.part();
-    this.key = RecipeKeys.of("barrier", name).key("held");
+    this.key = RecipeKind.BARRIER.keys(name).key("held");
     this.sessions = sessions;
   }
 

@@ -14,6 +14,7 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.util.List;
@@ -51,7 +52,7 @@ final class Fallbacks {
     this.store = store;
     this.prefix = prefix;
     // Unlike UTF-8, this charset maps distinct prefixes to distinct names.
-    this.keys = RecipeKeys.of("config", new String(prefix.toByteArray(), ISO_8859_1));
+    this.keys = RecipeKind.CONFIG.keys(new String(prefix.toByteArray(), ISO_8859_1));
     this.ticker = ticker;
     this.isRequired = isRequired;
   }

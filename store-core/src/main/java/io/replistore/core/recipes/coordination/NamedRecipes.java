@@ -22,6 +22,7 @@ import io.replistore.core.recipes.queue.ItemOrder;
 import io.replistore.core.recipes.queue.QueueStorage;
 import io.replistore.core.recipes.queue.StoreQueue;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.function.UnaryOperator;
 
@@ -35,13 +36,13 @@ abstract class NamedRecipes implements SessionRecipes {
 
   @Override
   public FencedLock lock(String name) {
-    RecipeKeys keys = RecipeKeys.of("lock", name);
+    RecipeKeys keys = RecipeKind.LOCK.keys(name);
     return new QueueLock(name, sessions, keys, new Predecessors.All(keys.all()));
   }
 
   @Override
   public FencedReadWriteLock readWriteLock(String name) {
-    RecipeKeys all = RecipeKeys.of("rwlock", name);
+    RecipeKeys all = RecipeKind.READ_WRITE_LOCK.keys(name);
     RecipeKeys writers = all.inner("write");
     return new QueueReadWriteLock(
         name,
@@ -51,7 +52,7 @@ abstract class NamedRecipes implements SessionRecipes {
 
   @Override
   public FencedSemaphore semaphore(String name, int permits) {
-    RecipeKeys keys = RecipeKeys.of("semaphore", name);
+    RecipeKeys keys = RecipeKind.SEMAPHORE.keys(name);
     if (permits < 1) {
       throw new InvalidArgumentException(
           "permits", Integer.toString(permits), "must be at least 1");
@@ -61,7 +62,7 @@ abstract class NamedRecipes implements SessionRecipes {
 
   @Override
   public Election election(String name) {
-    return new QueueElection(name, sessions, RecipeKeys.of("election", name));
+    return new QueueElection(name, sessions, RecipeKind.ELECTION.keys(name));
   }
 
   @Override

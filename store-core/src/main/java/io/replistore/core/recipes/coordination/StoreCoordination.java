@@ -38,7 +38,7 @@ import io.replistore.core.recipes.number.StoreSequence;
 import io.replistore.core.recipes.registry.StoreServiceRegistry;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.stm.StoreStm;
 import io.replistore.core.recipes.topic.StoreTopic;
@@ -107,7 +107,7 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
 
   @Override
   public ServiceRegistry registry(String name) {
-    Bytes directory = RecipeKeys.of("registry", name).directory();
+    Bytes directory = RecipeKind.REGISTRY.keys(name).directory();
     return new StoreServiceRegistry(sessions.part(), directory, ephemeralContext());
   }
 

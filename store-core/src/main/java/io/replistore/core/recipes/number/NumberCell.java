@@ -17,7 +17,7 @@ import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
@@ -37,8 +37,8 @@ final class NumberCell {
   private final Bytes key;
   private final NextChange nextChange;
 
-  NumberCell(SessionSource sessions, String kind, String name) {
-    this(sessions.part(), RecipeKeys.of(kind, name).key("value"), sessions.context().ticker());
+  NumberCell(SessionSource sessions, RecipeKind kind, String name) {
+    this(sessions.part(), kind.keys(name).key("value"), sessions.context().ticker());
   }
 
   NumberCell(ReplicatedStore store, Bytes key, Ticker ticker) {

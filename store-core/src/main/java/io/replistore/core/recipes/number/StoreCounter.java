@@ -10,6 +10,7 @@ import io.replistore.core.recipes.number.NumberCell.Outcome;
 import io.replistore.core.recipes.number.NumberCell.Seen;
 import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.ConflictRetry;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
@@ -22,7 +23,7 @@ public final class StoreCounter implements SharedCounter {
   private final SessionSource sessions;
 
   public StoreCounter(SessionSource sessions, String name) {
-    this.cell = new NumberCell(sessions, "counter", name);
+    this.cell = new NumberCell(sessions, RecipeKind.COUNTER, name);
     this.sessions = sessions;
   }
 

@@ -8,6 +8,7 @@ import io.replistore.core.recipes.number.NumberCell.MarkedNumber;
 import io.replistore.core.recipes.number.NumberCell.Seen;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.EventWait;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -20,7 +21,7 @@ public final class StoreLatch implements SharedLatch {
 
   public StoreLatch(SessionSource sessions, String name) {
     this.store = sessions.part();
-    this.cell = new NumberCell(sessions, "latch", name);
+    this.cell = new NumberCell(sessions, RecipeKind.LATCH, name);
     this.sessions = sessions;
   }
 

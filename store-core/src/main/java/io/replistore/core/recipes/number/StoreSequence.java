@@ -5,6 +5,7 @@ import io.replistore.api.coordination.SequenceBlock;
 import io.replistore.api.coordination.SequenceOptions;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.threads.Rethrown;
 import java.util.concurrent.locks.ReentrantLock;
@@ -26,7 +27,7 @@ public final class StoreSequence implements Sequence {
   private volatile @Nullable StoreException failure;
 
   public StoreSequence(SessionSource sessions, String name, SequenceOptions options) {
-    this.cell = new NumberCell(sessions, "sequence", name);
+    this.cell = new NumberCell(sessions, RecipeKind.SEQUENCE, name);
     this.sessions = sessions;
     this.options = options;
   }

@@ -8,6 +8,7 @@ import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.PartitionOwner;
 import io.replistore.api.kv.Compare;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ final class PartitionKeys {
   PartitionKeys(String name, int count) {
     this.name = name;
     this.count = count;
-    group = RecipeKeys.of("partitions", name);
+    group = RecipeKind.PARTITIONS.keys(name);
     members = group.inner("members");
     owners = group.inner("owners");
   }

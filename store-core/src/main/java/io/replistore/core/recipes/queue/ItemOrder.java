@@ -1,18 +1,18 @@
 package io.replistore.core.recipes.queue;
 
-import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /** The primary sort key of a queue's items. Ties are ordered by create revision. */
 public enum ItemOrder {
-  FIFO("queue", 0),
+  FIFO(RecipeKind.QUEUE, 0),
 
   /** A priority, in eight digits. */
-  PRIORITY("priority-queue", 9),
+  PRIORITY(RecipeKind.PRIORITY_QUEUE, 9),
 
   /** The wall-clock due time in milliseconds, in sixteen digits. */
-  DELAY("delay-queue", 17);
+  DELAY(RecipeKind.DELAY_QUEUE, 17);
 
   /** Earlier than any time. */
   static final long ALWAYS_DUE = Long.MIN_VALUE;
@@ -28,16 +28,16 @@ public enum ItemOrder {
 
   private static final int RADIX = 16;
 
-  private final String directory;
+  private final RecipeKind kind;
   private final int prefixLength;
 
-  ItemOrder(String directory, int prefixLength) {
-    this.directory = directory;
+  ItemOrder(RecipeKind kind, int prefixLength) {
+    this.kind = kind;
     this.prefixLength = prefixLength;
   }
 
   QueueKeys keys(String name) {
-    return new QueueKeys(RecipeKeys.of(directory, name));
+    return new QueueKeys(kind.keys(name));
   }
 
   static String prefixOfPriority(int priority) {

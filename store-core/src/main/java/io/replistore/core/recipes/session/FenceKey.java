@@ -31,7 +31,7 @@ public final class FenceKey {
 
   FenceKey(SessionLease lease, ReplicatedStore part) {
     this.lease = lease.id();
-    this.key = RecipeKeys.ofSession(lease.id());
+    this.key = RecipeKind.SESSION.directory().key(lease.id().toString());
     this.part = part;
     this.revisions = lease.gates();
   }

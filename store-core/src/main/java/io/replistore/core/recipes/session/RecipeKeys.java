@@ -2,44 +2,17 @@ package io.replistore.core.recipes.session;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.error.InvalidArgumentException;
-import io.replistore.api.lease.LeaseId;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 /**
- * The key layout of a recipe. Slashes in a name are escaped, so one name's directory is never a
- * prefix of another's:
- *
- * <pre>
- *   /coordination/lock/jobs%2Fnightly/32695410dcc0ca06-1
- *                 kind name           lease            ticket
- * </pre>
+ * A directory of keys, within that of a {@link RecipeKind}.
  *
  * @param directory the common prefix; its last byte is a slash
  */
 public record RecipeKeys(Bytes directory) {
-  static final String ROOT = "/coordination/";
-
-  /**
-   * The keys of the recipe of that kind and name.
-   *
-   * @throws InvalidArgumentException if {@code name} is empty
-   */
-  public static RecipeKeys of(String kind, String name) {
-    if (name.isEmpty()) {
-      throw new InvalidArgumentException("name", name, "must not be empty");
-    }
-    String written = name.replace("%", "%25").replace("/", "%2F");
-    return new RecipeKeys(Bytes.utf8(ROOT + kind + "/" + written + "/"));
-  }
-
-  static Bytes ofSession(LeaseId lease) {
-    return Bytes.utf8(ROOT + "session/" + lease);
-  }
-
   public RecipeKeys inner(String name) {
     return new RecipeKeys(key(name + "/"));
   }

@@ -15,7 +15,7 @@ import io.replistore.api.topic.TopicStart;
 import io.replistore.api.topic.TopicSubscription;
 import io.replistore.core.recipes.request.RevisionStamps;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,7 +49,7 @@ public final class StoreTopic<T> implements Topic<T> {
       RecipeContext context) {
     this.name = name;
     this.store = store;
-    this.keys = new TopicKeys(RecipeKeys.of("topic", name).directory());
+    this.keys = new TopicKeys(RecipeKind.TOPIC.keys(name).directory());
     this.codec = Objects.requireNonNull(codec, "codec");
     this.context = context;
     this.retention = new TopicRetention(store, keys, options, context);

@@ -15,6 +15,7 @@ import io.replistore.core.recipes.Process;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -27,7 +28,7 @@ class AcquisitionTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final Process process = new Process(store, clock);
   private final BoundSession session = process.session(process.store, Duration.ofSeconds(9));
-  private final RecipeKeys keys = RecipeKeys.of("semaphore", "s");
+  private final RecipeKeys keys = RecipeKind.SEMAPHORE.keys("s");
 
   @AfterEach
   void close() {

@@ -5,6 +5,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -16,7 +17,7 @@ public enum QueueKind implements QueueHistory.Rule {
   LOCK {
     @Override
     Acquisition acquisition(BoundSession session, Random random, Mode mode) {
-      RecipeKeys keys = RecipeKeys.of("lock", "m");
+      RecipeKeys keys = RecipeKind.LOCK.keys("m");
       return at(keys, session, "", new Predecessors.All(keys.all()), mode);
     }
 
@@ -29,7 +30,7 @@ public enum QueueKind implements QueueHistory.Rule {
   READ_WRITE {
     @Override
     Acquisition acquisition(BoundSession session, Random random, Mode mode) {
-      RecipeKeys all = RecipeKeys.of("rwlock", "m");
+      RecipeKeys all = RecipeKind.READ_WRITE_LOCK.keys("m");
       RecipeKeys writers = all.inner("write");
       return random.nextInt(3) == 0
           ? at(writers, session, "", new Predecessors.All(all.all()), mode)
@@ -53,7 +54,7 @@ public enum QueueKind implements QueueHistory.Rule {
   SEMAPHORE {
     @Override
     Acquisition acquisition(BoundSession session, Random random, Mode mode) {
-      RecipeKeys keys = RecipeKeys.of("semaphore", "m").inner("holders");
+      RecipeKeys keys = RecipeKind.SEMAPHORE.keys("m").inner("holders");
       int wanted = 1 + random.nextInt(PERMITS);
       Mode given = mode == Mode.IF_EMPTY ? Mode.IMMEDIATE : mode;
       Predecessors predecessors = new Predecessors.Permits(keys.all(), wanted, PERMITS);

@@ -11,6 +11,7 @@ import io.replistore.core.recipes.Process;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.time.ManualTicker;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ class WaitQueueTest {
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final Process process = new Process(store, clock);
-  private final RecipeKeys keys = RecipeKeys.of("lock", "l");
+  private final RecipeKeys keys = RecipeKind.LOCK.keys("l");
 
   @AfterEach
   void close() {

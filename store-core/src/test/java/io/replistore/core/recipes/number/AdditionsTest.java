@@ -19,6 +19,7 @@ import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.util.List;
@@ -156,7 +157,7 @@ class AdditionsTest {
     Recipes.SharedSession source =
         new Recipes.SharedSession(delayed(), new Recipes(new SessionRegistry(store, context)));
     Additions.Addition addition = new Additions.Addition(5);
-    Additions.submit(source, new NumberCell(source, "counter", "c"), addition);
+    Additions.submit(source, new NumberCell(source, RecipeKind.COUNTER, "c"), addition);
     Write write = writes.remove();
     store.async().txn(write.request()).join();
 
@@ -183,7 +184,7 @@ class AdditionsTest {
   @Test
   void interrupt_withdrawsAWaitingAdditionAndSparesTheOthers() {
     Recipes.SharedSession source = new Recipes.SharedSession(delayed(), all);
-    NumberCell cell = new NumberCell(source, "counter", "c");
+    NumberCell cell = new NumberCell(source, RecipeKind.COUNTER, "c");
     List<Additions.Addition> additions =
         LongStream.of(1, 10, 100).mapToObj(Additions.Addition::new).toList();
     Additions queue = Additions.submit(source, cell, additions.get(0));

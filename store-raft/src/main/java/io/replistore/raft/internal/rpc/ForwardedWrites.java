@@ -68,13 +68,27 @@ public record ForwardedWrites(
    */
   private static void requireOrdinary(byte[] bytes) {
     CommandCodec.Proposed proposed = CommandCodec.decode(bytes);
-    Command command = proposed.command();
-    if (command instanceof Command.BeginMemberChange
-        || command instanceof Command.SettleMemberChange) {
+    if (changesMembers(proposed.command())) {
       throw new UnavailableException("membership changes cannot be forwarded as commands");
     }
     if (proposed.requestId() == null) {
       throw new UnavailableException("a forwarded command must have an origin");
     }
+  }
+
+  private static boolean changesMembers(Command command) {
+    return switch (command.kind()) {
+      case BEGIN_MEMBER_CHANGE, SETTLE_MEMBER_CHANGE -> true;
+      case CONDITIONAL,
+          PUT,
+          DELETE,
+          TXN,
+          COMPACT,
+          LEASE_GRANT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT ->
+          false;
+    };
   }
 }

@@ -92,35 +92,57 @@ public final class CommandCodec {
     return out.toByteArray();
   }
 
-  private static void writeBody(HessianWriter out, Command command) {
-    if (command instanceof Command.Conditional conditional) {
-      OpCodec.writeCondition(out.putInt(CONDITIONAL), conditional.condition());
-      writeBody(out, conditional.write());
-    } else if (command instanceof Command.Put put) {
-      OpCodec.writePut(out.putInt(PUT), put.op());
-      out.putLong(put.quotaBytes());
-    } else if (command instanceof Command.Delete delete) {
-      OpCodec.writeDelete(out.putInt(DELETE), delete.op());
-      out.putLong(delete.responseBytesMax());
-    } else if (command instanceof Command.Txn txn) {
-      OpCodec.writeTxn(out.putInt(TXN), txn.request());
-      out.putLong(txn.responseBytesMax()).putLong(txn.quotaBytes());
-    } else if (command instanceof Command.Compact compact) {
-      out.putInt(COMPACT).putLong(compact.revision());
-    } else if (command instanceof Command.LeaseGrant grant) {
-      out.putInt(LEASE_GRANT).putLong(grant.id().value()).putLong(grant.ttlMillis());
-      out.putLong(grant.quotaBytes());
-    } else if (command instanceof Command.LeaseRevoke revoke) {
-      OpCodec.writeRange(out.putInt(LEASE_REVOKE).putLong(revoke.id().value()), revoke.within());
-    } else if (command instanceof Command.LeaseExpire expire) {
-      out.putInt(LEASE_EXPIRE).putAll(expire.leases(), lease -> writeGranted(out, lease));
-    } else if (command instanceof Command.LeaseCheckpoint checkpoint) {
-      out.putInt(LEASE_CHECKPOINT);
-      out.putAll(
-          checkpoint.entries(), e -> writeGranted(out, e.lease()).putLong(e.remainingMillis()));
-    } else {
-      writeMemberChange(out, command);
-    }
+  private static HessianWriter writeBody(HessianWriter out, Command command) {
+    return switch (command.kind()) {
+      case CONDITIONAL -> {
+        Command.Conditional conditional = (Command.Conditional) command;
+        OpCodec.writeCondition(out.putInt(CONDITIONAL), conditional.condition());
+        yield writeBody(out, conditional.write());
+      }
+      case PUT -> {
+        Command.Put put = (Command.Put) command;
+        OpCodec.writePut(out.putInt(PUT), put.op());
+        yield out.putLong(put.quotaBytes());
+      }
+      case DELETE -> {
+        Command.Delete delete = (Command.Delete) command;
+        OpCodec.writeDelete(out.putInt(DELETE), delete.op());
+        yield out.putLong(delete.responseBytesMax());
+      }
+      case TXN -> {
+        Command.Txn txn = (Command.Txn) command;
+        OpCodec.writeTxn(out.putInt(TXN), txn.request());
+        yield out.putLong(txn.responseBytesMax()).putLong(txn.quotaBytes());
+      }
+      case COMPACT -> out.putInt(COMPACT).putLong(((Command.Compact) command).revision());
+      case LEASE_GRANT -> {
+        Command.LeaseGrant grant = (Command.LeaseGrant) command;
+        out.putInt(LEASE_GRANT).putLong(grant.id().value()).putLong(grant.ttlMillis());
+        yield out.putLong(grant.quotaBytes());
+      }
+      case LEASE_REVOKE -> {
+        Command.LeaseRevoke revoke = (Command.LeaseRevoke) command;
+        OpCodec.writeRange(out.putInt(LEASE_REVOKE).putLong(revoke.id().value()), revoke.within());
+        yield out;
+      }
+      case LEASE_EXPIRE -> {
+        Command.LeaseExpire expire = (Command.LeaseExpire) command;
+        out.putInt(LEASE_EXPIRE).putAll(expire.leases(), lease -> writeGranted(out, lease));
+        yield out;
+      }
+      case LEASE_CHECKPOINT -> {
+        Command.LeaseCheckpoint checkpoint = (Command.LeaseCheckpoint) command;
+        out.putInt(LEASE_CHECKPOINT);
+        out.putAll(
+            checkpoint.entries(), e -> writeGranted(out, e.lease()).putLong(e.remainingMillis()));
+        yield out;
+      }
+      case BEGIN_MEMBER_CHANGE -> writeBegin(out, (Command.BeginMemberChange) command);
+      case SETTLE_MEMBER_CHANGE -> {
+        Command.SettleMemberChange settle = (Command.SettleMemberChange) command;
+        yield out.putInt(SETTLE_MEMBER_CHANGE).putLong(settle.number()).putBoolean(settle.done());
+      }
+    };
   }
 
   /**
@@ -149,26 +171,21 @@ public final class CommandCodec {
     return joined;
   }
 
-  private static void writeMemberChange(HessianWriter out, Command command) {
-    if (command instanceof Command.BeginMemberChange begin) {
-      ClusterVersion version =
-          begin.change() instanceof MemberChange.Bootstrap found
-              ? found.version()
-              : ClusterVersion.V0_1;
-      int kind =
-          switch (version) {
-            case V0_1, V0_2 -> BEGIN_MEMBER_CHANGE;
-            case V0_3 -> BOOTSTRAP_FORMAT_3;
-            case V0_4 -> BOOTSTRAP_FORMAT_4;
-            case V0_5 -> BOOTSTRAP_FORMAT_5;
-          };
-      out.putInt(kind).putLong(begin.number());
-      MemberChangeCodec.write(out, begin.change());
-    } else if (command instanceof Command.SettleMemberChange settle) {
-      out.putInt(SETTLE_MEMBER_CHANGE).putLong(settle.number()).putBoolean(settle.done());
-    } else {
-      throw new AssertionError(command);
-    }
+  private static HessianWriter writeBegin(HessianWriter out, Command.BeginMemberChange begin) {
+    ClusterVersion version =
+        begin.change() instanceof MemberChange.Bootstrap found
+            ? found.version()
+            : ClusterVersion.V0_1;
+    int kind =
+        switch (version) {
+          case V0_1, V0_2 -> BEGIN_MEMBER_CHANGE;
+          case V0_3 -> BOOTSTRAP_FORMAT_3;
+          case V0_4 -> BOOTSTRAP_FORMAT_4;
+          case V0_5 -> BOOTSTRAP_FORMAT_5;
+        };
+    out.putInt(kind).putLong(begin.number());
+    MemberChangeCodec.write(out, begin.change());
+    return out;
   }
 
   private static void writeRequestId(HessianWriter out, @Nullable RequestId requestId) {
