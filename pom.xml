@@ -805,6 +805,25 @@
   </build>
 
   <profiles>
+    <!-- @GuardedBy, for the compiler only: the published poms omit the dependencies of a profile.
+         Error Prone recognizes it by its full name, so an annotation of our own would be ignored. -->
+    <profile>
+      <id>lock-annotations</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/java/io/replistore</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+          <version>${errorprone.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+
     <!-- No google-java-format version runs on both JDK 17 and JDK 25, and two versions could
          disagree. So one version formats, and the check is skipped where it cannot run. -->
     <profile>

@@ -1,5 +1,6 @@
 package io.replistore.core.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -40,12 +41,14 @@ public final class Lessor implements AutoCloseable {
   private final ProposalPump pump;
 
   // A new one per promotion, so that late results from an earlier one are recognized.
-  // @GuardedBy("lock")
+  @GuardedBy("lock")
   private @Nullable LeaseClock clock;
-  // @GuardedBy("lock")
+
+  @GuardedBy("lock")
   private boolean closed;
 
   /** Creates an inactive lessor. */
+  @SuppressWarnings("GuardedBy") // the timer and the pump call back with the lock held
   public Lessor(Ticker ticker, LeaseProposals proposals, LessorOptions options) {
     this.proposals = proposals;
     this.options = options;
@@ -104,7 +107,7 @@ public final class Lessor implements AutoCloseable {
     }
   }
 
-  // @GuardedBy("lock")
+  @GuardedBy("lock")
   private StoreException notInCharge() {
     return closed
         ? new StoreClosedException()
@@ -238,7 +241,7 @@ public final class Lessor implements AutoCloseable {
     demote();
   }
 
-  // @GuardedBy("lock")
+  @GuardedBy("lock")
   private long wakeNanos() {
     return clock == null ? TimerWheel.NEVER : clock.wakeNanos();
   }
@@ -272,7 +275,7 @@ public final class Lessor implements AutoCloseable {
   }
 
   /** The next proposal, ready to be sent without the lock; null if there is none now. */
-  // @GuardedBy("lock")
+  @GuardedBy("lock")
   private @Nullable Runnable nextProposal() {
     LeaseClock from = clock;
     Proposal next = from == null ? null : from.nextProposal();

@@ -1,5 +1,6 @@
 package io.replistore.core.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,12 +19,14 @@ final class LessorTimer {
   private final LongSupplier wanted;
   private final Runnable onFire;
 
-  // @GuardedBy("lock")
+  @GuardedBy("lock")
   private long setForNanos = TimerWheel.NEVER;
+
   // Counts the decisions, so that a timer of an older one is recognized and ignored.
-  // @GuardedBy("lock")
+  @GuardedBy("lock")
   private long decision;
-  // @GuardedBy("lock")
+
+  @GuardedBy("lock")
   private Ticker.@Nullable Timer timer;
 
   /**
@@ -50,6 +53,7 @@ final class LessorTimer {
   }
 
   /** Whether {@link #set} has something to do. The lock must be held. */
+  @SuppressWarnings("GuardedBy") // the lessor holds the same lock under its own name
   boolean needsSetting() {
     long wakeNanos = wanted.getAsLong();
     // A timer that is set too early fires once spuriously, which is cheaper than resetting it.

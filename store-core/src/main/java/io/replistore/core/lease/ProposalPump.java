@@ -1,5 +1,6 @@
 package io.replistore.core.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class ProposalPump {
   private final ReentrantLock lock;
   private final Source source;
-  // @GuardedBy("lock")
+
+  @GuardedBy("lock")
   private boolean running;
 
   ProposalPump(ReentrantLock lock, Source source) {

@@ -1,5 +1,6 @@
 package io.replistore.core.mvcc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -59,10 +60,11 @@ public final class Compactor {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition idle = lock.newCondition();
 
-  /** Guarded by {@link #lock}. */
+  @GuardedBy("lock")
   private final List<Waiter> waiters = new ArrayList<>();
 
-  /** Whether a run is active or scheduled. Guarded by {@link #lock}. */
+  /** Whether a run is active or scheduled. */
+  @GuardedBy("lock")
   private boolean running;
 
   /** Whether it is paused or has ended. */

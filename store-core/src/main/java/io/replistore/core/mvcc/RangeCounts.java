@@ -1,5 +1,6 @@
 package io.replistore.core.mvcc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.RecordCodec;
@@ -41,7 +42,8 @@ final class RangeCounts {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** The newest first. Guarded by lock. */
+  /** The newest first. */
+  @GuardedBy("lock")
   private final Deque<Counted> ranges = new ArrayDeque<>();
 
   private record Counted(KeyRange range, long revision, long count) {}

@@ -1,5 +1,6 @@
 package io.replistore.core.threads;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -64,19 +65,28 @@ public final class ElasticPool extends DaemonPool {
   private final Ticker ticker;
   private final Consumer<LongCall> reports;
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "lacksThreads"; the first and the last are read without it.
+
+  /** Written with the lock held. */
   private volatile boolean isCheckDueSoon;
+
+  @GuardedBy("lock")
   private Ticker.@Nullable Timer timer;
 
   /** When the current number of threads was last needed. */
+  @GuardedBy("lock")
   private long neededNanos;
 
   /** When the first of the last {@link #reported} reports was made. */
+  @GuardedBy("lock")
   private long reportedNanos;
 
+  @GuardedBy("lock")
   private int reported;
 
-  /** Whether thread creation failed at the last check. If so, another check is scheduled. */
+  /**
+   * Whether thread creation failed at the last check. If so, another check is scheduled. Written
+   * with the lock held.
+   */
   private volatile boolean lacksThreads;
 
   /**
@@ -148,6 +158,7 @@ public final class ElasticPool extends DaemonPool {
     }
   }
 
+  @GuardedBy("lock")
   private void scheduleCheck(@Nullable Duration delay) {
     if (timer != null) {
       timer.cancel();
@@ -182,6 +193,7 @@ public final class ElasticPool extends DaemonPool {
   }
 
   /** Returns the number of busy threads, and adds those to be reported to {@code slow}. */
+  @GuardedBy("lock")
   private int replaceBlocked(List<Worker> slow) {
     long now = ticker.nanos();
     int busy = 0;
@@ -211,6 +223,7 @@ public final class ElasticPool extends DaemonPool {
     }
   }
 
+  @GuardedBy("lock")
   private boolean mayReport(long now) {
     if (reported == 0 || now - reportedNanos >= LONG_NANOS) {
       reportedNanos = now;
@@ -227,6 +240,7 @@ public final class ElasticPool extends DaemonPool {
   }
 
   /** Grows immediately, and shrinks after being too large for a while. */
+  @GuardedBy("lock")
   private void resize(int needed, long now) {
     int present = getCorePoolSize();
     if (needed >= present) {

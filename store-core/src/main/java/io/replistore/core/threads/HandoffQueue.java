@@ -1,5 +1,6 @@
 package io.replistore.core.threads;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class HandoffQueue extends LinkedBlockingQueue<Runnable> {
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Guarded by lock. Empty unless the queue is. */
+  /** Empty unless the queue is. */
+  @GuardedBy("lock")
   private final Deque<IdleThread> idle = new ArrayDeque<>();
 
   private final class IdleThread {
@@ -82,6 +84,7 @@ final class HandoffQueue extends LinkedBlockingQueue<Runnable> {
     return task;
   }
 
+  @GuardedBy("lock")
   private @Nullable Runnable awaitHandoff(long nanos) throws InterruptedException {
     IdleThread self = new IdleThread();
     idle.push(self);

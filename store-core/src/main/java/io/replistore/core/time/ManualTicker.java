@@ -30,11 +30,11 @@ public final class ManualTicker implements Ticker {
   private final ReentrantLock advancing = new ReentrantLock();
   private final ReentrantLock lock = new ReentrantLock();
 
-  // @GuardedBy("lock")
+  // Guarded by lock.
   private final TreeSet<Task> tasks = new TreeSet<>(Task.ORDER);
   // Written under the lock. Reading must not park, because sessions read the time inside a monitor.
   private volatile long nanos;
-  // @GuardedBy("lock")
+  // Guarded by lock.
   private long sequence;
 
   /** Creates a clock that starts at zero. */

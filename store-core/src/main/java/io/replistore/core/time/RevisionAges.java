@@ -1,5 +1,6 @@
 package io.replistore.core.time;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +30,11 @@ public final class RevisionAges {
   private final Runnable onUse;
   private final ReentrantLock lock = new ReentrantLock();
 
-  // Guarded by lock. The oldest sample is first; both time and revision ascend.
+  // The oldest sample is first; both time and revision ascend.
+  @GuardedBy("lock")
   private List<Sample> samples = new ArrayList<>();
+
+  @GuardedBy("lock")
   private int thinAtSize = SAMPLES_MIN;
 
   /** {@code revision} existed at {@code nanos}. */
@@ -66,6 +70,7 @@ public final class RevisionAges {
     }
   }
 
+  @GuardedBy("lock")
   private void append(Sample sample) {
     if (samples.isEmpty() || sample.revision > samples.get(samples.size() - 1).revision) {
       samples.add(sample);
@@ -73,6 +78,7 @@ public final class RevisionAges {
   }
 
   /** Drops each sample whose revisions may as well be dated by the next one. */
+  @GuardedBy("lock")
   private void thin() {
     long now = ticker.nanos();
     List<Sample> all = samples;

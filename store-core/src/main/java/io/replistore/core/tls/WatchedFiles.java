@@ -1,5 +1,6 @@
 package io.replistore.core.tls;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import java.io.IOException;
@@ -38,12 +39,14 @@ public final class WatchedFiles implements Supplier<SSLContext> {
   private final ContextFiles files;
   private final Predicate<X509Certificate> accepted;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private List<Stamp> seen = List.of();
 
   /** Why the last reload failed, if it did. */
+  @GuardedBy("this")
   private String reported = "";
 
+  @GuardedBy("this")
   private @Nullable SSLContext current;
 
   /**
@@ -89,6 +92,7 @@ public final class WatchedFiles implements Supplier<SSLContext> {
     }
   }
 
+  @GuardedBy("this")
   private SSLContext onUnusable(@Nullable SSLContext last, Exception cause) {
     String reason = StoreException.describe(cause);
     if (last == null) {

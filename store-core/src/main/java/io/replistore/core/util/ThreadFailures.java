@@ -1,5 +1,6 @@
 package io.replistore.core.util;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -36,7 +37,7 @@ public final class ThreadFailures implements AutoCloseable {
   private volatile @Nullable Consumer<Throwable> stop;
   private volatile boolean closed;
 
-  /** Guarded by this. */
+  @GuardedBy("this")
   private boolean isStopping;
 
   @SuppressWarnings("UnusedVariable") // Keeps the JIT compiler from removing the allocation.

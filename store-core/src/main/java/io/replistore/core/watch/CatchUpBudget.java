@@ -1,5 +1,6 @@
 package io.replistore.core.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.StoredList;
 import io.replistore.api.watch.Event;
 import java.util.ArrayList;
@@ -20,8 +21,11 @@ final class CatchUpBudget {
 
   private final long bytesMax;
 
-  // Guarded by this object, which is locked before a watcher.
+  // This object is locked before a watcher.
+  @GuardedBy("this")
   private final Set<HubWatcher> waiting = new LinkedHashSet<>();
+
+  @GuardedBy("this")
   private long taken;
 
   CatchUpBudget(long bytesMax) {
@@ -38,6 +42,7 @@ final class CatchUpBudget {
   }
 
   /** A single page is always allowed. */
+  @GuardedBy("this")
   private boolean hasSpace() {
     return taken == 0 || taken + UNREAD_BYTES <= bytesMax;
   }

@@ -1,5 +1,6 @@
 package io.replistore.core.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.KeyRange;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchListener;
@@ -48,15 +49,22 @@ final class HubWatcher implements Watcher {
   /** A private monitor, because the application holds the watcher and could synchronize on it. */
   private final Object lock = new Object();
 
-  // Guarded by lock, down to "last".
+  @GuardedBy("lock")
   private final Backlog backlog;
+
+  @GuardedBy("lock")
   private SyncState syncState = SyncState.PARKED; // written with the hub's lock held as well
 
   /** All matching events below this revision were added to the backlog or delivered. */
   private long next;
 
+  @GuardedBy("lock")
   private boolean scheduled;
+
+  @GuardedBy("lock")
   private boolean suspended;
+
+  @GuardedBy("lock")
   private @Nullable WatchSignal last;
 
   // Written by the last turn.
@@ -139,12 +147,14 @@ final class HubWatcher implements Watcher {
    * commit and this watcher already has its part, it has all events up to {@code next - 1}. Guarded
    * by lock.
    */
+  @GuardedBy("lock")
   private void offerProgress(long head) {
     backlog.offerProgress(Math.max(head, next - 1));
     schedule();
   }
 
   /** Whether the watcher receives each commit directly. Called with the hub's lock held. */
+  @SuppressWarnings("GuardedBy") // the hub's lock is held instead
   boolean isSynced() {
     return syncState == SyncState.SYNCED && !isEnding();
   }
@@ -274,6 +284,7 @@ final class HubWatcher implements Watcher {
     ended = true;
   }
 
+  @GuardedBy("lock")
   private void schedule() {
     if (!scheduled && !isIdle()) {
       scheduled = true;
@@ -281,13 +292,15 @@ final class HubWatcher implements Watcher {
     }
   }
 
-  /** Whether a turn would find nothing to do. Guarded by lock. */
+  /** Whether a turn would find nothing to do. */
+  @GuardedBy("lock")
   private boolean isIdle() {
     boolean waits = syncState == SyncState.UNSYNCED || !backlog.isEmpty();
     return last == null && (suspended || !waits);
   }
 
-  /** The queue for its next turn. Guarded by lock. */
+  /** The queue for its next turn. */
+  @GuardedBy("lock")
   private DispatchQueue queue() {
     return lane.at(syncState == SyncState.UNSYNCED && last == null ? hub.head() - next : 0);
   }

@@ -1,5 +1,6 @@
 package io.replistore.core.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,11 +29,20 @@ final class ProgressSweep {
   private final Ticker ticker;
   private final Runnable afterwards;
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, all below.
+
+  @GuardedBy("lock")
   private final Map<HubWatcher, Due> deadlines = new HashMap<>();
+
+  @GuardedBy("lock")
   private final NavigableSet<Due> order = new TreeSet<>(Due::compare);
+
+  @GuardedBy("lock")
   private long sequence;
+
+  @GuardedBy("lock")
   private Ticker.@Nullable Timer timer;
+
+  @GuardedBy("lock")
   private long timerNanos;
 
   /** {@code afterwards} runs after the idle watchers were notified. */
@@ -103,6 +113,7 @@ final class ProgressSweep {
     }
   }
 
+  @GuardedBy("lock")
   private void put(HubWatcher watcher, long nanos) {
     Due deadline = new Due(nanos, sequence++, watcher);
     deadlines.put(watcher, deadline);
@@ -113,6 +124,7 @@ final class ProgressSweep {
    * Makes sure that there is one timer, for the first deadline or earlier; none if there are no
    * watchers.
    */
+  @GuardedBy("lock")
   private void setTimer() {
     if (order.isEmpty()) {
       cancelTimer();
@@ -128,6 +140,7 @@ final class ProgressSweep {
     timer = ticker.schedule(Duration.ofNanos(delay), this::onTimer);
   }
 
+  @GuardedBy("lock")
   private void cancelTimer() {
     if (timer != null) {
       timer.cancel();

@@ -1,5 +1,6 @@
 package io.replistore.spring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +14,13 @@ final class DeferredEvents implements ApplicationEventPublisher {
 
   private final ApplicationEventPublisher target;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final Queue<Object> deferred = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private boolean released;
+
+  @GuardedBy("this")
   private boolean direct;
 
   DeferredEvents(ApplicationEventPublisher target) {

@@ -1,5 +1,6 @@
 package io.replistore.spring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
@@ -48,11 +49,16 @@ final class JoinedElection implements CandidateListener {
   private volatile @Nullable Leadership won;
   private volatile @Nullable Thread publisher;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final Set<FencedRun> runs = new HashSet<>();
 
+  @GuardedBy("this")
   private boolean leaving;
+
+  @GuardedBy("this")
   private boolean isPermanentlyRejected;
+
+  @GuardedBy("this")
   private boolean hasOtherLeader;
 
   /**

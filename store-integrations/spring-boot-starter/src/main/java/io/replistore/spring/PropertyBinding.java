@@ -1,5 +1,6 @@
 package io.replistore.spring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +49,8 @@ final class PropertyBinding {
   private final List<ConfigurationPropertiesBindHandlerAdvisor> advisors;
   private final List<Validator> sharedValidators = new ArrayList<>();
 
-  /** Guarded by this; created for the first {@code Validated} type. */
+  /** Created for the first {@code Validated} type. */
+  @GuardedBy("this")
   private @Nullable Validator beanValidator;
 
   PropertyBinding(ConfigurableApplicationContext context) {

@@ -1,5 +1,6 @@
 package io.replistore.spring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
 import java.util.Map;
@@ -36,7 +37,8 @@ final class StorePropertySource
   private final LogLevels logLevels;
   private final ConfigView<Map<String, Object>> view;
 
-  /** What the environment has. Guarded by this. */
+  /** What the environment has. */
+  @GuardedBy("this")
   private Map<String, Object> applied = Map.of();
 
   StorePropertySource(

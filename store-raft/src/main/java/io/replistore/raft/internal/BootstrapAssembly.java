@@ -1,5 +1,6 @@
 package io.replistore.raft.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
@@ -45,8 +46,10 @@ final class BootstrapAssembly implements AutoCloseable {
   private final Optional<BackupTarget> backups;
   private volatile @Nullable Bootstrap undecided;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private @Nullable StagedRestore staged;
+
+  @GuardedBy("this")
   private boolean isClosed;
 
   BootstrapAssembly(

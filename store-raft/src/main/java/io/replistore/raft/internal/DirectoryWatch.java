@@ -1,5 +1,6 @@
 package io.replistore.raft.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.backup.StateSaver;
@@ -41,10 +42,10 @@ final class DirectoryWatch implements AutoCloseable {
   private final StallDetector stalls;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Guarded by lock. */
+  @GuardedBy("lock")
   private boolean isEnded;
 
-  /** Guarded by lock. */
+  @GuardedBy("lock")
   private @Nullable StorageException loss;
 
   DirectoryWatch(RaftStoreConfig config, MemberDisk disk, LocalState state, StallDetector stalls) {
@@ -55,6 +56,7 @@ final class DirectoryWatch implements AutoCloseable {
   }
 
   /** Blocks on the disk, but returns at once if an earlier call still does. */
+  @SuppressWarnings("GuardedBy") // checkDisk runs on this thread, with the lock held
   void check() {
     if (!lock.tryLock()) {
       return;
@@ -105,6 +107,7 @@ final class DirectoryWatch implements AutoCloseable {
         null);
   }
 
+  @GuardedBy("lock")
   private void checkDisk() {
     Optional<Path> missing = missingFile();
     if (missing.isPresent()) {
@@ -115,6 +118,7 @@ final class DirectoryWatch implements AutoCloseable {
     }
   }
 
+  @GuardedBy("lock")
   private void onLost(Path missing) {
     disk.abandon();
     long revision = state.store().revision();

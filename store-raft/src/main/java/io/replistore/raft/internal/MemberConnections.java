@@ -1,5 +1,6 @@
 package io.replistore.raft.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.raft.RaftStoreConfig;
@@ -35,7 +36,7 @@ final class MemberConnections implements AutoCloseable {
   /** Handles messages on the network thread; null if that is not allowed. */
   private volatile @Nullable JRaftNode direct;
 
-  /** Guarded by this. */
+  @GuardedBy("this")
   private boolean closed;
 
   /**

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import java.util.function.Consumer;
@@ -9,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class NodeStart implements AutoCloseable {
   private final NodeWiring wiring;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private @Nullable JRaftNode started;
+
+  @GuardedBy("this")
   private boolean closed;
 
   NodeStart(NodeWiring wiring) {

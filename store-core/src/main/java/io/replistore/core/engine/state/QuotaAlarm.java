@@ -1,5 +1,6 @@
 package io.replistore.core.engine.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
 
@@ -13,7 +14,8 @@ final class QuotaAlarm {
 
   private final long quotaBytes;
 
-  /** The compact revision at which the alarm was last seen. Guarded by this. */
+  /** The compact revision at which the alarm was last seen. */
+  @GuardedBy("this")
   private long raisedAt = NEVER;
 
   QuotaAlarm(Quota quota) {

@@ -1,5 +1,6 @@
 package io.replistore.core.engine.state;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
@@ -25,22 +26,25 @@ public final class RevisionGate {
   private final ReentrantLock lock = new ReentrantLock();
 
   /**
-   * All waiters, ordered by revision. Guarded by {@link #lock}. A tree, so that a waiter whose
-   * timeout has passed is removed quickly: if thousands of them time out at once, the apply thread
-   * must not be blocked by that for long.
+   * All waiters, ordered by revision. A tree, so that a waiter whose timeout has passed is removed
+   * quickly: if thousands of them time out at once, the apply thread must not be blocked by that
+   * for long.
    */
+  @GuardedBy("lock")
   private final TreeSet<Waiter> waiters =
       new TreeSet<>(
           Comparator.<Waiter>comparingLong(one -> one.revision)
               .thenComparingLong(one -> one.number));
 
-  /** Distinguishes waiters for the same revision. Guarded by {@link #lock}. */
+  /** Distinguishes waiters for the same revision. */
+  @GuardedBy("lock")
   private long lastNumber;
 
   /** Written by the apply thread. */
   private volatile long current;
 
-  /** The failure that ends all waiting, or null. Guarded by {@link #lock}. */
+  /** The failure that ends all waiting, or null. */
+  @GuardedBy("lock")
   private @Nullable StoreException failure;
 
   private volatile boolean anyWaits;

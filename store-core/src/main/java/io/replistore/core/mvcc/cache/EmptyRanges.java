@@ -1,5 +1,6 @@
 package io.replistore.core.mvcc.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import java.util.ArrayDeque;
@@ -34,16 +35,20 @@ public final class EmptyRanges {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Disjoint gaps by start key. Guarded by lock. */
+  /** Disjoint gaps by start key. */
+  @GuardedBy("lock")
   private final TreeMap<Bytes, Gap> gaps = new TreeMap<>();
 
-  /** The keys deleted by the newest batch that have a gap. Guarded by lock. */
+  /** The keys deleted by the newest batch that have a gap. */
+  @GuardedBy("lock")
   private final List<Bytes> newest = new ArrayList<>();
 
-  /** Recently created keys, to correct scans reported from an older state. Guarded by lock. */
+  /** Recently created keys, to correct scans reported from an older state. */
+  @GuardedBy("lock")
   private final Deque<Created> created = new ArrayDeque<>();
 
-  /** The revision of the newest created key that is not in {@link #created}. Guarded by lock. */
+  /** The revision of the newest created key that is not in {@link #created}. */
+  @GuardedBy("lock")
   private long unlisted;
 
   private volatile boolean isEmpty = true;
@@ -98,6 +103,7 @@ public final class EmptyRanges {
     return end == null ? KeyRange.atLeast(start) : KeyRange.closedOpen(start, end);
   }
 
+  @GuardedBy("lock")
   private @Nullable Gap at(Bytes key, long revision) {
     Map.Entry<Bytes, Gap> before = gaps.floorEntry(key);
     Gap gap = before == null ? null : before.getValue();
@@ -148,13 +154,18 @@ public final class EmptyRanges {
       newKeys.forEach(key -> create(key, revision));
       deleted.forEach(key -> add(key, after(key), revision));
       // Only keys that still have a gap, because a batch can delete very many.
-      deleted.stream().filter(gaps::containsKey).forEach(newest::add);
+      for (Bytes gone : deleted) {
+        if (gaps.containsKey(gone)) {
+          newest.add(gone);
+        }
+      }
       isEmpty = gaps.isEmpty();
     } finally {
       lock.unlock();
     }
   }
 
+  @GuardedBy("lock")
   private void create(Bytes key, long revision) {
     if (gaps.isEmpty() || key.length() >= BOUND_BYTES_MAX) {
       created.clear();
@@ -182,6 +193,7 @@ public final class EmptyRanges {
   }
 
   /** Adds a gap, absorbing all gaps that it overlaps. */
+  @GuardedBy("lock")
   private void add(Bytes start, @Nullable Bytes end, long since) {
     if (start.length() > BOUND_BYTES_MAX || (end != null && end.length() > BOUND_BYTES_MAX)) {
       return;
@@ -205,6 +217,7 @@ public final class EmptyRanges {
   }
 
   /** Evicts single-key gaps first, since they help only scans that pass over them. */
+  @GuardedBy("lock")
   private void evict() {
     gaps.entrySet().removeIf(gap -> gap.getValue().endsAt(after(gap.getKey())));
     if (gaps.size() > GAPS_MAX / 2) {
@@ -213,6 +226,7 @@ public final class EmptyRanges {
   }
 
   /** Merges the gap that starts at {@code start}, if any, with its neighbors. */
+  @GuardedBy("lock")
   private void join(Bytes start) {
     Gap gap = gaps.get(start);
     if (gap == null) {

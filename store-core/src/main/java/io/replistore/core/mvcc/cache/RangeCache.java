@@ -1,5 +1,6 @@
 package io.replistore.core.mvcc.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
@@ -52,13 +53,16 @@ public final class RangeCache {
   /** Disjoint spans by start key. Modified under the lock. */
   private final ConcurrentSkipListMap<Bytes, CachedRange> spans = new ConcurrentSkipListMap<>();
 
-  /** The total size of all spans. Guarded by lock. */
+  /** The total size of all spans. */
+  @GuardedBy("lock")
   private long bytes;
 
-  /** The revision of the last change, which may not be published yet. Guarded by lock. */
+  /** The revision of the last change, which may not be published yet. */
+  @GuardedBy("lock")
   private long newest;
 
-  /** The clock hand for eviction. Guarded by lock. */
+  /** The clock hand for eviction. */
+  @GuardedBy("lock")
   private Bytes hand = Bytes.empty();
 
   public RangeCache(long bytesMax) {
@@ -130,6 +134,7 @@ public final class RangeCache {
     }
   }
 
+  @GuardedBy("lock")
   private void put(CachedRange span) {
     CachedRange replaced = spans.put(span.start(), span);
     bytes += span.bytes() - (replaced == null ? 0 : replaced.bytes());
@@ -145,6 +150,7 @@ public final class RangeCache {
     }
   }
 
+  @GuardedBy("lock")
   private void remove(CachedRange span) {
     spans.remove(span.start());
     bytes -= span.bytes();
@@ -163,6 +169,7 @@ public final class RangeCache {
     }
   }
 
+  @GuardedBy("lock")
   private void update(Bytes key, @Nullable IndexEntry entry, long revision) {
     CachedRange span = holding(key);
     if (span == null) {

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.election;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
@@ -55,9 +56,14 @@ final class Candidate implements Candidacy {
   private final Backoff attempts = new Backoff();
 
   private final Object lock = new Object();
-  // Guarded by lock, down to "office"; the last two are also read without it.
+
+  @GuardedBy("lock")
   private @Nullable Acquisition acquisition;
+
+  /** Written with the lock held. */
   private volatile boolean closed;
+
+  /** Written with the lock held. */
   private volatile @Nullable QueueLeadership currentLeadership;
 
   /** Whether the listener was last notified of an election. Confined to the serial tasks. */

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.ephemeral;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.threads.CoalescingTask;
 import io.replistore.core.util.Futures;
 import java.util.ArrayDeque;
@@ -23,8 +24,11 @@ public final class AttemptQueue {
 
   private final CoalescingTask starter;
 
-  // Both guarded by this. A key has at most one attempt, which bounds the queue.
+  // A key has at most one attempt, which bounds the queue.
+  @GuardedBy("this")
   private final Queue<Supplier<CompletableFuture<Void>>> waiting = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private int running;
 
   /** A queue whose waiting attempts are started on {@code executor}. */

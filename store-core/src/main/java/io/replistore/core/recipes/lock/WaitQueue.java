@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.lock;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -34,10 +35,17 @@ final class WaitQueue implements ListWatch.Handler {
   private final ListWatch listWatch;
 
   private final Object lock = new Object();
-  // Guarded by lock, down to "ended".
+
+  @GuardedBy("lock")
   private final Waiters waiters;
+
+  @GuardedBy("lock")
   private boolean isReading;
+
+  @GuardedBy("lock")
   private boolean isRead;
+
+  @GuardedBy("lock")
   private boolean ended;
 
   /** The queues of a store, one per key range. Scopes with the same keys are equal. */

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.number;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.CounterValue;
@@ -49,9 +50,14 @@ final class Additions {
   private final Consumer<Additions> onEnd;
 
   private final Object lock = new Object();
-  // Guarded by lock, down to "ended".
+
+  @GuardedBy("lock")
   private final Deque<Addition> waiting = new ArrayDeque<>();
+
+  @GuardedBy("lock")
   private boolean isStarted;
+
+  @GuardedBy("lock")
   private boolean ended;
 
   /** The revision of the previous write; negative if there was none. Used by one step at a time. */

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.number;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SequenceBlock;
 import io.replistore.api.coordination.SequenceOptions;
@@ -20,7 +21,8 @@ public final class StoreSequence implements Sequence {
   private final SequenceOptions options;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** The rest of the last allocated block. Guarded by lock. */
+  /** The rest of the last allocated block. */
+  @GuardedBy("lock")
   private SequenceBlock block = NOTHING;
 
   /** The failure of the last allocation; null if it succeeded. Written with lock held. */

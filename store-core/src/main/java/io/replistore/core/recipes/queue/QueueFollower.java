@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.queue;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -47,10 +48,12 @@ final class QueueFollower {
   /** Held by the thread that lists the queue. */
   private final ReentrantLock reading = new ReentrantLock();
 
-  /** A listing that the previous thread had no time to finish. Guarded by {@link #reading}. */
+  /** A listing that the previous thread had no time to finish. */
+  @GuardedBy("reading")
   private @Nullable QueueScan unfinished;
 
-  /** The epoch in which the last listing was started. Guarded by {@link #reading}. */
+  /** The epoch in which the last listing was started. */
+  @GuardedBy("reading")
   private long scanEpoch;
 
   private final QueueMonitor monitor;
@@ -243,6 +246,7 @@ final class QueueFollower {
   }
 
   /** Resumes an unfinished listing, or starts a new one. */
+  @GuardedBy("reading")
   private boolean continueListing(RequestTimeouts timing) {
     long epoch = storage.sessions().context().epoch().getAsLong();
     QueueScan begun = epoch == scanEpoch ? unfinished : null;
@@ -287,13 +291,15 @@ final class QueueFollower {
     return begins;
   }
 
+  @GuardedBy("reading")
   private void follow(QueueIndex read, Revision now) {
     Handler handler = new Handler(reads + 1);
     Watcher last = watcher;
+    long scanned = scanEpoch;
     monitor.change(
         () -> {
-          boolean isRepaired = listedEpoch != scanEpoch;
-          listedEpoch = scanEpoch;
+          boolean isRepaired = listedEpoch != scanned;
+          listedEpoch = scanned;
           if (isRepaired) {
             monitor.index().forgetSettled();
           }

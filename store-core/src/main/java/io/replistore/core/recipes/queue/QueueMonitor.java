@@ -21,7 +21,7 @@ final class QueueMonitor {
   private static final long BRIEF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "awaited".
+  // The lock guards all state. Callers hold it in lambdas, which @GuardedBy cannot follow.
   private final QueueIndex index;
   private final HeldClaims held;
   private final ItemAssigner assigner;

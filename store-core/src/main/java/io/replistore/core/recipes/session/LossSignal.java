@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
@@ -18,7 +19,8 @@ public final class LossSignal {
   private final RecipeContext context;
   private final Object lock = new Object();
 
-  /** The listeners not yet notified. Guarded by lock. */
+  /** The listeners not yet notified. */
+  @GuardedBy("lock")
   private final Set<Registration> waiting = new LinkedHashSet<>();
 
   /** Written with lock held, once. */

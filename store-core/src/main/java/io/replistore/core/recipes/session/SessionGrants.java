@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseExistsException;
 import io.replistore.api.error.LeaseNotFoundException;
@@ -26,7 +27,8 @@ final class SessionGrants {
   /** How many IDs wait for a retry. Older ones are dropped, and their leases, if any, expire. */
   private static final int INDETERMINATE_MAX = 1_024;
 
-  /** Oldest first. Guarded by this. */
+  /** Oldest first. */
+  @GuardedBy("this")
   private final Deque<Grant> indeterminate = new ArrayDeque<>();
 
   private record Grant(LeaseId id, Duration ttl) {}

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -66,9 +67,14 @@ public final class SessionLease {
   private final Map<ReplicatedStore, Revision> gates = new ConcurrentHashMap<>();
 
   private final Object lock = new Object();
-  // Guarded by lock, down to "expiry"; the deadline is read without it.
+
+  /** Written with the lock held. */
   private volatile long deadlineNanos;
+
+  @GuardedBy("lock")
   private Ticker.@Nullable Timer renewal;
+
+  @GuardedBy("lock")
   private Ticker.@Nullable Timer expiry;
 
   public interface Dependent {

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.topic;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -57,20 +58,24 @@ final class TopicRetention {
   /** Held during a check. Other publishers do not wait for it, but skip the check. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  // Guarded by lock, down to "nextByAgeNanos".
-
+  @GuardedBy("lock")
   private int unseen;
 
   /** Whether the last check had to read all keys, as it does for those of older versions. */
+  @GuardedBy("lock")
   private boolean hasScanned;
 
   /**
    * Whether to check after the first message. One instance in {@link #scanInterval} does, because
    * an application may create a new one for each message.
    */
+  @GuardedBy("lock")
   private boolean checksAtFirst;
 
+  @GuardedBy("lock")
   private Revision removedByAge = Revision.ZERO;
+
+  @GuardedBy("lock")
   private long nextByAgeNanos;
 
   TopicRetention(
@@ -91,6 +96,7 @@ final class TopicRetention {
   }
 
   /** After how many messages to check. */
+  @GuardedBy("lock")
   private int checkInterval() {
     return hasScanned ? scanInterval() : Math.min(options.messagesMax(), CHECK_INTERVAL);
   }
@@ -141,6 +147,7 @@ final class TopicRetention {
   }
 
   /** Returns false if messages that are too old may be left for the next check. */
+  @GuardedBy("lock")
   private boolean trim(Revision outdated) {
     // The mark is read before the messages. If others remove some meanwhile, it changes, and the
     // condition of the transaction fails.
@@ -176,6 +183,7 @@ final class TopicRetention {
   }
 
   /** The oldest messages that must be removed, up to the limit of one check. */
+  @GuardedBy("lock")
   private List<KeyValue> expired(Revision outdated) {
     int expiredMax = expiredMax();
     for (int limit = FIRST_KEYS; limit <= 8 * expiredMax; limit *= 4) {

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.view;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
@@ -40,9 +41,14 @@ public final class RangeView implements LiveView {
   private final CompletableFuture<ViewSnapshot> ready = new CompletableFuture<>();
 
   private final Object lock = new Object();
-  // Guarded by lock, down to "waiters"; the contents are read without it.
+
+  /** Written with the lock held. */
   private volatile ViewState contents = ViewState.NONE;
+
+  @GuardedBy("lock")
   private long listedEpoch;
+
+  @GuardedBy("lock")
   private final RevisionWaiters waiters;
 
   /** A view that does nothing before {@link #start}; {@code onEnd} is called when it has ended. */
@@ -63,6 +69,7 @@ public final class RangeView implements LiveView {
     listWatch.start();
   }
 
+  @SuppressWarnings("GuardedBy") // change runs the function with the lock held
   void onListed(TreeSnapshot listed) {
     change(
         now -> {
@@ -89,6 +96,7 @@ public final class RangeView implements LiveView {
   /**
    * Whether a repair has discarded the data of the snapshot, whose revision then proves nothing.
    */
+  @GuardedBy("lock")
   private boolean isDiscarded() {
     return listedEpoch != context.epoch().getAsLong();
   }

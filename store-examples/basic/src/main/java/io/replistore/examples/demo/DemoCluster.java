@@ -1,5 +1,6 @@
 package io.replistore.examples.demo;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
@@ -25,9 +26,10 @@ final class DemoCluster implements AutoCloseable {
   private final Path root;
   private final Map<String, String> addresses = new LinkedHashMap<>();
 
-  // @GuardedBy("this")
+  @GuardedBy("this")
   private final Map<String, ReplicatedStore> members = new TreeMap<>();
-  // @GuardedBy("this")
+
+  @GuardedBy("this")
   private boolean closed;
 
   DemoCluster(Path root) {

@@ -1,5 +1,6 @@
 package io.replistore.examples.demo;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Revision;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchHandler;
@@ -15,9 +16,10 @@ final class EventLog implements WatchHandler {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
-  // @GuardedBy("lock")
+  @GuardedBy("lock")
   private final List<Event> events = new ArrayList<>();
-  // @GuardedBy("lock")
+
+  @GuardedBy("lock")
   private @Nullable String ended;
 
   @Override
@@ -60,6 +62,7 @@ final class EventLog implements WatchHandler {
     }
   }
 
+  @GuardedBy("lock")
   private Revision newest() {
     return events.isEmpty() ? Revision.ZERO : events.get(events.size() - 1).revision();
   }

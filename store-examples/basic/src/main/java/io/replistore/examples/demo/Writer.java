@@ -1,5 +1,6 @@
 package io.replistore.examples.demo;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.IndeterminateException;
@@ -26,15 +27,19 @@ final class Writer implements AutoCloseable {
   private final Thread thread = new Thread(this::run, "demo-writer");
   private volatile boolean stopping;
 
-  // @GuardedBy("this")
+  @GuardedBy("this")
   private final Map<String, Fate> fates = new TreeMap<>();
-  // @GuardedBy("this")
+
+  @GuardedBy("this")
   private Revision newest = Revision.ZERO;
-  // @GuardedBy("this")
+
+  @GuardedBy("this")
   private long lastNanos;
-  // @GuardedBy("this")
+
+  @GuardedBy("this")
   private long longestGapNanos;
-  // @GuardedBy("this")
+
+  @GuardedBy("this")
   private @Nullable StoreException failure;
 
   Writer(List<ReplicatedStore> members) {

@@ -99,6 +99,7 @@ final class ClusterFollower {
   }
 
   private void update() {
+    assert loop.isCurrent();
     boolean isServing = router.current() != null;
     boolean isNewTerm = !leaderTerm.equals(position.term());
     if (isServing

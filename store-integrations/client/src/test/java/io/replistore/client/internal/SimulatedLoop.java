@@ -20,6 +20,11 @@ final class SimulatedLoop implements Loop {
   }
 
   @Override
+  public boolean isCurrent() {
+    return true;
+  }
+
+  @Override
   public long nanos() {
     return clock.nanos();
   }

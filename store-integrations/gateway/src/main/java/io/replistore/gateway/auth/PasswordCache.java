@@ -2,6 +2,7 @@ package io.replistore.gateway.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -22,7 +23,8 @@ final class PasswordCache {
 
   private final SecretKeySpec key;
 
-  /** Keyed by the stored hash, which differs after each password change. Guarded by this. */
+  /** Keyed by the stored hash, which differs after each password change. */
+  @GuardedBy("this")
   private final Map<String, byte[]> codes =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override

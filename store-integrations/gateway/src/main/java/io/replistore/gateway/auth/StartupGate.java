@@ -1,5 +1,6 @@
 package io.replistore.gateway.auth;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.gateway.translate.EtcdStatus;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,8 +23,10 @@ final class StartupGate {
   private final Duration timeout;
   private final ScheduledExecutorService timer;
 
-  // Both guarded by waiting.
+  @GuardedBy("waiting")
   private final Queue<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
+
+  @GuardedBy("waiting")
   private boolean isRequested;
 
   private volatile boolean isReached;

@@ -1,5 +1,6 @@
 package io.replistore.gateway.console;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.TimingListener;
 import java.time.Duration;
@@ -24,7 +25,8 @@ public final class RequestMetrics implements TimingListener {
   /** When the current period began. Used only by the sampling thread. */
   private long begunNanos = System.nanoTime();
 
-  /** The oldest first. Guarded by this. */
+  /** The oldest first. */
+  @GuardedBy("this")
   private final Deque<Sample> samples = new ArrayDeque<>();
 
   /**

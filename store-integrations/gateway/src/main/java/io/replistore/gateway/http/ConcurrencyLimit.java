@@ -1,5 +1,6 @@
 package io.replistore.gateway.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -13,8 +14,10 @@ import java.util.Set;
 final class ConcurrencyLimit {
   private final int runningMax;
 
-  // Both guarded by this.
+  @GuardedBy("this")
   private final Set<Exchange> running = new HashSet<>();
+
+  @GuardedBy("this")
   private final Map<Exchange, Runnable> waiting = new LinkedHashMap<>();
 
   ConcurrencyLimit(int runningMax) {

@@ -1,5 +1,6 @@
 package io.replistore.gateway.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.StoreException;
@@ -28,8 +29,10 @@ public final class KeyCount {
   private final ReplicatedStore store;
   private final LongSupplier nanos;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private @Nullable RangeResult last;
+
+  @GuardedBy("this")
   private long dueNanos;
 
   public KeyCount(ReplicatedStore store) {

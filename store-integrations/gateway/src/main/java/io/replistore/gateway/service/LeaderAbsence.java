@@ -1,5 +1,6 @@
 package io.replistore.gateway.service;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Subscription;
@@ -20,7 +21,7 @@ public final class LeaderAbsence implements AutoCloseable {
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private final Subscription subscription;
 
-  // Guarded by this object.
+  @GuardedBy("this")
   private @Nullable Future<?> due;
 
   /** Watches {@code cluster}; an election may take {@code timeout}. */

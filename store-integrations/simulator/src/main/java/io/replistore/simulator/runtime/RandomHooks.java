@@ -3,6 +3,7 @@ package io.replistore.simulator.runtime;
 import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.INSTEAD;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,10 +19,12 @@ import java.util.concurrent.atomic.AtomicLong;
  * so a {@code Random} in a static field carries nothing over to the next run.
  */
 public final class RandomHooks {
-  /** For initializers and real threads. Guarded by itself. */
+  /** For initializers and real threads. */
+  @GuardedBy("itself")
   private static final Dice OUTSIDE = new Dice(0);
 
-  /** Restores the static counters to their first values. Guarded by itself. */
+  /** Restores the static counters to their first values. */
+  @GuardedBy("itself")
   private static final List<Runnable> RESETS = new ArrayList<>();
 
   private RandomHooks() {}

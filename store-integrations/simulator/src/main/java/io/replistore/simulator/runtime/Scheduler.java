@@ -1,5 +1,6 @@
 package io.replistore.simulator.runtime;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.simulator.runtime.Task.State;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -47,7 +48,8 @@ public final class Scheduler {
   private final long nanosMax;
   private final TaskGroup test;
 
-  /** By real thread ID. Guarded by this, because new threads look themselves up. */
+  /** By real thread ID. Guarded because new threads look themselves up. */
+  @GuardedBy("this")
   private final Map<Long, Task> tasks = new LinkedHashMap<>();
 
   private final List<Task> ready = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.replistore.simulator.worker;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.time.Deadline;
 import io.replistore.simulator.device.Tally;
@@ -41,13 +42,25 @@ public final class Campaign {
   private final Deadline deadline;
   private final FaultSelection faults;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final List<Outcome> failures = new ArrayList<>();
+
+  @GuardedBy("this")
   private final Tally tally = new Tally();
+
+  @GuardedBy("this")
   private long started;
+
+  @GuardedBy("this")
   private long finished;
+
+  @GuardedBy("this")
   private long skipped;
+
+  @GuardedBy("this")
   private long simulatedNanos;
+
+  @GuardedBy("this")
   private long cpuNanos;
 
   /** Reads from the system properties which seeds to run. */
@@ -151,6 +164,7 @@ public final class Campaign {
     }
   }
 
+  @GuardedBy("this")
   private AssertionError investigate(Outcome failed) {
     FailureReport report = new FailureReport(test, failures, faults);
     // More runs would stop at each breakpoint, or get stuck for a minute again.

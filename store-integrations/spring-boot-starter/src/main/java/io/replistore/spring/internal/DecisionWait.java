@@ -1,5 +1,6 @@
 package io.replistore.spring.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,11 +21,14 @@ public final class DecisionWait {
   /** The schedules with a run that has had to wait, until that run returns. */
   private final Set<Schedule> delayed = ConcurrentHashMap.newKeySet();
 
-  // Guarded by this.
+  @GuardedBy("this")
   private CountDownLatch changed = new CountDownLatch(1);
+
+  @GuardedBy("this")
   private boolean hasTimedOut;
 
   /** Shared by all runs until the next decision, so an outage blocks a scheduler once. */
+  @GuardedBy("this")
   private @Nullable Long deadline;
 
   /** Calls {@code onTimeout} at most once between two decisions. */

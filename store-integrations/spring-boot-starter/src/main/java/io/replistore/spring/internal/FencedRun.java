@@ -1,5 +1,6 @@
 package io.replistore.spring.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.Fenced;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,11 @@ public final class FencedRun {
   private final Thread thread = Thread.currentThread();
   private final @Nullable FencedRun caller = INNERMOST.get();
 
-  // Guarded by this, so that no interrupt reaches the thread after the run has ended.
+  // Guarded so that no interrupt reaches the thread after the run has ended.
+  @GuardedBy("this")
   private boolean interrupted;
+
+  @GuardedBy("this")
   private boolean ended;
 
   private FencedRun(Object owner, Fenced held) {

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LossReason;
@@ -58,12 +59,22 @@ final class JoinedGroup implements PartitionListener {
 
   private volatile boolean hasRun;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final NavigableMap<Integer, HeldPartition> owned = new TreeMap<>();
+
+  @GuardedBy("this")
   private final Map<HeldPartition, CompletableFuture<Void>> handOvers = new HashMap<>();
+
+  @GuardedBy("this")
   private final Set<FencedRun> runs = new HashSet<>();
+
+  @GuardedBy("this")
   private Map<Integer, PartitionOwner> owners = Map.of();
+
+  @GuardedBy("this")
   private @Nullable StoreException rejection;
+
+  @GuardedBy("this")
   private boolean leaving;
 
   /**
@@ -202,6 +213,7 @@ final class JoinedGroup implements PartitionListener {
    * Whether a partition is free, or has this instance's name but is not assigned here: either
    * {@link #onAssigned} follows, or it belongs to a killed process and is about to expire.
    */
+  @SuppressWarnings("GuardedBy") // the stream ends before the lock is released
   private synchronized boolean expectsPartitions() {
     StoreException cause = rejection();
     if (leaving || (cause != null && !(cause instanceof UnavailableException))) {

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.HeldPartition;
 import java.time.Duration;
@@ -40,7 +41,8 @@ public final class PartitionGroups implements SmartLifecycle, DisposableBean {
   /** Not a monitor: joining may wait for the store's locks, which would pin a virtual thread. */
   private final Lock lock = new ReentrantLock();
 
-  /** The groups that have been joined since the last stop. Guarded by the lock. */
+  /** The groups that have been joined since the last stop. */
+  @GuardedBy("lock")
   private final Set<String> active = new HashSet<>();
 
   private final List<Consumer<String>> nameListeners = new CopyOnWriteArrayList<>();

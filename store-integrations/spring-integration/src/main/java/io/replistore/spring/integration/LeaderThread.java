@@ -1,5 +1,6 @@
 package io.replistore.spring.integration;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.spring.integration.ReplistoreLeaderInitiator.LeadershipContext;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,8 @@ final class LeaderThread {
   private final CountDownLatch ending = new CountDownLatch(1);
   private final CompletableFuture<Void> revoked = new CompletableFuture<>();
 
-  /** Guarded by this, so that an interrupt reaches {@code onGranted} and nothing else. */
+  /** Guarded so that an interrupt reaches {@code onGranted} and nothing else. */
+  @GuardedBy("this")
   private boolean inOnGranted;
 
   LeaderThread(

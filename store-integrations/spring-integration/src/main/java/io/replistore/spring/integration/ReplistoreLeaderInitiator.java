@@ -1,5 +1,6 @@
 package io.replistore.spring.integration;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Leadership;
@@ -178,8 +179,10 @@ public final class ReplistoreLeaderInitiator
   private final class Listener implements CandidateListener {
     private volatile @Nullable Candidacy candidacy;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private @Nullable LeaderThread thread;
+
+    @GuardedBy("this")
     private boolean leaving;
 
     @Override

@@ -1,5 +1,6 @@
 package io.replistore.spring.integration;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.HeldLock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ final class ThreadLock {
   /** A thread must hold this local lock to acquire or hold the distributed one. */
   final ReentrantLock local = new ReentrantLock(true);
 
-  /** Guarded by local. */
+  @GuardedBy("local")
   @Nullable HeldLock held;
 
   /** How many calls hold it or wait for it; guarded by the registry's map. */

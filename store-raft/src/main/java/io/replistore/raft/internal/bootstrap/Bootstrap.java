@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.bootstrap;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.error.StoreException;
@@ -65,18 +66,32 @@ public final class Bootstrap implements KnownPeers.Listener {
   /** The other initial members, by name. */
   private final List<String> founders;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final Map<String, PeerRecord> byName = new HashMap<>();
+
+  @GuardedBy("this")
   private final Map<String, PeerRecord> byAddress = new HashMap<>();
+
+  @GuardedBy("this")
   private final Set<String> probing = new HashSet<>();
+
+  @GuardedBy("this")
   private Seed seed;
+
+  @GuardedBy("this")
   private boolean isReadingBackup;
+
+  @GuardedBy("this")
   private Optional<String> backupFailure = Optional.empty();
+
+  @GuardedBy("this")
   private Duration neededAfter = BootstrapPolicy.DISCOVERY_WAIT;
 
+  @GuardedBy("this")
   private long undecidedNanos;
 
   /** Counts the decisions, so that a backup that was read before one is not used after it. */
+  @GuardedBy("this")
   private int decisions;
 
   private volatile Status status;
@@ -179,6 +194,7 @@ public final class Bootstrap implements KnownPeers.Listener {
     after(delay, this::evaluate);
   }
 
+  @GuardedBy("this")
   private Duration waited() {
     return Duration.ofNanos(timing.ticker().nanos() - undecidedNanos);
   }
@@ -302,6 +318,7 @@ public final class Bootstrap implements KnownPeers.Listener {
     evaluate();
   }
 
+  @GuardedBy("this")
   private Map<String, BootstrapReport> states(
       Map<String, PeerRecord> records, Collection<String> keys) {
     Map<String, BootstrapReport> states = new HashMap<>();
@@ -311,10 +328,13 @@ public final class Bootstrap implements KnownPeers.Listener {
     return states;
   }
 
+  @GuardedBy("this")
   private boolean needsLeader() {
     return waited().compareTo(neededAfter) >= 0;
   }
 
+  @GuardedBy("this")
+  @SuppressWarnings("GuardedBy") // the stream ends before the lock is released
   private Observation observation() {
     List<String> callers = byName.keySet().stream().filter(n -> !founders.contains(n)).toList();
     // Read first: a result that arrives in between must not look like one without addresses.
@@ -332,6 +352,7 @@ public final class Bootstrap implements KnownPeers.Listener {
         needsLeader() || founders.stream().anyMatch(name -> recordOf(byName, name).needsLeader()));
   }
 
+  @SuppressWarnings("GuardedBy") // the stream ends before the lock is released
   private synchronized void evaluate() {
     switch (state()) {
       case DECIDING -> {
@@ -350,6 +371,7 @@ public final class Bootstrap implements KnownPeers.Listener {
    * cannot join that cluster, and waits only for initial members that respond. For any other
    * instance it would stop and bootstrap again, without end.
    */
+  @GuardedBy("this")
   private boolean preventsBootstrap(String name) {
     PeerRecord peer = recordOf(byName, name);
     BootstrapReport report = peer.report(status.base(), seed == Seed.RESTORED);
@@ -382,6 +404,7 @@ public final class Bootstrap implements KnownPeers.Listener {
     }
   }
 
+  @GuardedBy("this")
   private void apply(Decision decision) {
     switch (decision.action()) {
       case WAIT -> {}
@@ -402,6 +425,7 @@ public final class Bootstrap implements KnownPeers.Listener {
     }
   }
 
+  @GuardedBy("this")
   private void begin(Start start) {
     if (!lifecycle.fire(start.isBootstrap() ? Event.BOOTSTRAP : Event.JOIN)) {
       return;
@@ -416,6 +440,7 @@ public final class Bootstrap implements KnownPeers.Listener {
     status = new Status(isRestored ? status.base() : 0, false, true);
   }
 
+  @GuardedBy("this")
   private void readBackup() {
     if (!isReadingBackup) {
       isReadingBackup = true;

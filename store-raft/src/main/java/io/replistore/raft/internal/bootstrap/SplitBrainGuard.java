@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.bootstrap;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberClock;
@@ -43,8 +44,10 @@ public final class SplitBrainGuard {
   /** The addresses of instances with a different cluster ID. */
   private final Set<String> conflicts = ConcurrentHashMap.newKeySet();
 
-  // Guarded by this.
+  @GuardedBy("this")
   private boolean isScheduled;
+
+  @GuardedBy("this")
   private long discoveredNanos;
 
   /** Probes only while {@code isOnDuty}; not all of a hundred learners need to. */
@@ -88,6 +91,7 @@ public final class SplitBrainGuard {
     onRound();
   }
 
+  @GuardedBy("this")
   private Map<String, MemberId> targets() {
     Map<String, MemberId> targets = new HashMap<>();
     long now = timing.ticker().nanos();

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.context;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -16,8 +17,10 @@ public final class RttEstimator {
   private final Ticker ticker;
   private final long farNanos;
 
-  // Both guarded by shortest.
+  @GuardedBy("shortest")
   private final Map<MemberId, Long> shortest = new HashMap<>();
+
+  @GuardedBy("shortest")
   private long begunAt;
 
   private volatile boolean isFar;

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.corruption;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.time.Ticker;
@@ -39,9 +40,13 @@ final class CheckCoordinator {
   private final Ticker ticker;
   private final CorruptionCheck local;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private @Nullable CompletableFuture<Void> requested;
+
+  @GuardedBy("this")
   private boolean isRunning;
+
+  @GuardedBy("this")
   private long notBeforeNanos;
 
   CheckCoordinator(MemberContext context, CorruptionCheck local) {

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.corruption;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
@@ -65,13 +66,25 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private volatile String dispute = "";
   private volatile Set<MemberId> disputants = Set.of();
 
-  // All guarded by this.
+  @GuardedBy("this")
   private long dueNanos;
+
+  @GuardedBy("this")
   private long copiedIndex;
+
+  @GuardedBy("this")
   private long requestedTerm;
+
+  @GuardedBy("this")
   private long requestedNanos;
+
+  @GuardedBy("this")
   private @Nullable HashScan scan;
+
+  @GuardedBy("this")
   private long polledNanos;
+
+  @GuardedBy("this")
   private boolean isClosed;
 
   public CorruptionCheck(MemberContext context, LocalState state, Standing standing) {

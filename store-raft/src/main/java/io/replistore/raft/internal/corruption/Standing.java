@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.corruption;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +40,7 @@ public final class Standing implements AutoCloseable {
   /** The last index of the snapshot that was installed last. */
   private volatile long copiedIndex;
 
-  /** Guarded by this. */
+  @GuardedBy("this")
   private boolean isClosed;
 
   public Standing(Storage storage) {

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.corruption;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -26,10 +27,16 @@ final class UnverifiedAlarm {
   private final long limitNanos;
   private volatile boolean isRaised;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private long unverifiedNanos;
+
+  @GuardedBy("this")
   private long observedNanos;
+
+  @GuardedBy("this")
   private long warnedNanos;
+
+  @GuardedBy("this")
   private String reason = NO_RESULT;
 
   UnverifiedAlarm(Logger log, Ticker ticker, String store, MemberId self, Duration interval) {
@@ -65,6 +72,7 @@ final class UnverifiedAlarm {
     }
   }
 
+  @GuardedBy("this")
   private void raise(long now) {
     if (isRaised && now - warnedNanos < WARNING_PERIOD.toNanos()) {
       return;
@@ -93,6 +101,7 @@ final class UnverifiedAlarm {
     reset();
   }
 
+  @GuardedBy("this")
   private void reset() {
     unverifiedNanos = 0;
     reason = NO_RESULT;

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.disk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryInUseException;
@@ -81,7 +82,8 @@ final class DataDirectory implements AutoCloseable {
    */
   private volatile DirectoryIdentity identity = new DirectoryIdentity("", "", 0, 0);
 
-  /** The content of IDENTITY. Guarded by this. */
+  /** The content of IDENTITY. */
+  @GuardedBy("this")
   private DirectoryIdentity written = identity;
 
   private volatile boolean isAbandoned;

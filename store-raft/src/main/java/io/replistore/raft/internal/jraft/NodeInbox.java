@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.jraft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
@@ -16,7 +17,7 @@ final class NodeInbox {
   /** Read-locked while submitting a task; {@link #close} waits for submitters. */
   private final ReadWriteLock open = new ReentrantReadWriteLock();
 
-  /** Guarded by open. */
+  @GuardedBy("open")
   private boolean isClosed;
 
   /** Null if the member has no dedicated network thread. */

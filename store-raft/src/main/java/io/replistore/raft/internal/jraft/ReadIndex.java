@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.jraft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.context.RaftPort.ReadListener;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
@@ -35,7 +36,8 @@ final class ReadIndex {
   private final ReadIndexRequest request;
   private final AtomicBoolean isCheckingLeader = new AtomicBoolean();
 
-  /** Listeners waiting for an index to be applied. Guarded by itself. */
+  /** Listeners waiting for an index to be applied. */
+  @GuardedBy("itself")
   private final NavigableMap<Long, List<ReadListener>> waiting = new TreeMap<>();
 
   /**

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.propose;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.context.RttEstimator;
 import java.time.Duration;
@@ -39,15 +40,20 @@ public final class Batcher<T extends Batcher.Item<T>> {
   private final LongSupplier nanos;
   private final BatchLinger linger;
 
-  // All guarded by waiting.
+  @GuardedBy("waiting")
   private final Queue<T> waiting = new ArrayDeque<>();
+
+  @GuardedBy("waiting")
   private final List<OpenBatch> openBatches = new ArrayList<>();
+
+  @GuardedBy("waiting")
   private long waitingBytes;
 
   /** The number of items added so far; written under the lock, read without it. */
   private volatile long addedCount;
 
   /** Whether a thread is dispatching, or about to, and will check for more items afterwards. */
+  @GuardedBy("waiting")
   private boolean isDispatching;
 
   /**
@@ -221,7 +227,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     private volatile int callers;
     private volatile long addedBefore;
 
-    /** Guarded by waiting. */
+    /** Guarded by the batcher's queue. */
     private boolean isComplete;
 
     OpenBatch(int capacity) {
@@ -278,6 +284,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   }
 
   /** The batch to dispatch now, or null. The caller holds the lock, and must dispatch the batch. */
+  @GuardedBy("waiting")
   private @Nullable OpenBatch nextBatch() {
     removeCompleted();
     if (isDispatching || waiting.isEmpty() || mustWait()) {
@@ -292,6 +299,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   }
 
   /** Also drops the oldest batch if it has exceeded {@link #TIMEOUT}. */
+  @GuardedBy("waiting")
   private void removeCompleted() {
     openBatches.removeIf(inFlight -> inFlight.isComplete);
     if (!openBatches.isEmpty() && openBatches.get(0).isLost()) {
@@ -301,12 +309,14 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
+  @GuardedBy("waiting")
   private boolean mustWait() {
     boolean isFull = waiting.size() >= COUNT_MAX || waitingBytes >= BYTES_MAX;
     PipelineDepth now = depth.get();
     return !isFull && openBatches.size() >= now.batches && itemsInFlight() >= now.items;
   }
 
+  @GuardedBy("waiting")
   private int itemsInFlight() {
     int items = 0;
     for (OpenBatch inFlight : openBatches) {
@@ -315,6 +325,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     return items;
   }
 
+  @GuardedBy("waiting")
   private void take(List<T> batch) {
     long bytes = 0;
     for (T item = waiting.peek(); item != null; item = waiting.peek()) {

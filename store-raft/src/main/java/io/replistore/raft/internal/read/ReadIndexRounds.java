@@ -1,9 +1,11 @@
 package io.replistore.raft.internal.read;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.time.Backoff;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Retries;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,9 +26,13 @@ final class ReadIndexRounds {
   private final Retries retries;
   private final HedgedRounds hedge;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private final List<Round> inFlight = new ArrayList<>();
+
+  @GuardedBy("this")
   private boolean isRetrying;
+
+  @GuardedBy("this")
   private final Backoff backoff = Retries.backoff();
 
   /** A round; compared by identity. */
@@ -90,6 +96,7 @@ final class ReadIndexRounds {
   }
 
   /** A round for all reads that wait now. The caller holds the lock. */
+  @GuardedBy("this")
   private Round newRound() {
     Round round = new Round(reads.newest());
     inFlight.add(round);
@@ -151,7 +158,8 @@ final class ReadIndexRounds {
     if (success) {
       return newRound();
     }
-    retryBy(() -> retries.after(backoff.next(), leadership.changeFrom(requested), this::retry));
+    Duration delay = backoff.next();
+    retryBy(() -> retries.after(delay, leadership.changeFrom(requested), this::retry));
     return null;
   }
 
@@ -163,7 +171,8 @@ final class ReadIndexRounds {
     }
   }
 
-  /** Schedules {@link #retry} through {@code way}. The caller holds the lock. */
+  /** Schedules {@link #retry} through {@code way}. */
+  @GuardedBy("this")
   private void retryBy(Runnable way) {
     isRetrying = true;
     try {

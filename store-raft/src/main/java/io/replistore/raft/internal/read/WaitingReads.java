@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.read;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
@@ -30,9 +31,13 @@ final class WaitingReads {
   private final Sweep sweep;
   private final int max;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private final Deque<Read> reads = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private long newest = NONE;
+
+  @GuardedBy("this")
   private @Nullable StoreException rejection;
 
   private record Read(long number, Deadline deadline, CompletableFuture<Void> future) {}

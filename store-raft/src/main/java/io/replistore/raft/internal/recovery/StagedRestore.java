@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.recovery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.backup.RestoreOptions;
@@ -41,9 +42,13 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
   private final DirectoryDisk disk;
   private final Executor executor;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private @Nullable Thread reader;
+
+  @GuardedBy("this")
   private @Nullable Staged staged;
+
+  @GuardedBy("this")
   private boolean isClosed;
 
   private record Staged(Path directory, BackupSummary summary, long base) {}

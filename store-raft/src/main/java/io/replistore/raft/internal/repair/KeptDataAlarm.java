@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.repair;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
@@ -31,7 +32,7 @@ public final class KeptDataAlarm implements AutoCloseable {
   private volatile List<KeptData.Entry> entries = List.of();
   private volatile boolean isClosed;
 
-  /** Guarded by this. */
+  @GuardedBy("this")
   private boolean isPolling;
 
   public KeptDataAlarm(RaftStoreConfig config, LocalState state) {

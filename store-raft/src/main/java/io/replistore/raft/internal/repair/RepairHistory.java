@@ -2,6 +2,7 @@ package io.replistore.raft.internal.repair;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
@@ -32,7 +33,8 @@ final class RepairHistory {
   private final Path file;
   private final Ticker ticker;
 
-  /** The monotonic times of the repairs. Guarded by this. */
+  /** The monotonic times of the repairs. */
+  @GuardedBy("this")
   private final List<Long> recent = new ArrayList<>();
 
   RepairHistory(Path dataDirectory, Ticker ticker) {
@@ -45,10 +47,11 @@ final class RepairHistory {
     long now = ticker.epochMillis();
     List<Long> ages = read().stream().map(millis -> now - millis).toList();
     synchronized (this) {
-      ages.stream()
-          .filter(age -> age <= WINDOW.toMillis())
-          .map(age -> ticker.nanos() - TimeUnit.MILLISECONDS.toNanos(Math.max(0, age)))
-          .forEach(recent::add);
+      for (long age : ages) {
+        if (age <= WINDOW.toMillis()) {
+          recent.add(ticker.nanos() - TimeUnit.MILLISECONDS.toNanos(Math.max(0, age)));
+        }
+      }
     }
     if (ages.stream().anyMatch(age -> age < 0)) {
       // The clock was set back. Unless they are redated, these repairs count anew at each start.
@@ -101,6 +104,7 @@ final class RepairHistory {
     return recent.size() >= REPAIRS_MAX;
   }
 
+  @GuardedBy("this")
   private void expire() {
     long now = ticker.nanos();
     recent.removeIf(at -> now - at > WINDOW.toNanos());

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.snapshot;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
@@ -33,10 +34,11 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
   /** Held by the one check that runs. */
   private final ReentrantLock checking = new ReentrantLock();
 
-  // Both guarded by checking.
   /** The last index of the snapshot that was read. */
+  @GuardedBy("checking")
   private long readIndex;
 
+  @GuardedBy("checking")
   private boolean isDamaged;
 
   RejectedSnapshots(
@@ -77,6 +79,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
     }
   }
 
+  @GuardedBy("checking")
   private void check() {
     if (node.snapshotExecutor() != null) {
       read(node.snapshotExecutor().getSnapshotStorage().open());
@@ -89,6 +92,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
   /**
    * Verifies each snapshot only once, because a follower with a full disk also keeps rejecting it.
    */
+  @GuardedBy("checking")
   private void read(@Nullable SnapshotReader sent) {
     if (sent == null) {
       return;

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.snapshot;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.threads.Tasks;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -25,9 +26,13 @@ final class SnapshotPolicy {
   private final Executor executor;
   private volatile Runnable trigger = () -> {};
 
-  // Guarded by this.
+  @GuardedBy("this")
   private long entries;
+
+  @GuardedBy("this")
   private long bytes;
+
+  @GuardedBy("this")
   private boolean running;
 
   /** Starts snapshots on {@code executor}. */

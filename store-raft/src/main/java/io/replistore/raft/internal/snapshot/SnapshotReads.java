@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.snapshot;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import java.io.IOException;
@@ -14,8 +15,10 @@ import java.util.concurrent.Executor;
 public final class SnapshotReads implements AutoCloseable {
   private final Executor executor;
 
-  // Both guarded by this.
+  @GuardedBy("this")
   private final Set<Thread> readers = new HashSet<>();
+
+  @GuardedBy("this")
   private boolean closed;
 
   /** Uses {@code executor} for the reads that the apply thread need not wait for. */

@@ -135,6 +135,7 @@ public final class Calls {
   }
 
   private void onRouteChanged() {
+    assert loop.isCurrent();
     if (!parked.isEmpty() && (router.reachable() != null || login.rejection() != null)) {
       List<Pending<?, ?>> waiting = List.copyOf(parked);
       parked.clear();
@@ -180,6 +181,7 @@ public final class Calls {
     }
 
     void dispatch() {
+      assert loop.isCurrent();
       if (result.isDone()) {
         return;
       }

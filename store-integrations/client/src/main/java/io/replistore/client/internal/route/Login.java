@@ -92,6 +92,7 @@ public final class Login {
 
   /** Completes when there is a token, or fails with the rejection or the failure of the call. */
   public CompletableFuture<Void> run(Connection connection) {
+    assert loop.isCurrent();
     if (running != null) {
       return running;
     }

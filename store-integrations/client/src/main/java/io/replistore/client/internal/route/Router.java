@@ -223,6 +223,7 @@ public final class Router implements Endpoint.Observer {
 
   @Override
   public void onChanged(Endpoint endpoint) {
+    assert transport.loop().isCurrent();
     boolean isSearching = isSearching();
     if (endpoint.equals(current())) {
       endpoint.probeIn(isSearching ? endpoint.nextBackoff() : PROBE_INTERVAL);

@@ -148,6 +148,11 @@ public final class GrpcTransport implements Transport {
 
   private final class NettyLoop implements Loop {
     @Override
+    public boolean isCurrent() {
+      return events.inEventLoop();
+    }
+
+    @Override
     public void execute(Runnable task) {
       events.execute(task);
     }

@@ -1,5 +1,6 @@
 package io.replistore.client.internal.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.threads.CoalescingTask;
@@ -23,11 +24,19 @@ final class Mailbox {
   private final Runnable onEnded;
   private final CoalescingTask turn;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private int events;
+
+  @GuardedBy("this")
   private boolean isSuspended;
+
+  @GuardedBy("this")
   private boolean wasFull;
+
+  @GuardedBy("this")
   private @Nullable WatchSignal last;
 
   private volatile boolean isEnded;

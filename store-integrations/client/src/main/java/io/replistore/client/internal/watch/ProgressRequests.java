@@ -83,6 +83,7 @@ final class ProgressRequests {
 
   /** Sends one request for all that are added in this turn of the loop. */
   void sendSoon() {
+    assert loop.isCurrent();
     if (!isDue && !goals.isEmpty()) {
       isDue = true;
       timer.cancel();

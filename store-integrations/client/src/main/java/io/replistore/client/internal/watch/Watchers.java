@@ -168,6 +168,7 @@ public final class Watchers implements WatchStream.Observer {
   }
 
   private void place(RemoteWatcher watcher) {
+    assert loop.isCurrent();
     boolean isEnding = watcher.mailbox().isEnding();
     if (isEnding) {
       progress.remove(watcher);

@@ -1,5 +1,6 @@
 package io.replistore.gateway.service.admin;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.service.Call;
@@ -14,9 +15,13 @@ final class HealthStream implements Call.Requests<HealthCheckRequest> {
   private final ResponseQueue<HealthCheckResponse> responses;
   private final ReplicatedStore store;
 
-  // Guarded by this object.
+  @GuardedBy("this")
   private HealthCheckResponse reported = HealthCheckResponse.getDefaultInstance();
+
+  @GuardedBy("this")
   private @Nullable Subscription subscription;
+
+  @GuardedBy("this")
   private boolean isClosed;
 
   HealthStream(ResponseQueue<HealthCheckResponse> responses, ReplicatedStore store) {

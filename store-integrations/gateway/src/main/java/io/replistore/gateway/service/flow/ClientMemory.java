@@ -1,5 +1,6 @@
 package io.replistore.gateway.service.flow;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
@@ -71,7 +72,8 @@ public final class ClientMemory {
 
   /** What one connection holds of the budget. */
   public final class Account {
-    private long held; // guarded by this
+    @GuardedBy("this")
+    private long held;
 
     private Account() {}
 

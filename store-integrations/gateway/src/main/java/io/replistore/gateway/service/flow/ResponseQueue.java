@@ -1,5 +1,6 @@
 package io.replistore.gateway.service.flow;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.Status;
@@ -47,15 +48,23 @@ public final class ResponseQueue<A extends Message> {
   private final SendBudget budget;
   private final Object lock = new Object();
 
-  // Guarded by lock, down to "end".
+  @GuardedBy("lock")
   private final Queue<A> waiting = new ArrayDeque<>();
+
+  @GuardedBy("lock")
   private long waitingBytes;
 
   /** Bytes that the sink has accepted but still buffers, because the client reads slowly. */
+  @GuardedBy("lock")
   private long takenBytes;
 
+  @GuardedBy("lock")
   private boolean isClosed;
+
+  @GuardedBy("lock")
   private @Nullable CompletableFuture<Boolean> read;
+
+  @GuardedBy("lock")
   private @Nullable Status end;
 
   private volatile Flow flow = isFull -> {};
@@ -199,6 +208,7 @@ public final class ResponseQueue<A extends Message> {
     }
   }
 
+  @GuardedBy("lock")
   private void sendWhatFits() {
     while (!isClosed && sink.isReady()) {
       budget.addWaiting(-takenBytes);

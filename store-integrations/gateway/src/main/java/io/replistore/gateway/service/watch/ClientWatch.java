@@ -1,5 +1,6 @@
 package io.replistore.gateway.service.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoredList;
@@ -43,8 +44,8 @@ final class ClientWatch {
   private final Function<Revision, CompletableFuture<Boolean>> authorization;
   private final Consumer<ClientWatch> onEnd;
 
-  // Guarded by this. The lock is held while a response is queued, so that none follows the final
-  // one.
+  // The lock is held while a response is queued, so that none follows the final one.
+  @GuardedBy("this")
   private boolean isEnded;
 
   private volatile boolean wantsProgress;

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.jraft.timer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,16 +39,34 @@ public final class AdaptiveElectionTimeout {
   private final long configuredNanos;
   private final long heartbeatNanos;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private Runnable listener = () -> {};
+
+  @GuardedBy("this")
   private double averageNanos;
+
+  @GuardedBy("this")
   private int stretch = 1;
+
+  @GuardedBy("this")
   private long neededAt;
+
+  @GuardedBy("this")
   private long leaderTerm = -1;
+
+  @GuardedBy("this")
   private long respondedAt;
+
+  @GuardedBy("this")
   private long receivedAt;
+
+  @GuardedBy("this")
   private long countedAt;
+
+  @GuardedBy("this")
   private long longestSilence;
+
+  @GuardedBy("this")
   private long outageEndedAt;
 
   public AdaptiveElectionTimeout(Ticker ticker, Duration electionTimeout) {
@@ -164,6 +183,7 @@ public final class AdaptiveElectionTimeout {
   }
 
   /** Increases immediately, decreases step by step. */
+  @GuardedBy("this")
   private int next(long now) {
     int needed = 1;
     while (needed < STRETCH_MAX && averageNanos * ROUND_TRIPS > (double) configuredNanos * needed) {

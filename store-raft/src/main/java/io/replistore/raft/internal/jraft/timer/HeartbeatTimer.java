@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.jraft.timer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,10 @@ final class HeartbeatTimer {
   private final Runnable gate;
   private final RaftTimers.HeartbeatSender sender;
 
-  // Both guarded by this.
+  @GuardedBy("this")
   private final List<Waiting> waiting = new ArrayList<>();
+
+  @GuardedBy("this")
   private @Nullable ScheduledFuture<?> ticks;
 
   /** Creates a timer that runs on {@code thread}, and calls {@code gate} before each tick. */

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.jraft.timer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.util.DaemonThreadFactory;
 import io.replistore.core.util.ThreadFailures;
@@ -180,8 +181,10 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
     private final long dueAt;
     private volatile boolean expired;
 
-    // Both guarded by this.
+    @GuardedBy("this")
     private @Nullable ScheduledFuture<?> future;
+
+    @GuardedBy("this")
     private boolean isSecond;
 
     OneTimeout(TimerTask task, long nanos) {

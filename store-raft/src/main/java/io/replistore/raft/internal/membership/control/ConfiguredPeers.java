@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.membership.control;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
@@ -12,6 +13,7 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.peers.Presence;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,15 +52,21 @@ public final class ConfiguredPeers {
   private final KnownPeers known;
   private final Consumer<StoreException> stop;
 
-  // All guarded by this.
   /** Everyone who has been a member since this one was opened; a peer that left is not missing. */
+  @GuardedBy("this")
   private final Set<MemberId> seen = new HashSet<>();
 
+  @GuardedBy("this")
   private List<MemberId> logged = List.of();
+
+  @GuardedBy("this")
   private List<MemberId> lastMissing = List.of();
+
+  @GuardedBy("this")
   private long missingSinceNanos;
 
   /** Stays set beyond three voters, until all configured peers vote. */
+  @GuardedBy("this")
   private boolean isGrowing;
 
   private volatile boolean isAlarming;
@@ -127,8 +135,8 @@ public final class ConfiguredPeers {
     }
     table.members().forEach(member -> seen.add(member.id()));
     seen.addAll(table.removed());
-    List<MemberId> missing =
-        config.peers().keySet().stream().filter(id -> !seen.contains(id)).toList();
+    List<MemberId> missing = new ArrayList<>(config.peers().keySet());
+    missing.removeAll(seen);
     List<MemberId> voters =
         table.members().stream().filter(MemberEntry::voter).map(MemberEntry::id).toList();
     boolean isSmall = voters.size() < Math.min(TOLERANT, config.voters().orElse(TOLERANT));

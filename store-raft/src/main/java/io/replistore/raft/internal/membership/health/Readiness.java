@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.membership.health;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.LocalHealth;
@@ -60,11 +61,19 @@ public final class Readiness {
   private final Duration grace;
   private final ReplacementGate gate;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private final ApplyProgress progress;
+
+  @GuardedBy("this")
   private MemberState state = MemberState.NO_QUORUM;
+
+  @GuardedBy("this")
   private boolean hasServed;
+
+  @GuardedBy("this")
   private boolean hadLeader;
+
+  @GuardedBy("this")
   private long leaderLostNanos;
 
   /** What the other parts of the member know. None of it blocks. */
@@ -193,12 +202,14 @@ public final class Readiness {
   }
 
   /** A member only leads once it has applied all entries of earlier terms. */
+  @GuardedBy("this")
   private void addAsLeader(Set<Fact> facts) {
     facts.add(Fact.HAS_LEADER);
     add(facts, Fact.NO_PROGRESS, progress.isStalled());
     add(facts, Fact.BEHIND, progress.isOverdue());
   }
 
+  @GuardedBy("this")
   private void addAsFollower(Set<Fact> facts, MemberId leader) {
     Optional<MemberEntry> own = members.present();
     facts.add(Fact.HAS_LEADER);
@@ -225,6 +236,7 @@ public final class Readiness {
     return own.returning() || (hasAutopilot && voters % 2 == 0);
   }
 
+  @GuardedBy("this")
   private void addWithoutLeader(Set<Fact> facts, boolean knowsLeader, Duration lasting) {
     boolean wasServing = state == MemberState.SERVING || state == MemberState.FAILOVER;
     if (wasServing && lasting.compareTo(grace) < 0) {
@@ -248,6 +260,8 @@ public final class Readiness {
    * voters. But voters that merely time out may be serving behind a partition, and then a member
    * that has served before must not attract their requests.
    */
+  @GuardedBy("this")
+  @SuppressWarnings("GuardedBy") // the stream ends before the lock is released
   private boolean mayBlockStartOfVoters(Duration withoutLeader) {
     List<MemberId> missing =
         members.voters().stream()
@@ -261,11 +275,13 @@ public final class Readiness {
   }
 
   /** Behind a sidecar proxy, a partition looks the same as a voter that has not been started. */
+  @GuardedBy("this")
   private boolean seemsDown(MemberId voter) {
     return context.calls().isNotRunning(voter)
         || (!hasServed && context.calls().closesConnections(voter));
   }
 
+  @GuardedBy("this")
   private void enter(MemberState next) {
     if (hasServed && state.isReady() && !next.isReady() && next != MemberState.STOPPED) {
       log.warn(

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.internal.transport.ConnectionListener;
@@ -35,22 +36,39 @@ final class ClientConnection implements ConnectionListener {
 
   private final End end;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private final ArrayDeque<Frame> waiting = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private @Nullable Connection connection;
 
   /** Why the connection has closed or is about to. */
+  @GuardedBy("this")
   private @Nullable String endReason;
 
+  @GuardedBy("this")
   private long waitingBytes;
+
+  @GuardedBy("this")
   private long receivedNanos;
+
+  @GuardedBy("this")
   private long pingedNanos;
+
+  @GuardedBy("this")
   private boolean pinged;
+
+  @GuardedBy("this")
   private long movedBytes;
+
+  @GuardedBy("this")
   private long requestedBytes;
 
   /** How many of these have arrived, as a response to a later request proves. */
+  @GuardedBy("this")
   private long arrivedBytes;
 
   /** Notified when the connection opens and closes. */
@@ -87,6 +105,7 @@ final class ClientConnection implements ConnectionListener {
     return requestedBytes - arrivedBytes;
   }
 
+  @GuardedBy("this")
   private boolean take(Frame frame) {
     if (connection != null) {
       return connection.send(frame);
@@ -119,6 +138,7 @@ final class ClientConnection implements ConnectionListener {
     end.onOpened();
   }
 
+  @GuardedBy("this")
   private void sendWaiting(Connection opened, List<PendingCall> rejected) {
     for (Frame frame = waiting.poll(); frame != null; frame = waiting.poll()) {
       // Calls that have timed out are no longer in the table.
@@ -217,6 +237,7 @@ final class ClientConnection implements ConnectionListener {
     }
   }
 
+  @GuardedBy("this")
   private void checkLiveness(long now) {
     if (connection == null || endReason != null) {
       return;

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.time.LogThrottle;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -15,7 +16,8 @@ final class FailureLog {
 
   private final LogThrottle throttle;
 
-  /** The failures since the last line. Guarded by this. */
+  /** The failures since the last line. */
+  @GuardedBy("this")
   private long times;
 
   FailureLog(Ticker ticker) {

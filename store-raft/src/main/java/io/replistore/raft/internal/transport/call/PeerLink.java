@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.transport.ConnectFailure;
@@ -27,18 +28,32 @@ final class PeerLink {
   private final AddressBook addresses;
   private final Ticker ticker;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private @Nullable ClientConnection current;
+
+  @GuardedBy("this")
   private String lastReason = "never connected";
 
   /** The last conclusive failure since a connection was open, and its reason. */
+  @GuardedBy("this")
   private ConnectFailure failure = ConnectFailure.INCONCLUSIVE;
 
+  @GuardedBy("this")
   private String failureReason = "";
+
+  @GuardedBy("this")
   private boolean wasLastAttemptClosed;
+
+  @GuardedBy("this")
   private boolean hasConnected;
+
+  @GuardedBy("this")
   private final Backoff backoff = new Backoff(RECONNECT_MIN, RECONNECT_MAX);
+
+  @GuardedBy("this")
   private long retryNanos;
+
+  @GuardedBy("this")
   private boolean closed;
 
   /** Creates a link to {@code member}, whose address comes from {@code addresses}. */

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -9,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class SerialExecutor implements Executor {
   private final Executor pool;
 
-  // Both guarded by tasks.
+  @GuardedBy("tasks")
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+
+  @GuardedBy("tasks")
   private boolean running;
 
   SerialExecutor(Executor pool) {

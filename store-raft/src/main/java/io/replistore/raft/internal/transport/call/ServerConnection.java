@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Frame;
@@ -22,9 +23,13 @@ final class ServerConnection implements ConnectionListener {
   private @Nullable SerialExecutor ordered;
   private volatile @Nullable Connection connection;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private int requests;
+
+  @GuardedBy("this")
   private long requestBytes;
+
+  @GuardedBy("this")
   private boolean paused;
 
   ServerConnection(RequestHandler handler, FailureLog failures) {
@@ -117,6 +122,7 @@ final class ServerConnection implements ConnectionListener {
     update();
   }
 
+  @GuardedBy("this")
   private void update() {
     boolean isMuch = requests >= REQUESTS_MAX || requestBytes >= REQUEST_BYTES_MAX;
     boolean isLittle = requests <= REQUESTS_MAX / 2 && requestBytes <= REQUEST_BYTES_MAX / 2;

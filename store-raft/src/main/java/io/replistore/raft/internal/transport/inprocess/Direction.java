@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.inprocess;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Frame;
 import java.nio.ByteBuffer;
@@ -16,10 +17,16 @@ final class Direction {
   private final String to;
   private final ConnectionListener listener;
 
-  // All guarded by the queue.
+  @GuardedBy("queue")
   private final ArrayDeque<Sent> queue = new ArrayDeque<>();
+
+  @GuardedBy("queue")
   private long bytes;
+
+  @GuardedBy("queue")
   private long lastDueNanos = System.nanoTime();
+
+  @GuardedBy("queue")
   private boolean reading = true;
 
   private record Sent(ByteBuffer frame, long dueNanos) {}

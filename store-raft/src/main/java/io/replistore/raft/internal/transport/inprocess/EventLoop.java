@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.inprocess;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.util.DaemonThreadFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,8 +22,10 @@ public final class EventLoop {
 
   private final DaemonThreadFactory factory = DaemonThreadFactory.named("replistore-network");
 
-  // Both guarded by this.
+  @GuardedBy("this")
   private @Nullable ScheduledThreadPoolExecutor executor;
+
+  @GuardedBy("this")
   private int members;
 
   private volatile @Nullable Thread thread;

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.inprocess;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,9 +12,13 @@ import java.util.Set;
 final class LinkFaults {
   private final Random random;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private final Map<Link, LinkFault> links = new HashMap<>();
+
+  @GuardedBy("this")
   private final Set<String> isolated = new HashSet<>();
+
+  @GuardedBy("this")
   private final Set<String> frozen = new HashSet<>();
 
   private record Link(String from, String to) {}
@@ -27,10 +32,12 @@ final class LinkFaults {
     random = new Random(seed);
   }
 
+  @GuardedBy("this")
   private LinkFault get(String from, String to) {
     return links.getOrDefault(new Link(from, to), LinkFault.NONE);
   }
 
+  @GuardedBy("this")
   private void set(String from, String to, LinkFault fault) {
     links.put(new Link(from, to), fault);
   }

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.raft.internal.transport.RemoteMember;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,7 +31,8 @@ final class Destinations {
 
   private record Reached(String name, InetSocketAddress address) {}
 
-  /** By {@code host:port}, the least recently reached first. Guarded by this. */
+  /** By {@code host:port}, the least recently reached first. */
+  @GuardedBy("this")
   private final Map<String, Reached> reached = new LinkedHashMap<>();
 
   /** Blocks for the DNS lookup. */

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.time.LogThrottle;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ final class RejectionLog {
   private final Consumer<String> sink;
   private final LogThrottle window;
 
-  // All guarded by this.
+  @GuardedBy("this")
   private final Map<Object, Reason> reasons =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.internal.transport.Frame;
 import io.replistore.raft.shaded.netty.buffer.ByteBuf;
@@ -33,7 +34,8 @@ final class TcpConnection implements Connection {
   /** The number of frames queued for the network thread and not written yet. */
   private final AtomicInteger queuedFrames = new AtomicInteger();
 
-  /** Holds a short frame; null if only Netty may write. Guarded by this. */
+  /** Holds a short frame; null if only Netty may write. */
+  @GuardedBy("this")
   private final @Nullable ByteBuffer direct;
 
   /** Whether Netty has written a frame, and so the handshake before it. */
