@@ -145,7 +145,7 @@
     <bundle.phase>none</bundle.phase>
     <bundle.excluded></bundle.excluded>
     <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
-    <test.excluded>heavy,slow,exhaustive,stress</test.excluded>
+    <test.excluded>sockets,processes,seeds,lincheck,programs,stress</test.excluded>
     <!-- Whether the starter's tests run a second time, with Spring Boot 4: none or test. -->
     <test.boot4.phase>none</test.boot4.phase>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
@@ -854,7 +854,7 @@
     <profile>
       <id>outside</id>
       <properties>
-        <test.excluded>exhaustive,stress</test.excluded>
+        <test.excluded>stress</test.excluded>
         <test.boot4.phase>test</test.boot4.phase>
         <!-- After the compiler, whose errors are clearer, and before the tests. -->
         <format.phase>process-classes</format.phase>

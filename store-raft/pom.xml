@@ -143,7 +143,7 @@
     <profile>
       <id>outside</id>
       <properties>
-        <!-- Most slow tests wait for timers and cluster members, not for a CPU. -->
+        <!-- Most tagged tests wait for timers and cluster members, not for a CPU. -->
         <test.forks>5</test.forks>
       </properties>
     </profile>

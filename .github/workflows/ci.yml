@@ -18,9 +18,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [jdk17, exhaustive, jdk25, reproducible, stress, windows]
+        job: [jdk17, upgrades, jdk25, reproducible, stress, windows]
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.
     container:
       image: debian:12

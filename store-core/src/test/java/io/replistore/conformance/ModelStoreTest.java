@@ -2,13 +2,13 @@ package io.replistore.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsManySeeds;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replays etcd's recordings against the model, which checks both the model and the replayer. */
-@Tag("heavy")
+@NeedsManySeeds
 class ModelStoreTest {
   // All steps, except those that the API cannot express (609) and those after a transaction that
   // etcd accepts and a store rejects (1721, all in the quirk profile).

@@ -7,11 +7,11 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.watch.WatchSignal;
-import org.junit.jupiter.api.Tag;
+import io.replistore.core.NeedsManySeeds;
 import org.junit.jupiter.api.Test;
 
 /** The random test passes when the model is compared with itself, and detects injected faults. */
-@Tag("heavy")
+@NeedsManySeeds
 class ModelTestSelfTest extends ModelTest {
   private StoreUnderTest store = new ModelStore(StoreLimits.DEFAULT);
 

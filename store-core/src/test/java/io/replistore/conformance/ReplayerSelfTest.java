@@ -14,13 +14,11 @@ import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The replayer detects wrong responses and wrong errors, and reports the step. */
-@Tag("heavy")
 class ReplayerSelfTest {
   @ParameterizedTest
   @MethodSource("io.replistore.conformance.Mutations#all")

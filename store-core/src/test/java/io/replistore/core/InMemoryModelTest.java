@@ -4,10 +4,9 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.conformance.ModelTest;
 import io.replistore.core.time.ManualTicker;
-import org.junit.jupiter.api.Tag;
 
 /** The in-memory store matches the model. */
-@Tag("heavy")
+@NeedsManySeeds
 class InMemoryModelTest extends ModelTest {
   @Override
   protected ReplicatedStore open(StoreLimits limits) {

@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine on RocksDB conforms to etcd's recordings. */
 class RocksDbConformanceTest {
   @Nested
-  @Tag("heavy")
   class All extends OnRocksDb {}
 
   @Nested

@@ -9,11 +9,10 @@ import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine on RocksDB matches the model, including after it is reopened. */
-@Tag("heavy")
+@NeedsManySeeds
 class RocksDbModelTest extends ModelTest {
   @TempDir private Path directory;
   private Path last = Path.of("");

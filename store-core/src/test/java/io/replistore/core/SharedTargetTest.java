@@ -22,14 +22,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which state is assembled from a target with several cluster IDs, or with wrong timestamps. */
-@Tag("heavy")
 class SharedTargetTest {
   private static final long RESTORED = 1L << 44;
 

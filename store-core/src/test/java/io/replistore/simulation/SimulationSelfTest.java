@@ -3,8 +3,8 @@ package io.replistore.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.replistore.core.NeedsManySeeds;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ class SimulationSelfTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("exhaustive")
+  @NeedsManySeeds
   void run_memberWithBug_isDetected(Bug bug) {
     assertThat(seedsToDetect(bug)).as("seeds to detect %s", bug).isLessThanOrEqualTo(SEEDS_MAX);
   }

@@ -2,11 +2,11 @@ package io.replistore.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsManySeeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dreplistore.simulation.seeds=1000} runs that many, starting at {@code
  * -Dreplistore.simulation.first=1}.
  */
-@Tag("heavy")
+@NeedsManySeeds
 class SimulationTest {
   private static final int SEEDS_DEFAULT = 100;
   private static final Coverage COVERAGE = new Coverage();

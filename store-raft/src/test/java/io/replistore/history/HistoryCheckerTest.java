@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.Revision;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.NeedsManySeeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The history of a correct store has no violation, and each mutation of that history is detected by
  * the responsible check.
  */
-@Tag("exhaustive")
+@NeedsManySeeds
 class HistoryCheckerTest {
   private static final long SEED = Long.getLong("replistore.seed", 1);
   private static final int OPERATIONS = 2000;

@@ -2,13 +2,13 @@ package io.replistore.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsManySeeds;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A store with a bug is detected from the history of its clients. */
-@Tag("exhaustive")
+@NeedsManySeeds
 class LiveBugTest {
   private static final long SEED = Long.getLong("replistore.seed", 1);
   private static final int OPERATIONS = 300;

@@ -7,10 +7,10 @@ import io.replistore.api.Revision;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.Backup;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsManySeeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +26,7 @@ class RestoredHistoryTest {
   @TempDir Path directory;
 
   @Test
-  @Tag("slow")
+  @NeedsManySeeds
   void restore_ofUsedStore_allChecksHold() {
     Path file = directory.resolve("backup");
     History before;

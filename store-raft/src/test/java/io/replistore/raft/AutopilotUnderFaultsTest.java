@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.raft.testing.MemberStateException;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * partitioned and the leader is closed mid-change. {@code -Dreplistore.full=true} uses 30 instances
  * instead of 7; {@code -Dreplistore.seed=42} repeats a run.
  */
-@Tag("slow")
+@NeedsManySeeds
 class AutopilotUnderFaultsTest {
   private static final int SIZE = Boolean.getBoolean("replistore.full") ? 30 : 7;
   private static final Duration LONG = Duration.ofMinutes(3);

@@ -11,18 +11,18 @@ import io.replistore.core.Backup;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clusters that replace each other and share a backup target. */
-@Tag("heavy")
+@NeedsSockets
 class BackupSuccessionTest {
   @TempDir Path root;
 

@@ -9,12 +9,10 @@ import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CertificateHealthTest {
   @Test
-  @Tag("heavy")
   void health_expiredCertificateOfOneMember_isReportedByAll() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember member = cluster.followers().get(0);

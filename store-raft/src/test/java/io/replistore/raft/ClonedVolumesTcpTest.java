@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
+import io.replistore.core.NeedsSockets;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Over real TCP. {@code ClonedVolumesTest} in store-simulator has the other cases. */
-@Tag("heavy")
+@NeedsSockets
 class ClonedVolumesTcpTest extends ClonedVolumesFixture {
   @Test
   void clones_oneOriginalIsDown_areAllRejected() {

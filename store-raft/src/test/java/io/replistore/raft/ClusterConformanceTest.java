@@ -8,12 +8,10 @@ import io.replistore.raft.testing.TestMember;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 
 /** The leader and a follower of a three-member cluster respond as etcd does. */
 class ClusterConformanceTest {
   @Nested
-  @Tag("slow")
   class Leader extends OfThree {
     @Override
     TestMember choose(TestCluster cluster) {
@@ -22,7 +20,6 @@ class ClusterConformanceTest {
   }
 
   @Nested
-  @Tag("slow")
   class Follower extends OfThree {
     @Override
     TestMember choose(TestCluster cluster) {

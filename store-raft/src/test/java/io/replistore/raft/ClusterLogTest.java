@@ -3,13 +3,13 @@ package io.replistore.raft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an application logs with the default logging configuration. */
-@Tag("heavy")
+@NeedsProcesses
 class ClusterLogTest {
   @Test
   void log_startFailoverAndShutdown_hasOneLinePerEvent() throws IOException {

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
-import org.junit.jupiter.api.Tag;
+import io.replistore.core.NeedsSockets;
 import org.junit.jupiter.api.Test;
 
 /** Over real TCP. {@code ConfiguredPeersTest} in store-simulator has the other cases. */
-@Tag("heavy")
+@NeedsSockets
 class ConfiguredPeersTcpTest extends ConfiguredPeersFixture {
   @Test
   void peersAdded_emptyInstancesStart_growsToThreeVotersWithTheData() {

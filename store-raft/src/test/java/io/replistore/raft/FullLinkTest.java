@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberHealth.Condition;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,12 +15,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries that take longer than the election timeout to arrive must not depose the leader. */
-@Tag("slow")
+@NeedsSockets
 class FullLinkTest {
   @TempDir Path root;
   private final List<PortForwarder> links = new ArrayList<>();

@@ -6,11 +6,9 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.OwnThread;
 import io.replistore.raft.testing.TestCluster;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An application thread overflows its stack inside a call to the store. */
-@Tag("heavy")
 class FullStackTest {
   /**
    * Runs {@code request} at each stack depth, deepest first, until it fits. Returns whether it ever

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.internal.wire.Hostile;
 import io.replistore.raft.internal.wire.Marker;
 import java.io.DataInputStream;
@@ -13,7 +14,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +22,7 @@ class HostilePeerTest {
   @TempDir Path root;
 
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void write_oneMemberRespondsWithObjects_succeedsAndNothingIsInstantiated() throws IOException {
     TcpCluster cluster = new TcpCluster(root, 3, o -> o.electionTimeout(Duration.ofMillis(200)));
     try (Hostile.Server hostile = new Hostile.Server(port(cluster, "c"), "c");

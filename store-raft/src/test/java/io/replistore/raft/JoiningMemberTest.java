@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.internal.tls.TestCertificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +48,7 @@ class JoiningMemberTest {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsSockets
   void open_onlyAFollowerIsKnown_receivesTheLeadersSnapshot() {
     join(
         (cluster, o) -> {
@@ -58,14 +58,14 @@ class JoiningMemberTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void open_onlyDiscovery_receivesTheLeadersSnapshot() {
     join((cluster, o) -> o.discover(() -> List.of()));
   }
 
   /** The first request goes to an address whose member name is unknown. */
   @Test
-  @Tag("slow")
+  @NeedsSockets
   void open_autopilotWithTls_isAdmittedAutomatically() {
     UnaryOperator<RaftStoreConfig.Builder> options =
         o ->

@@ -9,12 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sole voter and a learner that crashes. */
-@Tag("heavy")
 class LoneVoterTest {
   @TempDir Path root;
   private TestCluster cluster;

@@ -10,11 +10,9 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Attributes that a member publishes to its peers. */
-@Tag("heavy")
 class MemberAttributesTest {
   @Test
   void attribute_set_isReadByPeersEvenAfterTheMemberIsGone() {

@@ -21,11 +21,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
 class MembershipUnderFaultsTest {
   @TempDir Path root;
 
@@ -167,7 +165,6 @@ class MembershipUnderFaultsTest {
   }
 
   @Test
-  @Tag("slow")
   void change_pendingChangeIsStuck_othersAreRejected() {
     try (ChangingCluster cluster = new ChangingCluster(root, Duration.ofSeconds(5), "a", "b")) {
       String leader = cluster.leader();

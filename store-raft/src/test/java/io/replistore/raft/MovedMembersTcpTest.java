@@ -2,13 +2,13 @@ package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Over real TCP. {@code MovedMembersTest} in store-simulator has the other cases. */
-@Tag("slow")
+@NeedsSockets
 class MovedMembersTcpTest extends MovedMembersFixture {
   @Test
   void open_oneMemberHasMoved_peersFindItWithoutReconfiguration() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The addresses of a member whose host name resolves to 127.0.1.1. Each test runs in a network
  * namespace of its own, with no connection to any other network.
  */
-@Tag("heavy")
+@NeedsProcesses
 class OwnAddressTest {
   private static final String HOSTS = "127.0.1.1 shop-0\n10.77.0.6 shop-1\n";
   private static final String DOCKER = link("docker0", "172.17.0.1/16");

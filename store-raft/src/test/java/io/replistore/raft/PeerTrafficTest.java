@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.NeedsSockets;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@NeedsSockets
 class PeerTrafficTest {
   private static final int VALUE_BYTES = 500_000;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.MajorityAliveException;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,12 +14,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Over real TCP. {@code QuorumLossTest} in store-simulator has the other cases. */
-@Tag("heavy")
+@NeedsSockets
 class QuorumLossTcpTest {
   @TempDir Path root;
   private TcpCluster cluster;

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Automatic compaction in an unattended cluster. */
@@ -42,7 +41,6 @@ class RaftCompactionTest {
   }
 
   @Test
-  @Tag("slow")
   void keepFor_membersAreReplacedWithinTheRetention_compacts() {
     Duration retained = Duration.ofSeconds(10);
     try (TestCluster cluster =

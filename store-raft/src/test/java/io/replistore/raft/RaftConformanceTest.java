@@ -2,13 +2,13 @@ package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
+import io.replistore.core.NeedsSockets;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A single-member Raft store on disk responds as etcd does. */
-@Tag("heavy")
+@NeedsSockets
 class RaftConformanceTest extends ShortConformanceSuite {
   @TempDir Path directory;
 

@@ -10,10 +10,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 
 /** The recipe contracts, with each client on a different member. */
-@Tag("slow")
 class RaftManyClientsTest {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 

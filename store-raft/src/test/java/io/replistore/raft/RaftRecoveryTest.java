@@ -19,6 +19,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.MajorityAliveException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.core.Backup;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,11 +29,10 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@NeedsSockets
 class RaftRecoveryTest {
   @TempDir Path root;
   private TcpCluster cluster;
@@ -80,7 +80,6 @@ class RaftRecoveryTest {
   }
 
   @Test
-  @Tag("slow")
   void forceNewCluster_majorityIsLost_continuesWithTheSurvivorAndReadmitsTheOthers()
       throws IOException {
     cluster.close();
@@ -209,7 +208,6 @@ class RaftRecoveryTest {
   }
 
   @Test
-  @Tag("slow")
   void restore_onSomeFoundersOnly_doesNotJoinTheRest() throws IOException {
     Path backup = root.resolve("backup");
     cluster.get("b").maintenance().backup(backup);

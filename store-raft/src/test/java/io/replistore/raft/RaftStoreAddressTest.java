@@ -9,6 +9,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,12 +17,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Listen and advertised addresses. */
-@Tag("heavy")
+@NeedsSockets
 class RaftStoreAddressTest {
   @TempDir Path root;
 

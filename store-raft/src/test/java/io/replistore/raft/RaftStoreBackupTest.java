@@ -36,11 +36,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
 class RaftStoreBackupTest {
   private static final int SNAPSHOT_ENTRIES = 100;
   private static final Duration EVERY = Duration.ofMillis(200);
@@ -126,7 +124,6 @@ class RaftStoreBackupTest {
 
   /** Two members on RocksDB, whose data cannot be replaced while it is being read. */
   @Test
-  @Tag("slow")
   void backup_whileTheMemberIsSentASnapshot_yields() throws Exception {
     try (TestCluster cluster =
         TestCluster.open(

@@ -21,11 +21,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees hold while members fail and restart under load. */
-@Tag("heavy")
 class RaftStoreFaultTest {
   private static final int WRITERS = 6;
   private static final int ROUNDS = 4;

@@ -11,6 +11,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -24,12 +25,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The resources that a store acquires and releases. */
-@Tag("heavy")
+@NeedsSockets
 class RaftStoreLifecycleTest {
   /**
    * JVM-wide daemon threads of jraft: bounded pools and one timer. Their number does not grow with

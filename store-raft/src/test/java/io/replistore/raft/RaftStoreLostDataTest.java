@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataLostException;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * One of three members has lost data that it acknowledged. The cluster was closed twice; the older
  * copy is from the first close.
  */
-@Tag("heavy")
+@NeedsSockets
 class RaftStoreLostDataTest {
   private static final String MEMBER = "a";
 

@@ -12,17 +12,17 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.NeedsSockets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@NeedsSockets
 class RaftStoreMetricsTest {
   private static final int ENTRIES = 200;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);

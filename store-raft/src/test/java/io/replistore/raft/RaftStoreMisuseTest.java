@@ -15,6 +15,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
@@ -27,12 +28,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** API misuse is reported to the caller and does not harm the store. */
-@Tag("heavy")
+@NeedsSockets
 class RaftStoreMisuseTest {
   /** The minimum duration of a close that waits for itself. */
   private static final Duration SELF_WAIT = Duration.ofSeconds(5);

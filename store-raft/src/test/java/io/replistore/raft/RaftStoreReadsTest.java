@@ -9,6 +9,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +55,7 @@ class RaftStoreReadsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("slow")
+  @NeedsSockets
   void get_duringLeadershipTransfer_isFreshOnEveryMember(boolean byLease) throws Exception {
     try (TcpCluster cluster = TcpCluster.open(root, 3, lease(byLease))) {
       cluster.any().kv().put("k", "0");
@@ -112,7 +112,7 @@ class RaftStoreReadsTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void get_withoutQuorum_succeedsOnlyIfSerializable() {
     try (TcpCluster cluster =
         TcpCluster.open(root, 3, o -> o.requestTimeout(Duration.ofMillis(300)))) {
@@ -133,7 +133,7 @@ class RaftStoreReadsTest {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsSockets
   void get_leaseReadOnPartitionedLeader_failsAfterTheLeaseExpires() {
     Duration election = Duration.ofSeconds(1);
     try (TcpCluster cluster =

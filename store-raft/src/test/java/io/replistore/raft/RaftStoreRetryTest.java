@@ -19,14 +19,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Leadership moves and leaders stop or crash under load. Callers on other members see no error,
  * each write is applied once, and each response belongs to that write.
  */
-@Tag("slow")
 class RaftStoreRetryTest {
   private static final int CLIENTS_PER_MEMBER = 12;
   private static final int MOVES = 3;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.internal.DyingMember;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,14 +46,14 @@ class RaftStoreSnapshotCrashTest {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsProcesses
   void open_killedWhileSavingASnapshot_keepsAcknowledgedWrites() throws Exception {
     open_killedAtAnyStepOfSavingASnapshot_keepsAcknowledgedWrites("LISTED");
   }
 
   @ParameterizedTest
   @MethodSource("savingSteps")
-  @Tag("exhaustive")
+  @NeedsProcesses
   void open_killedAtAnyStepOfSavingASnapshot_keepsAcknowledgedWrites(String step) throws Exception {
     try (TcpCluster cluster =
         new TcpCluster(root, 1, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT))) {
@@ -76,14 +76,14 @@ class RaftStoreSnapshotCrashTest {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsProcesses
   void open_killedWhileReceivingASnapshot_catchesUp() throws Exception {
     open_killedAtAnyStepOfReceivingASnapshot_catchesUp("RESTORED");
   }
 
   @ParameterizedTest
   @MethodSource("loadingSteps")
-  @Tag("exhaustive")
+  @NeedsProcesses
   void open_killedAtAnyStepOfReceivingASnapshot_catchesUp(String step) throws Exception {
     TcpCluster cluster =
         new TcpCluster(root, 3, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT));

@@ -9,6 +9,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +21,10 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@NeedsSockets
 class RaftStoreSnapshotTest {
   private static final int SNAPSHOT_ENTRIES = 100;
   private static final long SLOW_BYTES_PER_SECOND = 1 << 20;
@@ -135,7 +135,6 @@ class RaftStoreSnapshotTest {
 
   /** A slow machine may take longer, but never less. */
   @Test
-  @Tag("slow")
   void start_lowRateLimit_throttlesTheSnapshot() {
     try (TcpCluster cluster =
         new TcpCluster(

@@ -13,6 +13,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.Lease;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,7 +53,7 @@ class RaftStoreTcpTest {
 
   /** The network thread handles small writes inline and passes large ones to pools. */
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void put_smallAndLargeConcurrentlyOnAllMembers_eachIsAppliedOnceWithItsOwnResponse() {
     try (TcpCluster cluster = TcpCluster.open(root, 3)) {
       Map<String, CompletableFuture<PutResult>> puts = new HashMap<>();
@@ -140,7 +140,7 @@ class RaftStoreTcpTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void start_farBehindTheLog_getsASnapshot() {
     try (TcpCluster cluster =
         TcpCluster.open(
@@ -197,7 +197,7 @@ class RaftStoreTcpTest {
 
   /** Each value is one message that competes with the heartbeats; it must not cause an election. */
   @Test
-  @Tag("slow")
+  @NeedsSockets
   void put_largestAllowedValue_succeedsConcurrentlyOnAllMembers() {
     StoreLimits limits =
         StoreLimits.builder().requestBytesMax(LARGEST).valueBytesMax(LARGEST).build();
@@ -219,7 +219,7 @@ class RaftStoreTcpTest {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsSockets
   void majorityRestartsEmpty_memberWithTheOldData_doesNotJoinTheNewCluster() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 3)) {
       cluster.any().kv().put("old", "1");

@@ -3,6 +3,7 @@ package io.replistore.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.fault.ProcessResources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +41,7 @@ class RaftStoreThreadsTest {
   @TempDir Path root;
 
   @Test
-  @Tag("slow")
+  @NeedsSockets
   void close_manyRounds_leaksNothing() throws IOException {
     TcpCluster one = newCluster(1);
     TcpCluster three = newCluster(3);
@@ -72,7 +72,7 @@ class RaftStoreThreadsTest {
 
   /** Thread names without the member name and number. */
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void threads_ofRunningMembers_areDocumented() throws IOException {
     try (TcpCluster cluster = newCluster(3)) {
       cluster.startAll();

@@ -9,6 +9,7 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.internal.wire.Hostile;
 import java.io.IOException;
@@ -16,12 +17,11 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that use mutual TLS. */
-@Tag("heavy")
+@NeedsSockets
 class RaftStoreTlsTest {
   private static final TlsConfig MEMBER = TestCertificates.config("member", "ca");
 
@@ -64,7 +64,6 @@ class RaftStoreTlsTest {
   }
 
   @Test
-  @Tag("slow")
   void put_oneMemberHasAForgedCertificate_excludesThatMember() {
     TcpCluster cluster = new TcpCluster(root, 3, RaftStoreTlsTest::withLongTimeouts);
     RaftStoreConfig forger =

@@ -21,11 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Views, namespaces and automatic compaction in a cluster. */
-@Tag("heavy")
 class RaftStoreViewTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final KeyRange RANGE = KeyRange.prefix("/a/");

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -78,7 +77,6 @@ class RecipesUnderFaultsTest {
 
   @ParameterizedTest
   @EnumSource(Fault.class)
-  @Tag("slow")
   void holderFails_waitersAcquireAndItsGuardsFail(Fault fault) {
     try (TestCluster cluster =
         TestCluster.open(

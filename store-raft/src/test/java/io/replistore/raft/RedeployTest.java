@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.testing.TestCluster;
 import java.io.File;
 import java.io.IOException;
@@ -16,12 +17,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application is undeployed while its application server keeps running. */
-@Tag("heavy")
+@NeedsSockets
 class RedeployTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

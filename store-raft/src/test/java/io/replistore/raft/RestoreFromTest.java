@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +17,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@NeedsSockets
 class RestoreFromTest {
   private final List<Integer> ports = TcpCluster.freePorts(3);
   private final List<ReplicatedStore> open = new ArrayList<>();
@@ -120,7 +120,6 @@ class RestoreFromTest {
   }
 
   @Test
-  @Tag("slow")
   void secondTotalLoss_restoresTheDescendant() {
     backUpAndLoseACluster("first");
     List<ReplicatedStore> restored = startAll(2);
@@ -151,7 +150,6 @@ class RestoreFromTest {
   }
 
   @Test
-  @Tag("slow")
   void missingTarget_waitsUntilItExists_thenBootstrapsEmpty() throws IOException {
     Files.delete(backups);
     List<ReplicatedStore> all = startAll(2);

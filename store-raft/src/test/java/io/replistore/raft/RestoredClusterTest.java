@@ -11,6 +11,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +19,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@NeedsSockets
 class RestoredClusterTest {
   @TempDir Path root;
   private Path backup;

@@ -7,18 +7,18 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The last member has damaged files. */
-@Tag("heavy")
+@NeedsSockets
 class SalvageTest {
   private static final int KEYS = 40;
 

@@ -10,6 +10,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.view.LiveView;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.OrderedStorage;
@@ -26,11 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Over real TCP. {@code SelfRepairTest} in store-simulator has the other cases. */
-@Tag("heavy")
+@NeedsSockets
 class SelfRepairTcpTest extends SelfRepairFixture {
   @Test
   void volumeIsRolledBackToAReplacedIncarnation_rejoins() throws IOException {
@@ -76,7 +76,6 @@ class SelfRepairTcpTest extends SelfRepairFixture {
   }
 
   @Test
-  @Tag("slow")
   void eachKindOfFileIsDamagedUnderLoad_endsHealthyAndLosesNoWrite() throws IOException {
     open(o -> o.snapshotEntries(100).corruptionCheckInterval(Duration.ofSeconds(1)));
     AtomicBoolean isOver = new AtomicBoolean();

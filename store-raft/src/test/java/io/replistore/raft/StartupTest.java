@@ -3,6 +3,7 @@ package io.replistore.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -10,12 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Most of the startup time is class loading, which only a new JVM shows. */
-@Tag("heavy")
+@NeedsProcesses
 class StartupTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -2,6 +2,7 @@ package io.replistore.core.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.codec.OutcomesCodec;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
@@ -20,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random logs with duplicate commands at any distance, some sharing one entry. Members apply them
  * in different batches, and occasionally revert to their flushed state and reapply the rest.
  */
-@Tag("heavy")
+@NeedsManySeeds
 class CopiesInTheLogTest {
   private static final int OUTCOMES_MAX = 40;
   private static final int COMMANDS = 400;

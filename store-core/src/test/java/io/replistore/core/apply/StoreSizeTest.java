@@ -3,6 +3,7 @@ package io.replistore.core.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.storage.memory.InMemoryStorage;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The incrementally maintained size equals a full scan of the readable data, on every member,
  * regardless of how it reached its state.
  */
-@Tag("heavy")
+@NeedsManySeeds
 class StoreSizeTest {
   private static final long QUOTA = 30_000;
   private static final int BATCHES = 120;

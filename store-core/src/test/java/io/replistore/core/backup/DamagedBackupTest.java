@@ -28,12 +28,10 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A damaged backup is rejected, and the exception reports why. */
-@Tag("heavy")
 class DamagedBackupTest {
   @TempDir Path directory;
   private byte[] good;

@@ -2,6 +2,7 @@ package io.replistore.core.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.mvcc.StateCopy;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A process killed at a crash point keeps everything that it reported as durable. After applying
  * the rest of the log, its state equals that of a process that never crashed.
  */
-@Tag("heavy")
+@NeedsProcesses
 class CrashTest {
   @TempDir private Path directory;
 
@@ -43,7 +43,6 @@ class CrashTest {
 
   @ParameterizedTest
   @MethodSource("beforeAndAfter")
-  @Tag("slow")
   void open_afterKillBetweenOperations_recovers(CrashPoint point) throws Exception {
     open_afterKillDuringAnOperation_recovers(point);
   }

@@ -6,17 +6,17 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.Backup;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that is killed while it overwrites a backup. */
-@Tag("heavy")
+@NeedsProcesses
 class KilledBackupTest {
   @TempDir Path directory;
 

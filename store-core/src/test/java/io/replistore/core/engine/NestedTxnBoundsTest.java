@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Limits on nested transactions. */
@@ -100,7 +99,6 @@ class NestedTxnBoundsTest {
   }
 
   @Test
-  @Tag("heavy")
   void nested_deletesOfVeryManyKeys_deleteAll() {
     AtomicInteger number = new AtomicInteger();
     store.txn().then(ops(3, () -> Op.put("k" + number.incrementAndGet(), ""))).commit();

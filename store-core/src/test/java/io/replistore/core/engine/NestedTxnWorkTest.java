@@ -14,7 +14,6 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * as allocation: with a manual clock the store runs entirely on the caller's thread, and every
  * visit, copy or response allocates.
  */
-@Tag("heavy")
 class NestedTxnWorkTest {
   private static final int DEEPEST = 256;
   private static final int FEW = 1_000;

@@ -1,6 +1,7 @@
 package io.replistore.core.engine;
 
 import io.replistore.core.Linearizability;
+import io.replistore.core.NeedsLincheck;
 import io.replistore.core.engine.state.RevisionGate;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -11,11 +12,10 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.Validate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every waiter passes the gate as soon as its revision is reached, and none is lost. */
-@Tag("slow")
+@NeedsLincheck
 public class RevisionGateLinearizabilityTest {
   private final RevisionGate gate = new RevisionGate(0, new ManualTicker(), 100);
   private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();

@@ -2,14 +2,14 @@ package io.replistore.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The heap usage of writes and views is bounded, regardless of the number of keys. */
-@Tag("heavy")
+@NeedsProcesses
 class SmallHeapTest {
   @TempDir private Path directory;
 

@@ -26,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What closing a store waits for, and what it does not. */
@@ -127,7 +126,6 @@ class StoreCloseWaitTest {
   }
 
   @Test
-  @Tag("slow")
   void close_listenerNeverReturns_stillFinishesAndFuturesComplete() throws Exception {
     ReplicatedStore store = storeWithBusyListener(() -> {});
     CompletableFuture<Void> closed = new CompletableFuture<>();

@@ -7,14 +7,12 @@ import io.replistore.api.lease.LeaseId;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** S8_9, D8: the remaining TTL of leases is checkpointed, which never shortens a lease. */
-@Tag("heavy")
 class LessorCheckpointTest {
   private static final Duration INTERVAL = LessorHarness.D.checkpointIntervalMax();
 

@@ -2,6 +2,7 @@ package io.replistore.core.lease;
 
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.Linearizability;
+import io.replistore.core.NeedsLincheck;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.time.ManualTicker;
@@ -13,12 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Renewals see the lease table as the apply thread left it. */
 @Param(name = "lease", gen = IntGen.class, conf = "1:2")
-@Tag("slow")
+@NeedsLincheck
 public class LessorLinearizabilityTest {
   private static final long TTL_MILLIS = 10_000;
 

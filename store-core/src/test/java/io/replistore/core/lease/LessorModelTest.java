@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.NeedsManySeeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,13 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random operations, compared with a map of deadlines. */
-@Tag("heavy")
+@NeedsManySeeds
 class LessorModelTest {
   private static final long TICK_NANOS = LessorHarness.D.tick().toNanos();
 

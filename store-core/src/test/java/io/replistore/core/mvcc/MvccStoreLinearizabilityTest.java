@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.Linearizability;
+import io.replistore.core.NeedsLincheck;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.HashMap;
@@ -11,7 +12,6 @@ import java.util.Map;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * the in-memory storage's snapshots together behave as one atomic map.
  */
 @Param(name = "key", gen = IntGen.class, conf = "0:1")
-@Tag("exhaustive")
+@NeedsLincheck
 public class MvccStoreLinearizabilityTest {
   private final MvccStore store =
       new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 16);

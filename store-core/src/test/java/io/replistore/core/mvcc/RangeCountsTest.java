@@ -16,13 +16,11 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The count of a paged range is always correct, and is not recomputed for each page. */
-@Tag("heavy")
 class RangeCountsTest {
   private static final int KEYS = 6_000;
   private static final int LIMIT = 100;

@@ -23,14 +23,12 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A call on one item costs about the same with 5x as many items. The cost is measured as the
  * caller's allocation, which does not depend on the machine's load.
  */
-@Tag("heavy")
 class CostOfOneItemTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final int CALLS = 16;

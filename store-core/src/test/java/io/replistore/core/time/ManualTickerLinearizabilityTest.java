@@ -1,6 +1,7 @@
 package io.replistore.core.time;
 
 import io.replistore.core.Linearizability;
+import io.replistore.core.NeedsLincheck;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -9,11 +10,10 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.Validate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Concurrent advances of the clock add up, and each task runs once when it is due. */
-@Tag("slow")
+@NeedsLincheck
 public class ManualTickerLinearizabilityTest {
   /** No task is due before this time, so an advance never stops partway. */
   private static final long FAR = 1_000;

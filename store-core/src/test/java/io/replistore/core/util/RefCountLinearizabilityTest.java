@@ -1,17 +1,17 @@
 package io.replistore.core.util;
 
 import io.replistore.core.Linearizability;
+import io.replistore.core.NeedsLincheck;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Native memory is freed once, after the close and the last release. A successful acquire makes it
  * safe to use.
  */
-@Tag("slow")
+@NeedsLincheck
 public class RefCountLinearizabilityTest {
   private final AtomicInteger freed = new AtomicInteger();
   private final RefCount uses = new RefCount(freed::incrementAndGet);

@@ -10,12 +10,12 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal.Closed;
 import io.replistore.api.watch.WatchSignal.Compacted;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.watch.FakeEventHistory.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random commits, registrations, closes, compactions, snapshots and clock advances on one thread.
  * Every signal of every watcher is checked. The seed determines the run.
  */
-@Tag("heavy")
+@NeedsManySeeds
 final class WatchHubSimulationTest {
   private static final int STEPS = 2_000;
   private static final String[] KEYS = {"a", "a1", "b", "b1", "b2", "c", "d"};

@@ -10,6 +10,7 @@ import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.time.SystemTicker;
 import io.replistore.core.watch.FakeEventHistory.Change;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Real threads: commits, registrations, closings and slow listeners at once, every signal checked.
  */
 @SuppressWarnings("ThreadPriorityCheck") // yielding lets other threads interleave in any order
-@Tag("heavy")
+@NeedsManySeeds
 final class WatchHubStressTest {
   /**
    * The number of watchers that each of two clients registers. Commits continue until the last one.

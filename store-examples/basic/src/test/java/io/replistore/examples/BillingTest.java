@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes, started as documented. */
-@Tag("slow")
+@Tag("processes")
 class BillingTest {
   @TempDir Path directory;
   private final List<Process> processes = new ArrayList<>();

@@ -17,7 +17,7 @@ class DemoIT {
   @TempDir Path folder;
 
   @Test
-  @Tag("slow")
+  @Tag("processes")
   void run_folderWithLinks_isImportedAndAllChecksPass() throws Exception {
     Path tree = Files.createDirectories(folder.resolve("tree/below"));
     Path outside = Files.writeString(folder.resolve("outside"), "not ours");
@@ -44,7 +44,7 @@ class DemoIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("processes")
   void run_emptyFolder_reportsTheFailedChecks() {
     AtomicInteger status = new AtomicInteger(-1);
     List<String> lines = CapturedOutput.of(out -> status.set(Demo.run(out, folder.toString())));

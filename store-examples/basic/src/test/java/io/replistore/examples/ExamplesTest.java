@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@Tag("sockets")
 class ExamplesTest {
   @Test
   void backupExample_main_readsWhatItHasEncrypted() {
@@ -196,7 +196,6 @@ class ExamplesTest {
   }
 
   @Test
-  @Tag("slow")
   void scalingExample_main_keepsThreeVotersWhileScaling(@TempDir Path directory) {
     try (DatagramSocket ports = NamedPorts.take(7420)) {
       assertThat(
@@ -209,7 +208,6 @@ class ExamplesTest {
   }
 
   @Test
-  @Tag("slow")
   void outboxExample_main_commitsEachItemOnce(@TempDir Path directory) {
     try (DatagramSocket ports = NamedPorts.take(7440)) {
       assertThat(
@@ -229,7 +227,6 @@ class ExamplesTest {
   }
 
   @Test
-  @Tag("slow")
   void clientExample_main_workersOutliveTheirMember(@TempDir Path directory) {
     try (DatagramSocket ports = NamedPorts.take(7450)) {
       assertThat(
@@ -249,7 +246,6 @@ class ExamplesTest {
   }
 
   @Test
-  @Tag("slow")
   void membershipExample_main_movesTheClusterToAnotherMember(@TempDir Path directory) {
     try (DatagramSocket ports = NamedPorts.take(7410)) {
       assertThat(

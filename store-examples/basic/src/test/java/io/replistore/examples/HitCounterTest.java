@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shows how to test an application that runs on several members, some of which fail. */
-@Tag("heavy")
 class HitCounterTest {
   private static final String KEY = "/hits";
 

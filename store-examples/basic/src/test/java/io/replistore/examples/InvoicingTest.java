@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 
-@Tag("heavy")
+@Tag("processes")
 class InvoicingTest {
   private final Set<Long> sent = ConcurrentHashMap.newKeySet(); // Outlives the processes.
 

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the guide's consumer loop as the only consumer of its queue. */
-@Tag("heavy")
+@Tag("processes")
 class OrderWorkerTest {
   private static final KeyRange CLAIMS = KeyRange.prefix("/coordination/queue/orders/claim/");
 

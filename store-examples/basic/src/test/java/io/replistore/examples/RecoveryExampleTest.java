@@ -25,7 +25,7 @@ class RecoveryExampleTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("sockets")
   void restoreAndRecover_restoresTheBackupAndKeepsSurvivingData() {
     Path backup = root.resolve("backup");
     try (ReplicatedStore store = RaftStore.open(config("old"))) {

@@ -7,6 +7,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.history.Check;
 import io.replistore.history.History.MemberEnd;
@@ -32,11 +33,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three clients under kills, pauses and partitions, with all checks of a history. */
-@Tag("slow")
+@NeedsSockets
 class ClientHistoryTest {
   private static final long SEED = Long.getLong("replistore.seed", 1);
   private static final int FAULTS = Integer.getInteger("replistore.faults", 4);

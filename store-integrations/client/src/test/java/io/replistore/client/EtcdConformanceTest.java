@@ -1,10 +1,10 @@
 package io.replistore.client;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.core.NeedsProcesses;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 
-@Tag("heavy")
+@NeedsProcesses
 class EtcdConformanceTest extends ConformanceOnServer {
   @Override
   protected boolean breaksTiesByKey() {

@@ -1,8 +1,8 @@
 package io.replistore.client;
 
-import org.junit.jupiter.api.Tag;
+import io.replistore.core.NeedsProcesses;
 
-@Tag("heavy")
+@NeedsProcesses
 class EtcdRecipesTest extends RecipesOnServer {
   EtcdRecipesTest() {
     super(Server.Kind.ETCD);

@@ -14,6 +14,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.Op;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.testing.TestMember;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,11 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real connections to three members. {@code SimulatedFaultsTest} has the exact times. */
-@Tag("heavy")
+@NeedsSockets
 class FailoverTest {
   private final ServedCluster served = new ServedCluster();
 

@@ -2,10 +2,10 @@ package io.replistore.client;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.time.ManualTicker;
-import org.junit.jupiter.api.Tag;
 
-@Tag("heavy")
+@NeedsSockets
 class GatewayConformanceTest extends ConformanceOnServer {
   /** With a stopped clock, no lease expires. */
   @Override

@@ -1,8 +1,8 @@
 package io.replistore.client;
 
-import org.junit.jupiter.api.Tag;
+import io.replistore.core.NeedsSockets;
 
-@Tag("heavy")
+@NeedsSockets
 class GatewayRecipesTest extends RecipesOnServer {
   GatewayRecipesTest() {
     super(Server.Kind.GATEWAY);

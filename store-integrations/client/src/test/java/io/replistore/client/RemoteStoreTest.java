@@ -25,6 +25,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.util.Closer;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -33,7 +34,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -133,7 +133,7 @@ class RemoteStoreTest {
     assertThat(client.cluster().localHealth().state()).isEqualTo("UNREACHABLE");
   }
 
-  @Tag("heavy")
+  @NeedsSockets
   @ParameterizedTest
   @EnumSource
   void emptyRange_isNotTheWholeStore(Server.Kind kind) {
@@ -147,7 +147,7 @@ class RemoteStoreTest {
     assertThat(client.kv().range(KeyRange.all()).count()).isOne();
   }
 
-  @Tag("heavy")
+  @NeedsSockets
   @ParameterizedTest
   @EnumSource
   void responsesAreLost_noWriteIsAppliedTwice(Server.Kind kind) {
@@ -176,7 +176,7 @@ class RemoteStoreTest {
         .allMatch(entry -> entry.version() == 1);
   }
 
-  @Tag("heavy")
+  @NeedsSockets
   @ParameterizedTest
   @EnumSource
   void anotherClusterAtTheAddress_endsSessionsAndWatchers_andViewsListAgain(Server.Kind kind) {
@@ -204,7 +204,7 @@ class RemoteStoreTest {
                     .containsExactly("/k/new"));
   }
 
-  @Tag("heavy")
+  @NeedsSockets
   @ParameterizedTest
   @EnumSource
   void requestProgress_besideWatchersInTheFuture_isDelivered(Server.Kind kind) {
@@ -222,7 +222,7 @@ class RemoteStoreTest {
     future.awaitRevisions(List.of(client.kv().put("k", "3").revision().value()));
   }
 
-  @Tag("heavy")
+  @NeedsSockets
   @ParameterizedTest
   @EnumSource
   void slowOrSuspendedListener_missesNothing(Server.Kind kind) {
@@ -255,7 +255,7 @@ class RemoteStoreTest {
     suspended.awaitRevisions(written);
   }
 
-  @Tag("heavy")
+  @NeedsSockets
   @ParameterizedTest
   @EnumSource
   void largeData_isPagedAndReassembled(Server.Kind kind) {
@@ -298,7 +298,7 @@ class RemoteStoreTest {
     received.awaitRevisions(written);
   }
 
-  @Tag("heavy")
+  @NeedsSockets
   @ParameterizedTest
   @EnumSource
   void storeIsFull_onlyAGatewayProvesThatTheWriteWasNotApplied(Server.Kind kind) {

@@ -11,6 +11,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.util.Closer;
 import io.replistore.gateway.EtcdGateway;
@@ -26,13 +27,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@NeedsSockets
 class TlsTest {
   private final Closer closer = new Closer();
   private final ReplicatedStore store = InMemoryStore.create();

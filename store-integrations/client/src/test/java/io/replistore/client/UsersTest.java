@@ -16,6 +16,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.util.Closer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,11 +28,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("heavy")
+@NeedsSockets
 class UsersTest {
   private final Closer closer = new Closer();
   private Server server;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -45,13 +45,13 @@ class GatewayConformanceTest {
           WireOutcome.OTHER_TRACE_OF_OVERLAP, 4L);
 
   @TestFactory
-  @Tag("heavy")
+  @NeedsSockets
   Stream<DynamicTest> replay_firstRecordingOfEachKind_respondsLikeEtcd() {
     return replayAll(name -> name.endsWith("-1"), SAMPLE_OUTCOMES);
   }
 
   @TestFactory
-  @Tag("exhaustive")
+  @NeedsSockets
   Stream<DynamicTest> replay_allRecordings_respondsLikeEtcd() {
     return replayAll(name -> true, ALL_OUTCOMES);
   }

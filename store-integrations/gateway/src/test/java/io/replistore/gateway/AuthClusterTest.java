@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserListRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
@@ -21,11 +22,10 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Users and roles apply at the gateways of all members. */
-@Tag("heavy")
+@NeedsSockets
 class AuthClusterTest {
   private static EtcdGateway gateway(TestMember member) {
     return EtcdGateway.open(

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthStatusRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserRevokeRoleRequest;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
@@ -51,11 +52,10 @@ import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Authorization of requests other than single-key reads and writes. */
-@Tag("heavy")
+@NeedsSockets
 class AuthRulesTest {
   private static final String DENIED =
       "rpc error: code = PermissionDenied desc = etcdserver: permission denied";
@@ -307,7 +307,6 @@ class AuthRulesTest {
   }
 
   @Test
-  @Tag("slow")
   void passwordChecks_doNotBlockOtherRequests() {
     try (Served served =
         Served.open(o -> o.auth(GatewayAuth.DEFAULT.withPasswordRounds(2_000_000)))) {

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthDisableRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthEnableRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthRoleAddRequest;
@@ -30,7 +31,6 @@ import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.translate.ReservedKeys;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Users and roles, with etcd's responses. */
@@ -210,7 +210,7 @@ class AuthTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void role_ofManyUsers_deletedAtOnce() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());

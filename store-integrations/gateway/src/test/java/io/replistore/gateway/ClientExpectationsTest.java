@@ -7,6 +7,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.gateway.shaded.etcd.ElectionGrpc;
 import io.replistore.gateway.shaded.etcd.ElectionPb.CampaignRequest;
@@ -38,13 +39,12 @@ import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Behavior that clients rely on implicitly, and that no recording of requests would show. */
-@Tag("heavy")
+@NeedsSockets
 class ClientExpectationsTest {
   private static Received<WatchRequest, WatchResponse> watch(
       Served served, WatchCreateRequest.Builder wanted) {

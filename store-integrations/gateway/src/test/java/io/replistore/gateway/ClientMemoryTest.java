@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.PutResponse;
@@ -30,14 +31,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a client leaks or leaves incomplete takes a bounded share of the memory. */
-@Tag("heavy")
+@NeedsSockets
 class ClientMemoryTest {
   private static final int MEGABYTE = 1_000_000;
   private static final String REJECTED = "etcdserver: too many requests";

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
@@ -35,13 +36,12 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that exceeds the limits does not affect other clients. */
-@Tag("heavy")
+@NeedsSockets
 class GreedyClientTest {
   private static final int STREAMS = 20_000;
   private static final String PUT = "POST /v3/kv/put HTTP/1.1\r\n";
@@ -61,7 +61,6 @@ class GreedyClientTest {
   }
 
   @Test
-  @Tag("slow")
   void allStreamsRequested_halfAreGranted_othersStillWatchAndPut() {
     GatewayLimits limits = GatewayLimits.DEFAULT.withCallsMax(STREAMS);
     try (Served served = Served.open(options -> options.limits(limits))) {
@@ -98,7 +97,6 @@ class GreedyClientTest {
   }
 
   @Test
-  @Tag("slow")
   void hundredMebibytes_rejected_connectionContinues() {
     try (Served served = Served.open()) {
       PutRequest large =

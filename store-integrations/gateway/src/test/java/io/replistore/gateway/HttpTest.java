@@ -12,6 +12,7 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.recipes.view.RangeView;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** JSON, health and metrics on the gRPC port. */
@@ -163,7 +163,7 @@ class HttpTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void json_largeResponseNotRead_othersAreRejected_untilTheClientIsGone() throws Exception {
     GatewayLimits limits = GatewayLimits.DEFAULT.withResponseBytesMax(8 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Header;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.HealthGrpc;
 import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckRequest;
 import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckResponse;
@@ -28,11 +29,10 @@ import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients see when there is no leader, or leadership is transferred. */
-@Tag("heavy")
+@NeedsSockets
 class LeaderTest {
   private static final String NO_LEADER = "UNAVAILABLE: etcdserver: no leader";
   private static final RangeRequest LOCAL =
@@ -69,7 +69,6 @@ class LeaderTest {
   }
 
   @Test
-  @Tag("slow")
   void hasleader_memberIsPartitioned_streamsEndAndCallsAreRejected_othersResume() throws Exception {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember member = cluster.followers().get(0);

@@ -11,6 +11,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.URI;
@@ -19,11 +20,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Listen addresses that serve different things or use different security. */
-@Tag("heavy")
+@NeedsSockets
 class ListenTest {
   private static final String RANGE = "/v3/kv/range";
 

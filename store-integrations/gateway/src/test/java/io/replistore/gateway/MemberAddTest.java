@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc.ClusterBlockingStub;
 import io.replistore.gateway.shaded.etcd.ClusterPb;
@@ -22,11 +23,10 @@ import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that are added by their address, before they run. */
-@Tag("heavy")
+@NeedsSockets
 class MemberAddTest {
   private static MemberAddRequest at(String address) {
     return MemberAddRequest.newBuilder().addPeerURLs("http://" + address).build();

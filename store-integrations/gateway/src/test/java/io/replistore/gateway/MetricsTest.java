@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.etcd.LockGrpc;
@@ -21,7 +22,6 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.OptionalDouble;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -209,7 +209,7 @@ class MetricsTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsSockets
   void size_afterCompaction_isWhatTheQuotaCounts(@TempDir Path directory) throws Exception {
     try (Served served = Served.open(onDisk(directory), options -> options)) {
       for (int i = 0; i < 10; i++) {

@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveRequest;
@@ -16,11 +17,10 @@ import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.translate.EtcdIds;
 import io.replistore.raft.testing.TestCluster;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The errors that clients get after the application has removed a member. */
-@Tag("heavy")
+@NeedsSockets
 class RemovedMemberTest {
   private static void remove(TestCluster cluster, MemberId member) {
     List<Member> unused = cluster.leader().store().cluster().membership().remove(member);

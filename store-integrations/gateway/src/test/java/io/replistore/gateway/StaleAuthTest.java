@@ -11,6 +11,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthDisableRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthRoleRevokePermissionRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserListRequest;
@@ -56,7 +57,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -66,7 +66,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gateway that has not seen an auth change yet serves nothing that the change forbids. */
-@Tag("heavy")
+@NeedsSockets
 class StaleAuthTest {
   private static final long LEASE = 7;
   private static final PutRequest PUT = PutRequest.newBuilder().setKey(bytes("a")).build();

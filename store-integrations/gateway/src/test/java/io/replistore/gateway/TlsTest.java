@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
@@ -19,11 +20,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** TLS, client certificates, and the addresses on which plaintext is allowed. */
-@Tag("heavy")
+@NeedsSockets
 class TlsTest {
   private static SSLContext context() {
     return TestTls.config().sslContext();

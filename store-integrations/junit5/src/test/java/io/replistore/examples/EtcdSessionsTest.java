@@ -7,15 +7,15 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.lease.Lease;
 import io.replistore.client.RemoteStore;
 import io.replistore.client.RemoteStoreConfig;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.junit5.EtcdEndpoint;
 import io.replistore.junit5.ReplistoreTest;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example of the testing guide. */
-@Tag("heavy")
+@NeedsSockets
 @ReplistoreTest
 class EtcdSessionsTest {
   @Test

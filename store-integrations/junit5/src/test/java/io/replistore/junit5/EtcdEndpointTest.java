@@ -9,6 +9,7 @@ import static org.junit.platform.testkit.engine.TestExecutionResultConditions.me
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -21,12 +22,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-@Tag("heavy")
+@NeedsSockets
 class EtcdEndpointTest {
   private static final Queue<EtcdEndpoint> OWN = new ConcurrentLinkedQueue<>();
   private static final Queue<EtcdEndpoint> SHARED = new ConcurrentLinkedQueue<>();

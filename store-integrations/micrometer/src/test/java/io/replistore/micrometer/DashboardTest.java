@@ -16,12 +16,10 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard queries only metric names and labels that are exported to Prometheus. */
-@Tag("heavy")
 class DashboardTest {
   private static final Pattern METRIC = Pattern.compile("replistore_[a-z_]+");
   private static final Pattern LABEL = Pattern.compile("(?<=\\{\\{)[a-z]+");

@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.client.RemoteStore;
 import io.replistore.client.RemoteStoreConfig;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
@@ -21,11 +22,10 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client sees TTLs in whole seconds, which must not end a lock early. */
-@Tag("heavy")
+@NeedsSockets
 class LockOnClientTest {
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore server = InMemoryStore.create(o -> o.ticker(clock));

@@ -6,18 +6,18 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupTarget;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An error in application code that the store polls must not stop the member. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class ApplicationErrorsTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -10,6 +10,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;
@@ -17,12 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters whose autopilot maintains the configured number of voters. */
 @Simulated(seeds = 1)
-@Tag("slow")
+@NeedsProcesses
 class AutopilotClusterTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);

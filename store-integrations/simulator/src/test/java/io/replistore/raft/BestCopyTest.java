@@ -9,6 +9,7 @@ import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,13 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No automatic step of a bootstrap, restore or recovery gives up the best copy of the data. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class BestCopyTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final List<String> VOTERS = List.of("a", "b", "c");

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,13 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Instances with identical configuration bootstrap exactly one cluster. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class BootstrapClusterTest {
   private final List<Integer> ports = TcpCluster.freePorts(4);
   private final Discovery discovery =

@@ -7,17 +7,17 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Copies of the directories of members a, b and c are opened at other addresses. */
 @Simulated(seeds = 1)
-@Tag("slow")
+@NeedsProcesses
 class ClonedVolumesTest extends ClonedVolumesFixture {
   private static void awaitAddresses(ReplicatedStore store, List<String> addresses) {
     await()

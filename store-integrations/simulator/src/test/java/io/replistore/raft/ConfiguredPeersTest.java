@@ -9,13 +9,13 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An instance that has run alone is restarted with {@code peers}. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 @ParameterizedClass
 @EnumSource(LeftSetOption.class)
 class ConfiguredPeersTest extends ConfiguredPeersFixture {

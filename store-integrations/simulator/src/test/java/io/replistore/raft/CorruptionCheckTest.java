@@ -12,6 +12,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.OrderedStorage;
@@ -27,13 +28,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A value is changed on disk, with valid checksums, while its member is closed. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class CorruptionCheckTest {
   @TempDir Path root;
   private Duration interval = Duration.ofMillis(100);

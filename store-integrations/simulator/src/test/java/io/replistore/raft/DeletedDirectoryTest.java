@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.core.Backup;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.internal.disk.KeptData;
 import io.replistore.simulator.Simulated;
@@ -19,12 +20,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files of running members are deleted or replaced. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class DeletedDirectoryTest {
   private static final Duration DETECTION = Duration.ofSeconds(3);
 

@@ -7,18 +7,18 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A majority of the voters elects a leader, even if its members know different memberships. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class ElectionAfterMemberChangeTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final MemberId D = MemberId.of("d");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Member;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Empty initial members do not bootstrap beside a cluster that none of them belongs to. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 @ParameterizedClass
 @EnumSource(LeftSetOption.class)
 class ExistingClusterTest {

@@ -15,6 +15,7 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;
@@ -26,12 +27,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class HealthTest {
   @TempDir Path root;
 

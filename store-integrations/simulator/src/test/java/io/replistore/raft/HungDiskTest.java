@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.DataDirectoryInUseException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
@@ -13,12 +14,11 @@ import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The disk of a follower hangs or is slow, while its process and the network work. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class HungDiskTest {
   private static final Duration TTL = Duration.ofSeconds(6);
 

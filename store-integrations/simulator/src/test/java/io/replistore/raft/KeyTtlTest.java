@@ -5,17 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.Op;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys with a TTL across restarts and cluster versions. {@code KeyTtlContract} has the rest. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class KeyTtlTest {
   private static final Duration TTL = Duration.ofSeconds(20);
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -18,13 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members return under their names with empty disks, as containers without a volume do. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class LostDiskTest {
   private TestCluster cluster;
 

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that come back at other addresses, as pods and containers do. */
 @Simulated(seeds = 1)
-@Tag("slow")
+@NeedsProcesses
 class MovedMembersTest extends MovedMembersFixture {
   /** The number of restarts; 100 with {@code -Dreplistore.full=true}. */
   private static final int ROUNDS = Boolean.getBoolean("replistore.full") ? 100 : 4;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.Role;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,12 +16,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class QuorumLossTest {
   @TempDir Path root;
   private TcpCluster cluster;

@@ -10,6 +10,7 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.HoldLostException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.OwnThread;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * both.
  */
 @Simulated(seeds = 1)
-@Tag("slow")
+@NeedsProcesses
 class RaftRecipeFaultTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration TTL = Duration.ofMillis(1_500);

@@ -5,18 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Instances that get the address of a stopped member, as pods and containers do. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class ReusedAddressTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 

@@ -10,6 +10,7 @@ import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.PreviousRelease;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.simulator.Simulated;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * When a cluster switches its format. {@code RollingUpgradeTest} has members that really run 0.4.0.
  */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class RollbackWindowTest {
   private static final Duration WINDOW = Duration.ofSeconds(100);
 

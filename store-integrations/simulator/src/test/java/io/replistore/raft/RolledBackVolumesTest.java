@@ -10,6 +10,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.view.LiveView;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.internal.disk.ClosedDirectory;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only voter is rolled back to a disk snapshot and repeats its term; a learner is not. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class RolledBackVolumesTest {
   @TempDir Path root;
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,13 +16,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five instances with three voters, of which the ordinals 3 and 4 hold the majority. */
 @Simulated(seeds = 1)
-@Tag("slow")
+@NeedsProcesses
 class ScaleDownClusterTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 

@@ -26,6 +26,7 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
@@ -35,7 +36,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Member c has damaged data, and replaces it without an operator. */
 @Simulated(seeds = 1)
-@Tag("slow")
+@NeedsProcesses
 @ParameterizedClass
 @EnumSource(LeftSetOption.class)
 class SelfRepairTest extends SelfRepairFixture {

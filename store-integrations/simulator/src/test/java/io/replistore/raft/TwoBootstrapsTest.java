@@ -9,6 +9,7 @@ import io.replistore.api.cluster.LeaderAbsence;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;
@@ -20,7 +21,6 @@ import java.util.function.Predicate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * the first.
  */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class TwoBootstrapsTest {
   private static final Duration SHORT = Duration.ofSeconds(1);
 

@@ -3,12 +3,12 @@ package io.replistore.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.device.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 
 class ClockDriftTest {
   private static final long MINUTE_MILLIS = 60_000;
@@ -40,7 +40,7 @@ class ClockDriftTest {
     return (System.nanoTime() - start) / 1_000_000;
   }
 
-  @Tag("heavy")
+  @NeedsProcesses
   @Simulated(seeds = 2)
   void leaseRead_onAPartitionedLeader_isNeverStale(Simulation simulation) {
     World.current().driftClocks();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.disk.DamagedDirectory;
@@ -14,10 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 
 /** What a member's data directory keeps across a power failure. */
-@Tag("heavy")
+@NeedsProcesses
 class MemberDurabilityTest {
   /** Covers the first start, the first vote and the first snapshot. */
   private static final int SYNCS = 40;

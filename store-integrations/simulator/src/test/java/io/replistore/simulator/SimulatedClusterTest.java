@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.internal.jraft.InlineAppend;
 import java.time.Duration;
 import java.util.List;
@@ -13,11 +14,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class SimulatedClusterTest {
   private static void put(SimulatedMember member, String value) {
     member.call(() -> member.store().kv().put("k", value));

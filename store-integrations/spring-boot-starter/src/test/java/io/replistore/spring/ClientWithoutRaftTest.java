@@ -10,6 +10,7 @@ import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.kv.Op;
 import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import java.io.File;
@@ -21,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -31,7 +31,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** Runs an application in a class loader that lacks the jars of a member and of the gateway. */
-@Tag("heavy")
+@NeedsSockets
 class ClientWithoutRaftTest {
   private static final List<String> EXCLUDED =
       List.of(

@@ -4,6 +4,7 @@ import static io.replistore.spring.ReplistoreAutoConfigurationTest.MEMORY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -11,13 +12,12 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.mock.env.MockEnvironment;
 
-@Tag("heavy")
+@NeedsSockets
 class GatewayPropertiesTest {
   private static final ApplicationContextRunner LISTENING =
       MEMORY.withPropertyValues("replistore.gateway.listen=127.0.0.1:0");

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +35,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** Wherever an {@link OnLeader} method is, it runs on one instance, or the start fails. */
-@Tag("heavy")
 class OnLeaderPlacementTest {
   private static final List<Object> runs = new CopyOnWriteArrayList<>();
   private static final List<Object> events = new CopyOnWriteArrayList<>();

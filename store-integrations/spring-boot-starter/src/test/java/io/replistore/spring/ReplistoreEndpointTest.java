@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.PreviousRelease;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
@@ -33,7 +33,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpointDisco
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
-@Tag("heavy")
+@NeedsSockets
 class ReplistoreEndpointTest {
   private static final String EXPOSED = "management.endpoints.web.exposure.include=replistore";
   private static final String UNRESTRICTED = "management.endpoint.replistore.access=UNRESTRICTED";

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.standalone.LocalStore;
@@ -16,10 +17,9 @@ import io.replistore.gateway.EtcdGateway;
 import io.replistore.spring.LiveConfigurationsTest.Limits;
 import java.lang.reflect.Field;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("heavy")
+@NeedsSockets
 class StartDuringRepairTest {
   @Test
   void start_memberIsRepairing_succeedsAndFollowsTheRepairedData() throws Exception {

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +30,6 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.validation.annotation.Validated;
 
 /** A stored property neither stops the next start nor appears in an error. */
-@Tag("heavy")
 class StoredPropertySafetyTest {
   @Validated
   @ConfigurationProperties("shop")

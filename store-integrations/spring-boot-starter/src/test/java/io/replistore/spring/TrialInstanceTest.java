@@ -10,7 +10,6 @@ import jakarta.validation.constraints.Max;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +26,6 @@ import org.springframework.util.Assert;
 import org.springframework.validation.annotation.Validated;
 
 /** Which changes of stored properties create a temporary instance, and that it is closed. */
-@Tag("heavy")
 class TrialInstanceTest {
   private static final List<Class<?>> created = new CopyOnWriteArrayList<>();
   private static final List<Class<?>> closed = new CopyOnWriteArrayList<>();

@@ -9,6 +9,7 @@ import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +35,7 @@ class AnyBitTest {
   @TempDir Path directory;
 
   @Test
-  @Tag("slow")
+  @NeedsManySeeds
   void open_anyBitIsFlipped_isDetectedOrHarmless() throws IOException {
     Long one = Long.getLong("replistore.seed");
     try (TestCluster cluster =

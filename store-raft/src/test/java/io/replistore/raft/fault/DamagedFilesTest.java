@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The files of one member are corrupted. It must detect that and stop rather than return wrong
  * data, while the others continue.
  */
-@Tag("slow")
 class DamagedFilesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Bytes KEY = Bytes.utf8("/damaged");

@@ -3,13 +3,13 @@ package io.replistore.raft.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.NeedsPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * run is short; {@code -Dreplistore.full=true} runs more seeds and faults, and {@code
  * -Dreplistore.seed=42} only that seed.
  */
-@Tag("slow")
+@NeedsPrograms
 class DiskFaultTest {
   private static final boolean FULL = Boolean.getBoolean("replistore.full");
   private static final int FAULTS = FULL ? 14 : 1;
@@ -45,7 +45,6 @@ class DiskFaultTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void losePower_oneDiskSkippedItsSyncs_othersHaveAllData() throws Exception {
     String obstacle = LoopDisk.obstacle();
     assumeTrue(obstacle.isEmpty(), obstacle);
@@ -53,7 +52,6 @@ class DiskFaultTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void stall_diskOfTheLeader_anotherMemberLeads() throws Exception {
     run(List.of(directory.toString(), "stands-still"));
   }

@@ -2,12 +2,12 @@ package io.replistore.raft.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.history.Check;
 import io.replistore.history.Report;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +37,7 @@ class FaultRunTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @Tag("heavy")
+  @NeedsManySeeds
   void run_anyFault_allChecksHold(long seed) throws InterruptedException {
     Report report =
         new FaultRun(seed, PLAN)
@@ -61,7 +61,7 @@ class FaultRunTest {
   /** Two members are learners, and replace voters that are down for longer than a second. */
   @ParameterizedTest
   @MethodSource("seeds")
-  @Tag("slow")
+  @NeedsManySeeds
   void run_withAutopilot_allChecksHold(long seed) throws InterruptedException {
     FaultRun.Plan longer =
         new FaultRun.Plan(

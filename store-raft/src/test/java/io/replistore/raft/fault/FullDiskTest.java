@@ -15,6 +15,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.Backup;
+import io.replistore.core.NeedsPrograms;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * All members share a file system that fills up and is freed later. Requires permission to mount
  * file systems.
  */
-@Tag("slow")
+@NeedsPrograms
 class FullDiskTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Bytes VALUE = Bytes.of(Damage.incompressible(2_000));
@@ -56,7 +56,6 @@ class FullDiskTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void fill_threeMembers_losesNoAcknowledgedWrite() throws IOException {
     fillAndFree(3);
   }

@@ -2,12 +2,12 @@ package io.replistore.raft.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import io.replistore.history.Check;
 import io.replistore.history.Report;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Processes with real disks and sockets are killed, and no acknowledged write is lost. {@code
  * -Dreplistore.full=true} runs many rounds, and {@code -Dreplistore.seed=42} only that seed.
  */
-@Tag("slow")
+@NeedsProcesses
 class KillTest {
   private static final boolean FULL = Boolean.getBoolean("replistore.full");
   private static final FaultRun.Plan PLAN =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.NeedsPrograms;
 import io.replistore.history.Report;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * permission to mount file systems. The default run is short; {@code -Dreplistore.full=true} makes
  * long ones, and {@code -Dreplistore.seed=42} runs only that seed.
  */
-@Tag("slow")
+@NeedsPrograms
 class PowerLossTest {
   private static final boolean FULL = Boolean.getBoolean("replistore.full");
 

@@ -3,6 +3,7 @@ package io.replistore.raft.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
+import io.replistore.core.NeedsPrograms;
 import io.replistore.history.Check;
 import io.replistore.history.Neighbors;
 import io.replistore.history.Report;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dreplistore.released=...} names a directory with a folder of jars for each release to
  * start from.
  */
-@Tag("slow")
+@NeedsPrograms
 @Tag("rolling-upgrade")
 @EnabledIfSystemProperty(named = "replistore.released", matches = ".+")
 class RollingUpgradeTest {

@@ -2,19 +2,19 @@ package io.replistore.raft.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsSockets;
 import io.replistore.history.Check;
 import io.replistore.history.Report;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Like {@link FaultRunTest}, with its seeds, but over real TCP and on the production code path. */
-@Tag("heavy")
+@NeedsSockets
 class TcpFaultTest {
   private static final String SEEDS = "io.replistore.raft.fault.FaultRunTest#seeds";
 
@@ -37,7 +37,6 @@ class TcpFaultTest {
 
   @ParameterizedTest
   @MethodSource(SEEDS)
-  @Tag("slow")
   void run_networkFaultsWithLeaseReads_allChecksHold(long seed) throws InterruptedException {
     assertChecksHold(seed, RaftStoreConfig.Builder::leaderLeaseReads);
   }

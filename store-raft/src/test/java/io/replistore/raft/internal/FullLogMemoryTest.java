@@ -12,12 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uncommitted entries exceed the limit for log entries in memory. */
-@Tag("heavy")
 class FullLogMemoryTest {
   private static final int LIMIT = 10_000;
 

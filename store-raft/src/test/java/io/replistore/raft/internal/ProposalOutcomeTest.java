@@ -20,12 +20,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whether a failed proposal is reported as not appended, on real Raft nodes. */
-@Tag("heavy")
 class ProposalOutcomeTest {
   private static final byte[] ENTRY = {1};
 

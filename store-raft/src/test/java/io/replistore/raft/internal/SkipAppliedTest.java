@@ -29,12 +29,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A starting member does not reread log entries that its state already contains. */
-@Tag("heavy")
 class SkipAppliedTest {
   private static final int WRITES = 100;
 

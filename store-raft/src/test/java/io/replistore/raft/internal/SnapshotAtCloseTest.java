@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +35,6 @@ class SnapshotAtCloseTest {
 
   /** jraft does not truncate the log in this case. */
   @Test
-  @Tag("slow")
   void open_eachSnapshotFinishedDuringClose_truncatesTheLog() throws Exception {
     for (int i = 0; i < ROUNDS; i++) {
       assertThat(closeWithinSnapshot(Step.LISTED).read().made()).isEqualTo(1);

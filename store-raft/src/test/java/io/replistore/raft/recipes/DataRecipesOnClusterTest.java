@@ -20,11 +20,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactional memory, key spaces and configurations, while members are killed or partitioned. */
-@Tag("heavy")
 class DataRecipesOnClusterTest {
   private static final int ACCOUNTS = 5;
   private static final int TRANSFERS = 40;

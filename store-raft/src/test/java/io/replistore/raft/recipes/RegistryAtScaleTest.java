@@ -22,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dreplistore.full=true} runs 30,000 on disk with the default timeouts, pauses for 20 s,
  * and also pauses the whole cluster. Each phase prints its measurements.
  */
-@Tag("heavy")
 class RegistryAtScaleTest {
   private static final boolean FULL = Boolean.getBoolean("replistore.full");
   private static final int COUNT = FULL ? 30_000 : 900;

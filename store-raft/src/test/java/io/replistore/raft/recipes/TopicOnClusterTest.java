@@ -20,11 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Subscribers whose members are killed, paused or partitioned, while others publish. */
-@Tag("heavy")
 class TopicOnClusterTest {
   private static final int TOGETHER = 5;
 

@@ -12,11 +12,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Network faults between members, and how they are healed. */
-@Tag("heavy")
 class TestNetworkTest {
   private static final Duration SHORT = Duration.ofMillis(100);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.testing.TestCluster;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The commands that work on data directories; {@link DocumentedCommandsTest} runs them on a
  * cluster.
  */
-@Tag("heavy")
+@NeedsSockets
 class DirectoryCommandsTest {
   /** Never contacted. */
   private static final String PEERS = "a=127.0.0.1:1";

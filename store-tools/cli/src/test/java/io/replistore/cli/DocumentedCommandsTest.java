@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -88,7 +88,7 @@ class DocumentedCommandsTest {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsProcesses
   void commands_afterEachLoss_bringTheDataBack() throws Exception {
     try (LoopbackCluster cluster = new LoopbackCluster(root, NAMES)) {
       assumeTrue(CommandRun.ofShell(root, "command -v openssl").status() == 0, "needs openssl");

@@ -12,6 +12,7 @@ import io.replistore.api.backup.BackupHeader;
 import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.InvalidBackupException.Problem;
 import io.replistore.core.Backup;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.backup.format.BackupWriter;
 import io.replistore.core.backup.format.FileHeader;
 import io.replistore.core.backup.format.KeyVersion;
@@ -30,7 +31,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -42,7 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Reads and writes etcd snapshots. The resources were written by etcd 3.4.16 and 3.5.30, with
  * authentication enabled for the users root, app and cert.
  */
-@Tag("heavy")
 class EtcdSnapshotTest {
   private static final String CONTENTS =
       "23 keys at revision 27\n2 leases, 3 users, 1 roles; authentication enabled\n";
@@ -124,7 +123,6 @@ class EtcdSnapshotTest {
   }
 
   @Test
-  @Tag("heavy")
   void restoredDirectory_isExportedWithTheSameKeysAndUsers() throws IOException {
     Path original = resource("snapshot-3.5");
     Path exported = root.resolve("exported.db");
@@ -305,7 +303,7 @@ class EtcdSnapshotTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsProcesses
   @DisabledOnOs(OS.WINDOWS)
   void valueLargerThanTheHeap_isReportedByName() throws Exception {
     Bytes huge = Bytes.of(new byte[32 << 20]);

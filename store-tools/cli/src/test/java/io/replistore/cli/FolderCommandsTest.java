@@ -17,12 +17,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that read a folder of scheduled backups. */
-@Tag("heavy")
 class FolderCommandsTest {
   private static final String FULL = "local-19700101T000000.000Z.backup";
   private static final String SECOND = "local-19700101T000200.000Z.changes";

@@ -6,18 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.Backup;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes are killed while they write; {@code -Dreplistore.seed=42} chooses other moments. */
-@Tag("slow")
+@NeedsProcesses
 class KilledCommandsTest {
   private static final int ROUNDS = 5;
   private static final long SEED = Long.getLong("replistore.seed", 1);

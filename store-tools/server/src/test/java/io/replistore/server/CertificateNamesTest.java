@@ -10,12 +10,10 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("heavy")
 class CertificateNamesTest {
   /**
    * Of {@code CN=orders}, for {@code db1.example}, {@code *.orders.example}, 10.0.0.1, 127.0.0.1

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,7 +147,6 @@ class ConfigFileTest {
   }
 
   @Test
-  @Tag("heavy")
   void read_treeThatWouldFillTheHeap_isRejected() {
     assertThatThrownBy(() -> read("x-a: [" + "a,".repeat(YamlFile.NODES_MAX) + "]"))
         .hasMessageContainingAll("etcd.yml, line 1", "50000 names and values");
@@ -160,7 +158,6 @@ class ConfigFileTest {
   }
 
   @Test
-  @Tag("heavy")
   @Timeout(10)
   void read_manyMergesOverManySettings_takesLinearTime() throws IOException {
     String text = numbered("x-%d: 1\n", 12_000) + "<<:\n" + "- name: a\n".repeat(8_000);

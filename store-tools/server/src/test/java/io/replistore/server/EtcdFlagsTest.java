@@ -11,14 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** Each of etcd's settings is obeyed, warned about, or rejected. */
-@Tag("heavy")
 class EtcdFlagsTest {
   static final Path CERTIFICATES =
       ConfigurationReference.ROOT.resolve("store-raft/src/test/resources/tls");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.io.IOException;
@@ -14,12 +15,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code --initial-*} flags bootstrap a cluster, and are ignored once it exists. */
-@Tag("heavy")
+@NeedsSockets
 class InitialFlagsTest {
   @TempDir Path directory;
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.NeedsPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of docs/etcd/migrating.md with a real etcd, where one is installed. Only paths
  * and addresses are substituted, for a cluster of one member.
  */
-@Tag("slow")
+@NeedsPrograms
 @DisabledOnOs(OS.WINDOWS)
 class MigrationTest {
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^ *```sh\\n(.*?)^ *```$");

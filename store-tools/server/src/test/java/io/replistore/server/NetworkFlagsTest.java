@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.NeedsSockets;
 import io.replistore.server.ctl.Ctl;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -17,12 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flags whose effect shows only between running members, or on a client's connection. */
-@Tag("heavy")
+@NeedsSockets
 class NetworkFlagsTest {
   private static final String HOST =
       "orders-store-etcd-0.orders-store-etcd-headless.production.example.";

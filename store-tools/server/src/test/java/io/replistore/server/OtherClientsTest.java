@@ -3,13 +3,13 @@ package io.replistore.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.NeedsPrograms;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients in other languages, if they are installed, against three members; with {@code -Poutside}.
  * Each runs a script in {@code src/test/clients}, which also passes with etcd.
  */
-@Tag("slow")
+@NeedsPrograms
 class OtherClientsTest {
   /** The system's Python, which sees the system's packages. */
   private static final String PYTHON = "/usr/bin/python3";

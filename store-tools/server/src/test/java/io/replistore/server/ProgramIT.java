@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -61,7 +61,7 @@ class ProgramIT {
 
   /** By default, systemd accepts messages only from the main process. */
   @Test
-  @Tag("heavy")
+  @NeedsProcesses
   @EnabledOnOs(OS.LINUX)
   void start_unitOfTypeNotify_theMainProcessReportsReadinessAndShutdown() throws Exception {
     assumeTrue(NotifySocket.isInstalled("perl"));
@@ -80,7 +80,7 @@ class ProgramIT {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsProcesses
   void start_afterAServerHasRun_usesAnArchiveAndSurvivesItsDamage() throws Exception {
     Result plain = run(program(BUILT, "--version"));
     assertThat(run(program(BUILT, "--version"))).isEqualTo(plain);

@@ -6,10 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.raft.testing.TestCluster;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("heavy")
 class RemovalWatchTest {
   @Test
   void memberIsRemovedByAClient_detectsIt_andTheOthersContinue() {

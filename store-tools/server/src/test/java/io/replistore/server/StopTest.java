@@ -2,15 +2,15 @@ package io.replistore.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code store-server} exits. */
-@Tag("heavy")
+@NeedsProcesses
 class StopTest {
   @TempDir Path directory;
 

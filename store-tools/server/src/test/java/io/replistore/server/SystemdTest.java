@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.NeedsPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Notifications without the launcher; {@link ProgramIT} covers those with it. */
-@Tag("slow")
+@NeedsPrograms
 @EnabledOnOs(OS.LINUX)
 class SystemdTest {
   @TempDir Path directory;

@@ -14,14 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Flags that describe the same port agree, or the start is rejected. */
-@Tag("heavy")
 class TlsFlagsTest {
   private static final Map<String, String> SHORT_FORMS =
       Map.of(

@@ -2,12 +2,12 @@ package io.replistore.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,7 +15,7 @@ class WarmUpTest {
   @TempDir Path directory;
 
   @Test
-  @Tag("heavy")
+  @NeedsProcesses
   void ready_aCallGotAResponse_andChangedNothing() throws Exception {
     try (ServerProcess server = ServerProcess.start(directory, "http")) {
       URI metrics = URI.create("http://127.0.0.1:" + server.clientPort() + "/metrics");

@@ -33,7 +33,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -241,7 +240,6 @@ class BackupJobTest {
   }
 
   @Test
-  @Tag("slow")
   void schedule_oneUploadHangs_backupsContinue() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     CompletableFuture<Void> released = new CompletableFuture<>();

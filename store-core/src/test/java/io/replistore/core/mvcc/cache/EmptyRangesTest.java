@@ -9,12 +9,10 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("heavy")
 class EmptyRangesTest {
   private static final KeyRange QUEUE = KeyRange.prefix("queue/");
   private static final Bytes SEVENTH = Bytes.utf8("queue/7");

@@ -12,12 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
 /** Jar minimizers remove the classes that Caffeine loads by name. */
-@Tag("heavy")
 class MinimizedJarTest {
   private static final String GENERATED = "com\\.github\\.benmanes\\.caffeine\\.cache\\.[A-Z]+";
 

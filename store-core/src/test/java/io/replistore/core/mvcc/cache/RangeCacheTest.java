@@ -30,13 +30,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tested through the store, which notifies the cache of changes and publishes them. */
-@Tag("heavy")
 class RangeCacheTest {
   private static final KeyRange SERVICES = KeyRange.prefix("services/");
 

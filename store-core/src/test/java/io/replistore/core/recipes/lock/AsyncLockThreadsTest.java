@@ -17,11 +17,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Asynchronous locks in a namespace of a store with real threads. */
-@Tag("heavy")
 class AsyncLockThreadsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

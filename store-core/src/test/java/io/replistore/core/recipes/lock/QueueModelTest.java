@@ -10,6 +10,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.recipes.FaultyStore;
 import io.replistore.core.recipes.FaultyStore.Fault;
 import io.replistore.core.recipes.Process;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * holder is one according to the store. A guarded write succeeds only while its entry holds. Once
  * the faults stop, every waiter acquires and no key is left.
  */
-@Tag("heavy")
+@NeedsManySeeds
 class QueueModelTest {
   private static final int SEEDS = 8;
   private static final int STEPS = 400;

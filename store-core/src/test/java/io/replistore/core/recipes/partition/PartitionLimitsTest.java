@@ -24,10 +24,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("heavy")
 class PartitionLimitsTest {
   private final ManualTicker ticker = new ManualTicker();
   private final RecordingParticipant a = new RecordingParticipant();
@@ -160,7 +158,6 @@ class PartitionLimitsTest {
   }
 
   @Test
-  @Tag("heavy")
   void allListenerThreadsBlocked_theHandOverStillTimesOut() {
     CompletableFuture<Void> unblocked = new CompletableFuture<>();
     try (ReplicatedStore store = InMemoryStore.create()) {

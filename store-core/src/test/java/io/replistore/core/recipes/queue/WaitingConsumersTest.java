@@ -34,11 +34,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many consumers of one process that wait for items of the same queue. */
-@Tag("heavy")
 class WaitingConsumersTest {
   private static final int MANY = 200;
 

@@ -29,11 +29,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sessions and registrations on a store so overloaded that lease requests time out. */
-@Tag("heavy")
 class RegistryOverloadTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Duration TTL = RegistrationOptions.DEFAULT.ttl();

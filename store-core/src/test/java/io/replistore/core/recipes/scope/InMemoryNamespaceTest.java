@@ -5,10 +5,8 @@ import io.replistore.api.StoreLimits;
 import io.replistore.conformance.NamespaceSuite;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
-import org.junit.jupiter.api.Tag;
 
 /** A namespace of the in-memory store. */
-@Tag("heavy")
 class InMemoryNamespaceTest extends NamespaceSuite {
   @Override
   protected ReplicatedStore open(StoreLimits limits) {

@@ -9,11 +9,9 @@ import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A namespace of the engine on RocksDB, with real threads. */
-@Tag("heavy")
 class RocksDbNamespaceTest extends NamespaceSuite {
   @TempDir Path directory;
 

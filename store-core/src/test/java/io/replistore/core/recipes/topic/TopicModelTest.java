@@ -13,6 +13,7 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.topic.TopicSubscription;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.time.ManualTicker;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random publishers, compactions and subscribers, compared with a list of all published messages.
  * {@code -Dreplistore.seed=42} runs only that seed.
  */
-@Tag("heavy")
+@NeedsManySeeds
 class TopicModelTest {
   private static final int STEPS = 600;
 

@@ -11,11 +11,9 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Retention in a large topic. */
-@Tag("heavy")
 class TopicRetentionTest {
   private static final int KEPT = 50_000;
 

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is logged when a view without listeners ends. */
-@Tag("heavy")
+@NeedsProcesses
 class EndedViewLogTest {
   @Test
   void configuration_outgrowsItsLimit_isLoggedOnce() throws IOException {

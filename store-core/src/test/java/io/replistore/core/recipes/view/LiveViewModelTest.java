@@ -11,11 +11,11 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.time.ManualTicker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Views under random writes and compactions, with random delivery delays. Each snapshot matches the
  * store at its revision, and the changes reported to listeners add up to it.
  */
-@Tag("heavy")
+@NeedsManySeeds
 class LiveViewModelTest {
   private static final List<KeyRange> RANGES =
       List.of(

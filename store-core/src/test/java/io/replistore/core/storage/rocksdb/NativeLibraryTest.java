@@ -3,6 +3,7 @@ package io.replistore.core.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.StorageException;
+import io.replistore.core.NeedsProcesses;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -39,7 +39,7 @@ class NativeLibraryTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsProcesses
   @EnabledOnOs(OS.LINUX)
   void load_twoClassLoaders_firstUsesTheCacheAndNeitherStartsAProcess() throws Exception {
     Path libraries = Files.createDirectory(temp.resolve("libraries"));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.Table;
 import java.io.BufferedReader;
@@ -17,12 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What survives a killed process, simulated by copying the files of an open storage. */
-@Tag("heavy")
+@NeedsProcesses
 class RocksDbCrashTest {
   @TempDir Path temp;
   private Path data;

@@ -30,7 +30,6 @@ import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -40,7 +39,6 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /** Misuse, damaged files, and resource leaks after close. */
-@Tag("heavy")
 class RocksDbFailureTest {
   @TempDir Path temp;
 

@@ -62,7 +62,7 @@ class DeploymentIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("processes")
   void pods_updatedAndOneWithoutItsVolume_loseNoOrder() throws Exception {
     run(
         (kubernetes, orders) -> {
@@ -74,7 +74,7 @@ class DeploymentIT {
   }
 
   @Test
-  @Tag("exhaustive")
+  @Tag("processes")
   void pods_restartedTwoOrThreeAtOnce_findEachOther() throws Exception {
     run(
         (kubernetes, orders) -> {
@@ -87,7 +87,7 @@ class DeploymentIT {
   }
 
   @Test
-  @Tag("exhaustive")
+  @Tag("processes")
   void statefulSet_scaledToFiveAndBack_continues() throws Exception {
     run(
         (kubernetes, orders) -> {
@@ -100,7 +100,7 @@ class DeploymentIT {
 
   /** Each new pod keeps only the name of its predecessor. */
   @Test
-  @Tag("exhaustive")
+  @Tag("processes")
   void readers_updated_haveAllOrders() throws Exception {
     run(
         (kubernetes, orders) -> {
@@ -112,7 +112,7 @@ class DeploymentIT {
 
   /** Two empty members do not bootstrap a cluster beside the one that has the data. */
   @Test
-  @Tag("exhaustive")
+  @Tag("processes")
   void pods_twoWithoutTheirVolumes_waitUntilOneIsBack() throws Exception {
     run(
         (kubernetes, orders) -> {

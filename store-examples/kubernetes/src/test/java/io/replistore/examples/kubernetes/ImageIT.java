@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The server runs with only the files of its image, as the image's user, on a read-only root. Runs
  * in the profile {@code outside}, and needs root to emulate a container.
  */
-@Tag("slow")
+@Tag("programs")
 @EnabledOnOs(OS.LINUX)
 class ImageIT {
   @TempDir Path root;

@@ -12,7 +12,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The service in this process, with its store in memory. */
-@Tag("heavy")
+@Tag("sockets")
 class SettingsServiceTest {
   private final ServiceClient client = new ServiceClient();
 

@@ -3,6 +3,7 @@ package io.replistore.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandlerContext;
 import io.replistore.gateway.shaded.netty.channel.ChannelInboundHandlerAdapter;
 import io.replistore.gateway.shaded.netty.channel.ChannelOutboundHandlerAdapter;
@@ -19,10 +20,9 @@ import io.replistore.gateway.shaded.netty.handler.codec.http.LastHttpContent;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("heavy")
+@NeedsSockets
 class ExchangeTest {
   private final List<Object> written = new CopyOnWriteArrayList<>();
 

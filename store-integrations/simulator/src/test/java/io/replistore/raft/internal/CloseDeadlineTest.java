@@ -2,16 +2,16 @@ package io.replistore.raft.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class CloseDeadlineTest {
   private static final Duration STEP = Duration.ofMinutes(1);
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberHealth.Condition;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.internal.jraft.GuardedNode;
@@ -19,13 +20,12 @@ import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** jraft loses the task that would wake the replicator of a follower. */
 @Simulated(seeds = 1)
-@Tag("slow")
+@NeedsProcesses
 class ReplicationStallTest {
   @TempDir Path root;
 

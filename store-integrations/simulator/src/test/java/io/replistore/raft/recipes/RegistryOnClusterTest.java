@@ -9,6 +9,7 @@ import io.replistore.api.registry.ServiceInstance;
 import io.replistore.api.registry.ServiceListener;
 import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.api.registry.ServiceView;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;
@@ -17,12 +18,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Instances whose members are killed, paused or partitioned, as seen from another member. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class RegistryOnClusterTest {
   /** The minimum TTL. */
   private static final Duration SHORT = Duration.ofMillis(1_500);

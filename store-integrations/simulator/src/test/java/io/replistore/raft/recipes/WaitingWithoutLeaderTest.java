@@ -13,6 +13,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.registry.ServiceInstance;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;
@@ -22,7 +23,6 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * were faster.
  */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class WaitingWithoutLeaderTest {
   private static final Duration SHORT = Duration.ofMillis(50);
 

@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.shaded.lang.ThreadLocal;
@@ -22,13 +23,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.Tag;
 
 /**
  * {@code close()} at any moment. Under faults, a process closes its store at random instants and
  * reopens the directory itself, so that no exit hides a leak.
  */
-@Tag("heavy")
+@NeedsManySeeds
 class CloseCampaignTest {
   private static final Duration FAULTS = Duration.ofSeconds(8);
 

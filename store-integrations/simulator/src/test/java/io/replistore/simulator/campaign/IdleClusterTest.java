@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.TimingListener;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -14,12 +15,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a cluster costs while nothing happens. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class IdleClusterTest {
   private static final Duration SETTLING = Duration.ofSeconds(5);
   private static final Duration OBSERVATION = Duration.ofSeconds(8);

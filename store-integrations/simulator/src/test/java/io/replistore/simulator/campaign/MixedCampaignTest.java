@@ -2,6 +2,7 @@ package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupSchedule;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 
 /**
  * The campaign that mixes everything. A seed draws a deployment, its options, some workloads and
@@ -46,7 +46,7 @@ class MixedCampaignTest {
     anyDeployment_underAnyIncidents_keepsAllGuarantees(started);
   }
 
-  @Tag("exhaustive")
+  @NeedsManySeeds
   @Simulated(seeds = 30, minutesMax = 30)
   void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started)
       throws InterruptedException {

@@ -14,6 +14,7 @@ import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
@@ -31,12 +32,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scripted forms of the failures that the campaigns have found. */
 @Simulated(seeds = 1)
-@Tag("heavy")
+@NeedsProcesses
 class OperationsRegressionTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -6,6 +6,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;
@@ -14,11 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applications trust the faults of {@link TestCluster}, so none of them may lose a write. */
-@Tag("heavy")
+@NeedsManySeeds
 class TestClusterCampaignTest {
   private final List<String> acknowledged = new ArrayList<>();
 

@@ -11,6 +11,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * campaigns each have their own, and pause for much longer than a thread stalls.
  */
 @Simulated(seeds = 5)
-@Tag("heavy")
+@NeedsManySeeds
 class ThreadsCampaignTest {
   private static final int THREADS = 4;
   private static final int STEPS = 100;

@@ -2,14 +2,14 @@ package io.replistore.simulator.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** With the default faults and the default TTL. */
-@Tag("heavy")
+@NeedsProcesses
 class ClassicBugsTest {
   private static final WorkerProcess WORKER = new WorkerProcess();
 

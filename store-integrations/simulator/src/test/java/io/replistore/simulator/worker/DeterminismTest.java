@@ -2,14 +2,14 @@ package io.replistore.simulator.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("heavy")
+@NeedsProcesses
 class DeterminismTest {
   private record Run(long seed, long trace, long switches, List<String> timeline) {}
 

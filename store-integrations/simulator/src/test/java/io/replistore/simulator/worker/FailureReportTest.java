@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.NeedsProcesses;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,14 +45,14 @@ class FailureReportTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsProcesses
   void run_seedDependsOnEarlierOnes_warns() {
     assertThat(failureOf("dependsOnEarlierSeeds"))
         .hasMessageContaining("Warning: this seed is not repeatable");
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsProcesses
   void run_oneFaultIsNeeded_dropsTheOthersAndNamesTheCommand() {
     System.setProperty("replistore.seed", "2");
     String report = failureOf("failsOnceKilled").getMessage();
@@ -93,7 +93,7 @@ class FailureReportTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsProcesses
   void run_holderIsPartitioned_showsAndCountsWhatTheApplicationSaw() {
     try (WorkerProcess worker = new WorkerProcess()) {
       Outcome outcome = worker.run(Examples.id("applicationEvents"), 1, 2);
@@ -132,7 +132,7 @@ class FailureReportTest {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsProcesses
   void run_eachSeedLeaksIntoAStaticField_replacesTheWorkerInTime() {
     Campaign.Test test = new Campaign.Test(Examples.id("leak"), Examples.class, "leak", 8, 2);
 
@@ -179,7 +179,7 @@ class FailureReportTest {
   }
 
   @Test
-  @Tag("slow")
+  @NeedsProcesses
   void run_nativeWait_showsThePlaceInsteadOfHanging() {
     System.setProperty("replistore.simulator.stuck", "8");
     try (WorkerProcess worker = new WorkerProcess()) {

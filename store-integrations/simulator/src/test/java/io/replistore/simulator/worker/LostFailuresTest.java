@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
@@ -21,7 +22,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A failure that does not reach the test fails the seed, and one that the test handles does not.
  */
-@Tag("heavy")
+@NeedsProcesses
 class LostFailuresTest {
   private static void run(String method) {
     String id =

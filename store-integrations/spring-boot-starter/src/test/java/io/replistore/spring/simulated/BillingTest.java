@@ -2,6 +2,7 @@ package io.replistore.spring.simulated;
 
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
@@ -9,12 +10,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
-import org.junit.jupiter.api.Tag;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A leader-only job under random faults. The simulation guide quotes this test. */
-@Tag("heavy")
+@NeedsProcesses
 class BillingTest {
   private final Set<Long> sent = ConcurrentHashMap.newKeySet();
 

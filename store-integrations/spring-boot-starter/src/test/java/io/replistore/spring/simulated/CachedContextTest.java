@@ -3,17 +3,17 @@ package io.replistore.spring.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
-import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.TestContextManager;
 
 /** Spring caches the context of a test, but the context's threads end with each seed. */
-@Tag("heavy")
+@NeedsProcesses
 class CachedContextTest {
   static class Mailer implements LongConsumer {
     final List<Long> sent = new CopyOnWriteArrayList<>();

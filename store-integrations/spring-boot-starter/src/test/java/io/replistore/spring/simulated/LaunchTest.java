@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Role;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.ClusterOptions;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
@@ -14,13 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.event.ContextClosedEvent;
 
 /** Simulated members whose stores the starter opens. */
-@Tag("heavy")
+@NeedsProcesses
 @Simulated(seeds = 1)
 class LaunchTest {
   private final List<String> events = new CopyOnWriteArrayList<>();

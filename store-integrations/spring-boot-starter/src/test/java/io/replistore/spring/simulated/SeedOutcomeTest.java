@@ -2,6 +2,7 @@ package io.replistore.spring.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulation;
 import io.replistore.simulator.worker.Outcome;
 import io.replistore.simulator.worker.WorkerProcess;
@@ -9,12 +10,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** The traces and the failures of seeds with Spring applications. */
-@Tag("heavy")
+@NeedsProcesses
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SeedOutcomeTest {
   private static WorkerProcess worker;

@@ -9,14 +9,12 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /** Compiles and runs an application with the Spring Integration version on the class path. */
-@Tag("heavy")
 class LockRegistryTypesTest {
   private static final String APPLICATION =
       """

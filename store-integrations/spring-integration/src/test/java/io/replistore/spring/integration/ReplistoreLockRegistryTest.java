@@ -32,7 +32,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -116,7 +115,6 @@ class ReplistoreLockRegistryTest {
   }
 
   @Test
-  @Tag("heavy")
   void sessionIsLost_waitingCalls_continueWithTheNextSession() {
     Map<String, ThrowingConsumer<Lock>> calls =
         Map.of(

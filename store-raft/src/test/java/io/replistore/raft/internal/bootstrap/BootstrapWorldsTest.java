@@ -3,6 +3,7 @@ package io.replistore.raft.internal.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * requests, and have backup targets that may differ or fail. An instance with data may be running
  * elsewhere. {@link ClusterIdModelTest} covers crashes and elections.
  */
-@Tag("heavy")
+@NeedsManySeeds
 class BootstrapWorldsTest {
   private static final int WORLDS = Integer.getInteger("replistore.worlds", 400);
   private static final int TICKS = 100;

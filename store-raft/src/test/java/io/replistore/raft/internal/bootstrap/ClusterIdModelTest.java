@@ -3,6 +3,7 @@ package io.replistore.raft.internal.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -198,7 +198,7 @@ class ClusterIdModelTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsManySeeds
   void bootstrap_anyOrderOfEvents_neverWhileAnotherClustersDataExists() {
     int worldsWithOne = 0;
     int worldsWithMore = 0;

@@ -12,7 +12,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BatcherTest {
@@ -231,7 +230,6 @@ class BatcherTest {
   }
 
   @Test
-  @Tag("heavy")
   void add_executorIsShutDownAndManyWait_doesNotOverflowTheStack() {
     int[] carriedOn = {0};
     Batcher<TestItem> rejected =

@@ -9,11 +9,9 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A request from the network reaches this member's node or is rejected, with one reply. */
-@Tag("heavy")
 class RaftRequestsTest extends RaftRequestsFixture {
   @Test
   void handle_addressedToThisMember_reachesTheNodeAndRespondsOnce() {

@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 
 /** A runtime of the modules that jdeps lists has no elliptic curves before Java 22. */
-@Tag("heavy")
+@NeedsProcesses
 @EnabledForJreRange(max = JRE.JAVA_21)
 class SmallRuntimeTest {
   private static final String MODULES =

@@ -21,14 +21,12 @@ import java.security.interfaces.ECPrivateKey;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificate files: which are accepted, and how they are reloaded. */
-@Tag("heavy")
 class WatchedFilesTest {
   @TempDir Path directory;
 

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HessianReaderTest {
@@ -57,7 +56,6 @@ class HessianReaderTest {
   }
 
   @Test
-  @Tag("heavy")
   void take_anyInput_isValueOrRejected() {
     long seed = 1;
     Random random = new Random(seed);

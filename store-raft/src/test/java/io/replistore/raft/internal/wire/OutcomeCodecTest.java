@@ -21,12 +21,10 @@ import io.replistore.core.command.Outcome;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("heavy")
 class OutcomeCodecTest {
   private static final Header HEADER =
       new Header(MemberId.of("node-a"), Revision.of(300), new Term(2));

@@ -9,6 +9,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.NeedsSockets;
 import io.replistore.core.PreviousRelease;
 import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.storage.OrderedStorage;
@@ -35,12 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operator commands for inspecting a store and managing its members. */
-@Tag("heavy")
+@NeedsSockets
 class CtlOperatorTest {
   private static EtcdGateway gateway(ReplicatedStore store) {
     GatewayLimits limits = GatewayLimits.DEFAULT.withRequestTimeout(Duration.ofMinutes(1));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.shaded.etcd.AuthGrpc;
@@ -22,12 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for a machine without etcdctl. */
-@Tag("heavy")
+@NeedsSockets
 class CtlTest {
   private final ReplicatedStore store = InMemoryStore.create();
   private final EtcdGateway gateway =
@@ -86,7 +86,6 @@ class CtlTest {
   }
 
   @Test
-  @Tag("slow")
   void user_withPassword_authenticatesTheCall() {
     assertThat(run(0, "put", "a", "1", "--user=root:r")).isEqualTo("OK\n");
     ManagedChannel channel =

@@ -6,12 +6,10 @@ import io.replistore.core.health.MemberState;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rolling updates that stop the next instance as soon as the new one is ready. */
-@Tag("heavy")
 class RollingUpdateTest {
   private static final Duration START = Duration.ofSeconds(20);
   private static final Duration HOUR = Duration.ofHours(1);

@@ -2,20 +2,20 @@ package io.replistore.raft.internal.membership.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.World.Instance;
 import io.replistore.raft.internal.membership.autopilot.World.Place;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random worlds: after any faults the cluster converges to the desired voters, and every step is
  * safe. {@code -Dreplistore.seed=42} runs one world, {@code -Dreplistore.full=true} a million.
  */
-@Tag("slow")
+@NeedsManySeeds
 class VoterPlannerWorldsTest {
   private static final int WORLDS = Boolean.getBoolean("replistore.full") ? 1_000_000 : 2_000;
   private static final int ROUNDS_WITH_FAULTS = 200;

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.transport.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.ChildJvm;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.tls.TestCertificates;
@@ -20,12 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections to host names, in a JVM whose name service the test controls. */
-@Tag("heavy")
+@NeedsProcesses
 class HostNamesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.internal.transport.call.Peers;
@@ -10,12 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members in a JVM with very little direct memory. */
-@Tag("heavy")
+@NeedsProcesses
 class LittleMemoryTest {
   private static final int VALUE_CHARS = 2 << 20;
 
@@ -53,7 +53,6 @@ class LittleMemoryTest {
   }
 
   @Test
-  @Tag("slow")
   void call_valueIsLargerThanDirectMemory_getsAResponse() throws Exception {
     assertThat(run("1m", "plain", "tls")).contains("plain: whole").contains("tls: whole");
   }

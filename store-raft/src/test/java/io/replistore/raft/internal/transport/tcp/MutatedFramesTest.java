@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Frame;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -63,7 +63,7 @@ class MutatedFramesTest {
   }
 
   @Test
-  @Tag("heavy")
+  @NeedsManySeeds
   void read_mutated_yieldsAFrameOrCloses() {
     Random random = new Random(1);
     List<Hostile.Body> bodies = Hostile.bodies();

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.internal.transport.call.Peers;
@@ -12,14 +13,13 @@ import java.net.Socket;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Distinguishes a proxy without its member from a running member that closes the connection. */
-@Tag("heavy")
+@NeedsSockets
 class SidecarTest {
   private final TcpEnds ends = new TcpEnds();
   private final String own = "127.0.0.1:" + TcpEnds.freePort();

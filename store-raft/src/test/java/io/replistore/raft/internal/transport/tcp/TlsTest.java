@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.NeedsSockets;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.internal.transport.call.Peers;
@@ -17,12 +18,11 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which peers are accepted under mutual TLS, and how rejections are logged. */
-@Tag("heavy")
+@NeedsSockets
 class TlsTest {
   private static final Optional<TlsConfig> MEMBER =
       Optional.of(TestCertificates.config("member", "ca"));
