@@ -19,10 +19,13 @@ public final class Proxies {
   /** An object whose calls all go to {@code call}. */
   public static <T> T of(Class<T> type, T target, Call call) {
     InvocationHandler handler =
-        (self, method, args) ->
-            method.getDeclaringClass() == Object.class
-                ? call(target, method, args)
-                : call.on(method, args);
+        (self, method, args) -> {
+          if (method.getDeclaringClass() != Object.class) {
+            return call.on(method, args);
+          }
+          boolean equalsItself = method.getName().equals("equals") && args[0] == self;
+          return equalsItself ? Boolean.TRUE : call(target, method, args);
+        };
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 

@@ -69,7 +69,6 @@ class AdditionsTest {
         (method, args) ->
             switch (method.getName()) {
               case "async" -> async;
-              case "equals" -> true;
               default -> Proxies.call(store, method, args);
             });
   }
