@@ -1,10 +1,12 @@
 package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.StoreException;
 import io.replistore.core.NeedsSockets;
 import io.replistore.raft.testing.TestCluster;
 import java.io.File;
@@ -81,6 +83,16 @@ class RedeployTest {
         for (int i = 0; i < 20; i++) { // enough for the counter to pause once
           store.coordination().counter("c").incrementAndGet();
         }
+        var queue = store.coordination().queue("q");
+        queue.add("item");
+        try (var consumer = queue.consumer()) {
+          assertThat(consumer.take(TIMEOUT)).isPresent();
+        }
+        store.coordination().lock("l").lock(TIMEOUT).close();
+        var semaphore = store.coordination().semaphore("s", 2);
+        assertThat(semaphore.tryAcquire(2)).isPresent();
+        assertThatThrownBy(() -> semaphore.acquire(1, Duration.ofMillis(200)))
+            .isInstanceOf(StoreException.class);
         store.watch().key("k", signal -> {}).close();
       }
       try (TestCluster cluster = TestCluster.open()) {

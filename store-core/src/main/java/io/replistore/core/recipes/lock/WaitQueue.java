@@ -50,9 +50,9 @@ final class WaitQueue implements ListWatch.Handler {
 
   /** The queues of a store, one per key range. Scopes with the same keys are equal. */
   private static final class All {
-    private final Map<Key, WaitQueue> queues = new ConcurrentHashMap<>();
-
-    private record Key(ReplicatedStore part, KeyRange range) {}
+    /** The key is no record, because the JDK retains a class of the last record that it hashed. */
+    private final Map<Map.Entry<ReplicatedStore, KeyRange>, WaitQueue> queues =
+        new ConcurrentHashMap<>();
   }
 
   private WaitQueue(
@@ -72,8 +72,8 @@ final class WaitQueue implements ListWatch.Handler {
    */
   static WaitQueue join(
       SessionRegistry context, ReplicatedStore part, Waiter waiter, boolean isImpatient) {
-    Map<All.Key, WaitQueue> queues = context.common(All.class, All::new).queues;
-    All.Key key = new All.Key(part, waiter.predecessors().range());
+    var queues = context.common(All.class, All::new).queues;
+    var key = Map.entry(part, waiter.predecessors().range());
     Ticker ticker = context.context().ticker();
     while (true) {
       WaitQueue queue =

@@ -67,9 +67,9 @@ final class QueueFollower {
 
   /** The followers of a store, one per queue. Scopes with the same keys are equal. */
   private static final class All {
-    private final Map<Key, QueueFollower> followers = new ConcurrentHashMap<>();
-
-    private record Key(ReplicatedStore part, QueueKeys keys) {}
+    /** The key is no record, because the JDK retains a class of the last record that it hashed. */
+    private final Map<Map.Entry<ReplicatedStore, Bytes>, QueueFollower> followers =
+        new ConcurrentHashMap<>();
   }
 
   private QueueFollower(QueueStorage storage, Consumer<QueueFollower> onEnd) {
@@ -81,9 +81,8 @@ final class QueueFollower {
 
   /** The follower for a new consumer, which must {@link #leave} it later. */
   static QueueFollower join(QueueStorage storage) {
-    Map<All.Key, QueueFollower> followers =
-        storage.sessions().registry().common(All.class, All::new).followers;
-    All.Key key = new All.Key(storage.store(), storage.keys());
+    var followers = storage.sessions().registry().common(All.class, All::new).followers;
+    var key = Map.entry(storage.store(), storage.keys().keys().directory());
     while (true) {
       QueueFollower follower =
           followers.computeIfAbsent(
