@@ -179,8 +179,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     List<String> problems =
         Stream.concat(
                 trials.stream().map(trial -> problems(trial, tolerance, stored, sources)),
-                classes.stream()
-                    .map(one -> classProblems(one, inputs.of(one.prefix()), stored, sources)))
+                classes.stream().map(one -> classProblems(one, inputs, stored, sources)))
             .flatMap(List::stream)
             .distinct()
             .toList();
@@ -191,16 +190,17 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   }
 
   private List<String> classProblems(
-      ClassTrial trial,
-      Map<String, Object> inputs,
-      StoredProperties stored,
-      MutablePropertySources sources) {
+      ClassTrial trial, StoredInputs all, StoredProperties stored, MutablePropertySources sources) {
+    Map<String, Object> inputs = all.of(trial.prefix());
     Map<String, Object> before = acceptedInputs.get(trial);
     if (inputs.equals(before)) {
       return List.of();
     }
     Tolerance tolerated = tolerance;
-    if (!trial.mayRequireProperties() && trial.setters().problems(stored, sources).isEmpty()) {
+    boolean mayRequireDeletedKey =
+        trial.mayRequireProperties()
+            || (before == null && all.hasUnresolvedPlaceholder(trial.prefix()));
+    if (!mayRequireDeletedKey && trial.setters().problems(stored, sources).isEmpty()) {
       if (before == null && inputs.isEmpty()) {
         acceptedInputs.put(trial, inputs);
         return List.of();

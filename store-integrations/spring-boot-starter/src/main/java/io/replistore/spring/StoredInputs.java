@@ -56,21 +56,36 @@ final class StoredInputs {
     return inputs;
   }
 
+  /** Whether a placeholder at or below {@code prefix} has no value, as after a delete. */
+  boolean hasUnresolvedPlaceholder(String prefix) {
+    try {
+      textsWithPlaceholders(prefix).forEach(new BoundValues(sources)::resolveRequired);
+      return false;
+    } catch (RuntimeException e) {
+      return true;
+    }
+  }
+
   private List<ConfigurationPropertyName> referencedFrom(String prefix) {
-    ConfigurationPropertyName parent = relaxed(prefix);
-    // The environment variable MY_SHOP_URL sets my-shop.url, but is listed as my.shop.url.
-    ConfigurationPropertyName legacy = relaxed(prefix.replace('-', '.'));
     BoundValues values = new BoundValues(sources);
-    for (ConfigurationProperty property : withPlaceholders) {
-      if (contains(parent, property.getName()) || contains(legacy, property.getName())) {
-        try {
-          values.resolvePlaceholders(property.getValue());
-        } catch (RuntimeException e) {
-          // The names in a circular reference are recorded, and the binding reports it.
-        }
+    for (String text : textsWithPlaceholders(prefix)) {
+      try {
+        values.resolvePlaceholders(text);
+      } catch (RuntimeException e) {
+        // The names in a circular reference are recorded, and the binding reports it.
       }
     }
     return values.referencedNames().stream().map(StoredInputs::relaxed).toList();
+  }
+
+  private List<String> textsWithPlaceholders(String prefix) {
+    ConfigurationPropertyName parent = relaxed(prefix);
+    // The environment variable MY_SHOP_URL sets my-shop.url, but is listed as my.shop.url.
+    ConfigurationPropertyName legacy = relaxed(prefix.replace('-', '.'));
+    return withPlaceholders.stream()
+        .filter(one -> contains(parent, one.getName()) || contains(legacy, one.getName()))
+        .map(one -> one.getValue().toString())
+        .toList();
   }
 
   private static boolean contains(

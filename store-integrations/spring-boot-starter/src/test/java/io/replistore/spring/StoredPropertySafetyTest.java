@@ -108,6 +108,16 @@ class StoredPropertySafetyTest {
     }
   }
 
+  @EnableConfigurationProperties
+  @ConfigurationProperties("proxy")
+  public static class Proxy {
+    private List<Integer> ports;
+
+    public void setPorts(List<Integer> ports) {
+      this.ports = ports;
+    }
+  }
+
   static class Pool {
     final int size;
 
@@ -192,6 +202,19 @@ class StoredPropertySafetyTest {
           assertThat(rejections()).contains("shop.url");
           put(context, "/app/shop/url", "new");
           assertThat(rejections()).isEmpty();
+        });
+  }
+
+  @Test
+  void restart_keyForThePlaceholderOfAPlainClassWasDeleted_usesItsLastValue() {
+    ApplicationContextRunner runner =
+        plain.withBean(Proxy.class).withPropertyValues("proxy.ports=${ports}");
+    store.kv().put("/app/ports", "80,443");
+    runner.run(context -> delete(context, "/app/ports"));
+    runner.run(
+        context -> {
+          assertThat(context.getBean(Proxy.class).ports).containsExactly(80, 443);
+          assertThat(rejections()).contains("proxy.ports");
         });
   }
 
