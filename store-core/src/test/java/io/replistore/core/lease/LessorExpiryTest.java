@@ -153,16 +153,16 @@ class LessorExpiryTest {
     h.failNext(new UnavailableException("expected by this test"));
     h.advanceSeconds(60);
     assertThat(h.expires).hasSize(2);
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
   }
 
   @Test
   void noLeases_noTaskIsScheduled() {
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
-    assertThat(h.ticker.scheduled).isEqualTo(1);
+    assertThat(h.ticker.scheduled()).isEqualTo(1);
     h.end(id);
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
   }
 
   @Test
@@ -170,11 +170,11 @@ class LessorExpiryTest {
     for (int i = 1; i <= 100; i++) {
       h.grant(i, Duration.ofSeconds(200 - i));
     }
-    assertThat(h.ticker.scheduled).isEqualTo(1);
+    assertThat(h.ticker.scheduled()).isEqualTo(1);
     h.advanceSeconds(150);
-    assertThat(h.ticker.scheduled).isEqualTo(1);
+    assertThat(h.ticker.scheduled()).isEqualTo(1);
     h.advanceSeconds(49);
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
     assertThat(h.table).isEmpty();
   }
 
@@ -200,7 +200,7 @@ class LessorExpiryTest {
     assertThat(harness.endedAt).isEmpty();
     harness.advanceSeconds(1);
     assertThat(harness.endedAt).containsOnlyKeys(id);
-    assertThat(harness.ticker.total).isLessThan(20);
+    assertThat(harness.ticker.total()).isLessThan(20);
   }
 
   @Test

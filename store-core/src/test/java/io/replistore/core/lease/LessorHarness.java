@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.command.Command.Remaining;
+import io.replistore.core.time.CountingTicker;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,7 +23,18 @@ final class LessorHarness implements LeaseProposals {
   static final LessorOptions D = LessorOptions.DEFAULT;
 
   final ManualTicker clock = new ManualTicker();
-  final CountingTicker ticker = new CountingTicker(clock);
+
+  /** How stale a clock reading is, as if the thread was paused after taking it. */
+  Duration lag = Duration.ZERO;
+
+  final CountingTicker ticker =
+      new CountingTicker(clock) {
+        /** The origin of a ticker is arbitrary. */
+        @Override
+        public long nanos() {
+          return super.nanos() - lag.toNanos() - 123_456_789_012L;
+        }
+      };
   static final long GRANTED_INDEX = 42;
 
   final Lessor lessor;
@@ -188,48 +199,5 @@ final class LessorHarness implements LeaseProposals {
   /** Loses the outcome of the oldest proposal; it is not applied either. */
   void loseNext() {
     held.remove();
-  }
-
-  /** Counts the tasks that are scheduled and have neither run nor been cancelled. */
-  static final class CountingTicker implements Ticker {
-    private final Ticker ticker;
-
-    /** How stale a clock reading is, as if the thread was paused after taking it. */
-    Duration lag = Duration.ZERO;
-
-    int scheduled;
-    int total;
-
-    CountingTicker(Ticker ticker) {
-      this.ticker = ticker;
-    }
-
-    @Override
-    public long nanos() {
-      return ticker.nanos() - lag.toNanos();
-    }
-
-    @Override
-    public Timer schedule(Duration delay, Runnable task) {
-      scheduled++;
-      total++;
-      boolean[] over = new boolean[1];
-      Timer timer =
-          ticker.schedule(
-              delay,
-              () -> {
-                finish(over);
-                task.run();
-              });
-      return () -> {
-        finish(over);
-        timer.cancel();
-      };
-    }
-
-    private void finish(boolean[] over) {
-      scheduled -= over[0] ? 0 : 1;
-      over[0] = true;
-    }
   }
 }

@@ -67,7 +67,7 @@ class LessorModelTest {
       heal();
       checkEnds();
       assertThat(h.table).as("seed %d", seed).isEmpty();
-      assertThat(h.ticker.scheduled).as("seed %d", seed).isZero();
+      assertThat(h.ticker.scheduled()).as("seed %d", seed).isZero();
     }
 
     private void step() {

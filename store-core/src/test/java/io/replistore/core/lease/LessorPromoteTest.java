@@ -26,7 +26,7 @@ class LessorPromoteTest {
     h.advanceSeconds(100);
     h.lessor.onEnded(id);
     assertThat(h.expires).isEmpty();
-    assertThat(h.ticker.total).isZero();
+    assertThat(h.ticker.total()).isZero();
     assertThat(h.lessor.isInCharge()).isFalse();
   }
 
@@ -89,7 +89,7 @@ class LessorPromoteTest {
     assertThat(h.expires).isEmpty();
     h.advanceSeconds(1);
     assertThat(h.endedAt).containsOnlyKeys(id);
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
   }
 
   @Test
@@ -98,7 +98,7 @@ class LessorPromoteTest {
     h.grant(1, Duration.ofSeconds(10));
     h.lessor.demote();
     assertThat(h.lessor.isInCharge()).isFalse();
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
     h.advanceSeconds(60);
     assertThat(h.expires).isEmpty();
     h.lessor.demote();
@@ -164,7 +164,7 @@ class LessorPromoteTest {
       h.advanceSeconds(1);
       assertThat(h.endedAt).hasSize(5_000 * second);
     }
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
   }
 
   @Test

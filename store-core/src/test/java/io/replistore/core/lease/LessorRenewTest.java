@@ -40,16 +40,16 @@ class LessorRenewTest {
       assertThat(h.lessor.renew(id)).isCompleted();
     }
     assertThat(h.expires).isEmpty();
-    assertThat(h.ticker.total).isLessThan(60);
+    assertThat(h.ticker.total()).isLessThan(60);
   }
 
   @Test
   void renew_byAPausedThread_doesNotUndoALaterRenewal() {
     h.advanceSeconds(5);
     assertThat(h.lessor.renew(id)).isCompleted();
-    h.ticker.lag = Duration.ofSeconds(4);
+    h.lag = Duration.ofSeconds(4);
     assertThat(h.lessor.renew(id)).isCompleted();
-    h.ticker.lag = Duration.ZERO;
+    h.lag = Duration.ZERO;
     h.advance(TTL.minusNanos(1));
     assertThat(h.expires).isEmpty();
     h.advance(Duration.ofNanos(1));
@@ -204,7 +204,7 @@ class LessorRenewTest {
     h.applyAll();
     h.advanceSeconds(60);
     assertThat(h.expires).isEmpty();
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
   }
 
   @Test

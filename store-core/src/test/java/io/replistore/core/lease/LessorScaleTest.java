@@ -34,7 +34,7 @@ class LessorScaleTest {
       }
     }
     assertThat(h.expires).isEmpty();
-    assertThat(h.ticker.total).isLessThan(50);
+    assertThat(h.ticker.total()).isLessThan(50);
 
     h.hold = true;
     h.advanceSeconds(10);
@@ -54,7 +54,7 @@ class LessorScaleTest {
     }
     h.advanceSeconds(10);
     assertThat(h.table).isEmpty();
-    assertThat(h.ticker.scheduled).isZero();
+    assertThat(h.ticker.scheduled()).isZero();
   }
 
   @Test
