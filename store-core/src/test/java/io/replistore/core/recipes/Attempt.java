@@ -72,11 +72,13 @@ public final class Attempt<T> {
 
   /** Waits for the call and returns its result. */
   public T value() {
+    awaitEnd();
     return result.join();
   }
 
   /** Waits for the call and returns its exception. */
   public Throwable failure() {
+    awaitEnd();
     return ThrowableAssert.catchThrowable(
         () -> {
           try {
@@ -85,5 +87,14 @@ public final class Attempt<T> {
             throw e.getCause();
           }
         });
+  }
+
+  /** Unlike {@code join}, this lets a timeout of JUnit end the test. */
+  private void awaitEnd() {
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      throw new AssertionError("the call is still blocked", e);
+    }
   }
 }

@@ -22,6 +22,10 @@ import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
+import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -208,5 +212,39 @@ class AdditionsTest {
 
     assertThatThrownBy(recipes.counter("c").incrementAndGetAsync()::join)
         .hasCauseInstanceOf(OverloadedException.class);
+  }
+
+  /** The map of busy counters hashes the store, which is the only call between the two steps. */
+  @Test
+  void add_queueHasEndedButIsStillRegistered_doesNotSpinUntilItIsRemoved() {
+    Queue<Runnable> onHash = new ArrayDeque<>();
+    ReplicatedStore delayed = delayed();
+    ReplicatedStore hashed =
+        (ReplicatedStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ReplicatedStore.class},
+                (self, method, args) -> {
+                  if (method.getName().equals("hashCode") && !onHash.isEmpty()) {
+                    onHash.remove().run();
+                  }
+                  return method.getName().equals("equals")
+                      ? self == args[0]
+                      : Proxies.call(delayed, method, args);
+                });
+    SharedCounter counter = all.over(hashed).counter("c");
+    List<CompletableFuture<CounterValue>> results =
+        new ArrayList<>(List.of(counter.addAndGetAsync(1)));
+    onHash.add(() -> results.add(counter.addAndGetAsync(2)));
+    onHash.addAll(Collections.nCopies(100, () -> {}));
+    onHash.add(
+        () -> {
+          throw new IllegalStateException("spinning");
+        });
+
+    respond();
+    respond();
+
+    assertThat(results).extracting(result -> result.join().value()).containsExactly(1L, 3L);
   }
 }
