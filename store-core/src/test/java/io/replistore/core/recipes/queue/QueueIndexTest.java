@@ -1,0 +1,124 @@
+package io.replistore.core.recipes.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.time.ManualTicker;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** An index with space for eight claimable and two delayed items. */
+class QueueIndexTest {
+  private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
+  private final QueueKeys keys = ItemOrder.FIFO.keys("q");
+  private final QueueIndex index = new QueueIndex(ItemOrder.FIFO, keys, 8);
+
+  @BeforeEach
+  void follow() {
+    store
+        .watch()
+        .watch(keys.followed(), signal -> signal.events().forEach(event -> index.apply(event, 0)));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private Revision add(String mark) {
+    return store.kv().put(keys.item(mark), Bytes.empty()).revision();
+  }
+
+  private void delay(String mark, long endMillis) {
+    store.kv().put(keys.item(mark), new Deliveries(1, endMillis).toBytes());
+  }
+
+  private List<String> free() {
+    return StreamSupport.stream(index.free().spliterator(), false)
+        .map(QueueIndex.Item::mark)
+        .toList();
+  }
+
+  private void relist() {
+    QueueIndex read = new QueueIndex(ItemOrder.FIFO, keys, 8);
+    RangeResult listed = store.kv().range(keys.followed());
+    listed.keyValues().forEach(entry -> read.put(entry, 0));
+    index.reset(read, listed.revision());
+  }
+
+  @Test
+  void delayedItems_beyondTheCapacity_theLatestAreListedAgainWhenDue() {
+    delay("a", 40);
+    delay("b", 30);
+    delay("c", 20);
+    delay("d", 10);
+    assertThat(Stream.of("a", "b", "c", "d").filter(index::hasItem)).containsExactly("c", "d");
+
+    index.endDelays(29, 0);
+    assertThat(free()).containsExactly("c", "d");
+    assertThat(index.nextDelayEndMillis()).isEqualTo(30);
+    index.endDelays(30, 0);
+    assertThat(index.isUsedUp()).isTrue();
+  }
+
+  @Test
+  void delayedItem_deleted_doesNotReturn() {
+    delay("a", 10);
+    store.kv().delete(keys.item("a"));
+    index.endDelays(10, 0);
+    assertThat(free()).isEmpty();
+  }
+
+  @Test
+  void delayedItem_claimedByAProcessWithAFasterClock_needsNoTimer() {
+    delay("a", 10);
+    store.kv().put(keys.claim("a"), Bytes.empty());
+    assertThat(index.nextDelayEndMillis()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void reservedItem_staysHiddenAcrossAListing() {
+    add("a");
+    index.take("a");
+    relist();
+    assertThat(free()).isEmpty();
+    index.release("a", Revision.ZERO);
+    assertThat(free()).containsExactly("a");
+  }
+
+  @Test
+  void itemSeenAtALaterRevision_isHiddenUntilAListingReachesIt() {
+    index.release("a", add("a").next());
+    relist();
+    assertThat(free()).isEmpty();
+    add("b");
+    relist();
+    assertThat(free()).containsExactly("a", "b");
+  }
+
+  @Test
+  void itemSeenAtARevisionThatARepairDiscarded_isNotHidden() {
+    index.release("a", add("a").next());
+    index.forgetSettled();
+    relist();
+    assertThat(free()).containsExactly("a");
+  }
+
+  @Test
+  void line_consumerWhoseClaimFails_keepsItsPlace() {
+    Stream.of("z", "y", "x").forEach(place -> store.kv().put(keys.line(place), Bytes.empty()));
+    index.line().leave("z");
+    assertThat(index.line().places()).containsExactly("y", "x");
+    index.line().stay("z");
+    store.kv().delete(keys.line("y"));
+    assertThat(index.line().places()).containsExactly("z", "x");
+  }
+}
