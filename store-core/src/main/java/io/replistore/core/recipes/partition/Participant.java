@@ -239,7 +239,9 @@ final class Participant implements Participation, SessionLease.Dependent {
 
   private void pause(Runnable then) {
     CompletableFuture<Boolean> over = new CompletableFuture<>();
-    sessions.context().ticker().schedule(backoff.next(), () -> over.complete(true));
+    Ticker.Timer timer =
+        sessions.context().ticker().schedule(backoff.next(), () -> over.complete(true));
+    CompletableFuture<?> unused = over.thenRun(timer::cancel);
     paused = over;
     await(over, done -> then.run(), failure -> {});
   }
@@ -279,6 +281,7 @@ final class Participant implements Participation, SessionLease.Dependent {
 
   private void end() {
     isEnded = true;
+    paused.complete(true);
     view.close();
     CompletableFuture<Void> returned = context.calls().returned();
     Ticker.Timer timeout =
