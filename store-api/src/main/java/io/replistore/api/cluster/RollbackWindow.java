@@ -17,8 +17,8 @@ import java.util.Optional;
  * @param release the oldest release that can open the data, such as {@code 0.4.0}
  * @param remaining how much longer all members must run the new release until the upgrade is
  *     finalized; empty if only {@link Cluster#finalizeUpgrade} does that
- * @param awaitedMembers the members that are not known to run the new release. While there are any,
- *     no time counts
+ * @param awaitedMembers the members that are not known to be running the new release. While there
+ *     are any, no time counts
  * @param pendingFeatures descriptions of the features that need the new format
  * @since 0.5.0
  */
@@ -43,8 +43,11 @@ public record RollbackWindow(
         + release
         + " is possible until "
         + end
-        + (awaitedMembers.isEmpty() ? "" : "; not known to run the new release: " + awaitedMembers)
-        + "; waiting for the new storage format: "
-        + (pendingFeatures.isEmpty() ? "nothing" : String.join(", ", pendingFeatures));
+        + (awaitedMembers.isEmpty()
+            ? ""
+            : "; not known to be running the new release: " + awaitedMembers)
+        + (pendingFeatures.isEmpty()
+            ? ""
+            : "; waiting for the new storage format: " + String.join(", ", pendingFeatures));
   }
 }

@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -194,6 +196,29 @@ class RollbackWindowTest {
       cluster.start("a");
       pass(10);
 
+      assertFormat(cluster, 5);
+    }
+  }
+
+  @Test
+  void finalizeUpgrade_interruptedCallerAndThenManyAtOnce() {
+    try (TcpCluster cluster = upgraded(3, WINDOW)) {
+      pass(10);
+      Thread.currentThread().interrupt();
+      assertThatThrownBy(cluster.any().cluster()::finalizeUpgrade)
+          .isInstanceOf(UnavailableException.class);
+      assertThat(Thread.interrupted()).isTrue();
+      pass(2);
+      assertFormat(cluster, 4);
+
+      IntStream.range(0, 200)
+          .mapToObj(i -> cluster.all().get(i % 3).cluster())
+          .map(
+              one ->
+                  CompletableFuture.runAsync(
+                      one::finalizeUpgrade, task -> new Thread(task).start()))
+          .toList()
+          .forEach(CompletableFuture::join);
       assertFormat(cluster, 5);
     }
   }

@@ -237,6 +237,9 @@ public final class ClusterView implements ClusterState {
     if (closed) {
       throw new StoreClosedException();
     }
+    if (Thread.currentThread().isInterrupted()) {
+      throw new UnavailableException("interrupted; the upgrade was not finalized");
+    }
     Deadline deadline = parts.context().timing().deadline(config().requestTimeout());
     MembershipView.await(parts.finalizer().request(deadline), deadline, true);
   }

@@ -120,7 +120,7 @@ public final class UpgradeClock {
     } else if (leader == null) {
       progress = progress(progress.elapsed(), members.others());
     } else if (peers.get(leader).runsOlderRelease()) {
-      progress = progress(Duration.ZERO, List.of(leader));
+      progress = progress(Duration.ZERO, members.others());
     } else {
       copyFromLeader(view);
     }

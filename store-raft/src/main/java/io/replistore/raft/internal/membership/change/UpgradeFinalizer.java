@@ -71,7 +71,8 @@ public record UpgradeFinalizer(
     MemberTable table = context.members().table();
     List<MemberId> awaited = prober.known().notUpgraded();
     if (view.isLeading() && !awaited.isEmpty()) {
-      return CompletableFuture.failedFuture(notUpgraded(awaited));
+      return CompletableFuture.failedFuture(
+          rejected("the members " + awaited + " are down or run an older release"));
     }
     if (!view.isLeading() || table.clusterId() == 0) {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
@@ -86,13 +87,12 @@ public record UpgradeFinalizer(
     return context.members().table().version() == ClusterVersion.CURRENT;
   }
 
-  private static UnavailableException notUpgraded(List<MemberId> members) {
+  private static UnavailableException rejected(String reason) {
     return new UnavailableException(
-        "the upgrade was not finalized, because the members "
-            + members
-            + " are not known to run "
-            + ClusterVersion.CURRENT.release()
-            + "; start them with that release or remove them");
+        "the upgrade was not finalized, because "
+            + reason
+            + "; retry when all members are running "
+            + ClusterVersion.CURRENT.release());
   }
 
   private final class Attempts extends LeaderRequest<PeerCall.Empty> {
@@ -119,7 +119,8 @@ public record UpgradeFinalizer(
     protected CompletableFuture<PeerCall.Empty> query(MemberId leader, Duration left) {
       undecided.incrementAndGet();
       return prober.known().get(leader).runsOlderRelease()
-          ? CompletableFuture.failedFuture(notUpgraded(List.of(leader)))
+          ? CompletableFuture.failedFuture(
+              rejected("the leader " + leader + " runs an older release"))
           : context.callLeader(PeerCall.FINALIZE_UPGRADE, PeerCall.Empty.VALUE, left);
     }
 
