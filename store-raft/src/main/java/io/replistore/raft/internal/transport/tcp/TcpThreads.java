@@ -6,7 +6,8 @@ import io.replistore.core.time.Deadline;
 import io.replistore.core.util.DaemonThreadFactory;
 import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.shaded.netty.channel.EventLoopGroup;
-import io.replistore.raft.shaded.netty.channel.nio.NioEventLoopGroup;
+import io.replistore.raft.shaded.netty.channel.MultiThreadIoEventLoopGroup;
+import io.replistore.raft.shaded.netty.channel.nio.NioIoHandler;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
 import java.time.Duration;
 import java.util.List;
@@ -37,13 +38,11 @@ final class TcpThreads implements AutoCloseable {
 
   private volatile boolean closed;
 
-  @SuppressWarnings("deprecation") // Netty 4.2 still supports its former event loop API.
   TcpThreads(String member) {
     String prefix = "replistore-" + member + "-";
     ThreadFactory factory = DaemonThreadFactory.named(prefix + "network");
-    loop =
-        new NioEventLoopGroup(
-            1, (ThreadFactory) work -> track(factory.newThread(() -> runLoop(work))));
+    ThreadFactory tracked = work -> track(factory.newThread(() -> runLoop(work)));
+    loop = new MultiThreadIoEventLoopGroup(1, tracked, NioIoHandler.newFactory());
     names = DaemonThreads.pool(prefix + "names", NAMES_MAX);
     handshakes = DaemonThreads.pool(prefix + "handshake", HANDSHAKES_MAX);
   }

@@ -5,9 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.core.util.ThreadFailures;
-import io.replistore.raft.shaded.netty.channel.nio.NioEventLoop;
-import io.replistore.raft.shaded.netty.channel.nio.NioTask;
-import java.io.IOException;
+import io.replistore.raft.shaded.netty.channel.IoEventLoop;
+import io.replistore.raft.shaded.netty.channel.IoRegistration;
+import io.replistore.raft.shaded.netty.channel.nio.NioIoOps;
+import io.replistore.raft.shaded.netty.channel.nio.NioSelectableChannelIoHandle;
 import java.nio.channels.Pipe;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
@@ -25,24 +26,22 @@ class TcpThreadsTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Netty 4.2 still supports its former event loop API.
-  void loop_endsAfterError_failsTheMember() throws IOException {
+  void loop_endsAfterError_failsTheMember() throws Exception {
     Pipe pipe = Pipe.open();
     try (TcpThreads threads = open();
         Pipe.SinkChannel sink = pipe.sink();
         Pipe.SourceChannel unused = pipe.source()) {
       sink.configureBlocking(false);
-      NioTask<SelectableChannel> failing =
-          new NioTask<>() {
+      NioSelectableChannelIoHandle<SelectableChannel> failing =
+          new NioSelectableChannelIoHandle<>(sink) {
             @Override
-            public void channelReady(SelectableChannel channel, SelectionKey key) {
+            protected void handle(SelectableChannel channel, SelectionKey key) {
               throw new OutOfMemoryError("on purpose");
             }
-
-            @Override
-            public void channelUnregistered(SelectableChannel channel, Throwable cause) {}
           };
-      ((NioEventLoop) threads.loop().next()).register(sink, SelectionKey.OP_WRITE, failing);
+      IoEventLoop loop = (IoEventLoop) threads.loop().next();
+      IoRegistration registration = loop.register(failing).get();
+      loop.execute(() -> registration.submit(NioIoOps.WRITE));
 
       await().until(() -> failures.first() instanceof MemoryExhaustedException);
     }
