@@ -3,6 +3,8 @@ package io.replistore.core.recipes.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
+import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.PartitionGroup;
@@ -13,6 +15,7 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.Attempt;
 import io.replistore.core.recipes.ScriptedFixture;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -135,6 +139,54 @@ class PartitionFaultTest extends ScriptedFixture {
     assertThat(a.count("lost")).isEqualTo(2);
     assertThat(a.rejections).isEmpty();
     assertNoLeaks();
+  }
+
+  @Test
+  void onAssigned_throws_isRetriedOnlyAfterABackoff() {
+    AtomicInteger attempts = new AtomicInteger();
+    RecordingParticipant failing =
+        new RecordingParticipant() {
+          @Override
+          public void onAssigned(HeldPartition partition) {
+            if (attempts.incrementAndGet() == 1) {
+              throw new IllegalStateException("not ready");
+            }
+          }
+        };
+    Participation joined = group.join("a", failing);
+    assertThat(group.owners()).containsOnlyKeys(1);
+
+    clock.advance(BACKOFF);
+    assertThat(joined.partitions()).hasSize(2);
+    assertLeaves(joined);
+  }
+
+  @Test
+  void close_waitsForTheHandOver_alsoOnAThreadThatHasCalledTheListener() {
+    CompletableFuture<Void> handOver = new CompletableFuture<>();
+    a.handOver = partition -> handOver;
+    Attempt<?> closing =
+        Attempt.of(
+            () -> {
+              group.join("a", a).close();
+              return group.owners();
+            });
+    closing.awaitWaiting();
+    handOver.complete(null);
+    assertThat(closing.value()).isEqualTo(Map.of());
+  }
+
+  @Test
+  void owners_foreignKeys_areIgnored() {
+    PartitionKeys keys = new PartitionKeys("g", 300);
+    for (String name : List.of("00299", "00300", "0000x", "1")) {
+      store
+          .kv()
+          .put(
+              Bytes.utf8("/coordination/partitions/g/owners/" + name),
+              keys.memberValue(Bytes.empty()));
+    }
+    assertThat(recipes.partitions("g", 300).owners()).containsOnlyKeys(299);
   }
 
   @Test

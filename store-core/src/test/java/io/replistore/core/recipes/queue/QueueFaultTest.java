@@ -3,18 +3,22 @@ package io.replistore.core.recipes.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.KeyValue;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.Attempt;
+import io.replistore.core.recipes.RecipeContract;
 import io.replistore.core.recipes.ScriptedFixture;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +92,59 @@ class QueueFaultTest extends ScriptedFixture {
     taking.interrupt();
     assertThat(taking.failure()).isInstanceOf(UnavailableException.class);
     assertCloses();
+  }
+
+  @Test
+  void take_threadInTheLineGivesUp_anotherThreadTakesAPlace() {
+    Attempt<Optional<Claim>> first = take();
+    Attempt<Optional<Claim>> second = take();
+    List<KeyValue> line = keys("queue/q/line");
+    assertThat(line).hasSize(1);
+
+    first.interrupt();
+    assertThat(first.failure()).isInstanceOf(UnavailableException.class);
+    RecipeContract.eventually(() -> keys("queue/q/line").size() == 1);
+    assertThat(keys("queue/q/line")).isNotEqualTo(line);
+    queue.add("a");
+    assertThat(second.value()).isPresent();
+  }
+
+  @Test
+  void take_watcherFails_findsTheItemThatItMissed() {
+    Attempt<Optional<Claim>> taking = take();
+    script.holdSignals();
+    queue.add("a");
+    script.endWatchers(new WatchSignal.Closed(new NoLeaderException()));
+    assertThat(taking.value()).isPresent();
+  }
+
+  @Test
+  void claim_sessionEndsBeforeItsKeyIsDeleted_isLostAtOnce() {
+    claim("a");
+    registry.loseAll();
+    assertThat(losses).containsExactly(LossReason.EXPIRED);
+    consumer.close();
+    assertNoLeaks();
+  }
+
+  @Test
+  void complete_outcomeLostAndTheClaimDeleted_reportsTheLoss() {
+    Claim claim = claim("a");
+    script.reject("txn.commit", new IndeterminateException("lost"));
+    script.before("txn.commit", () -> store.kv().delete(keys("queue/q/claim").get(0).key()));
+    assertThatThrownBy(claim::complete).isInstanceOf(HoldLostException.class);
+    assertCloses();
+  }
+
+  @Test
+  void close_twice_doesNotStopOtherConsumers() {
+    QueueConsumer other = recipes.queue("q").consumer();
+    assertThat(consumer.poll()).isEmpty();
+    other.close();
+    other.close();
+    assertThat(store.metrics().watchers()).isOne();
+    queue.add("a");
+    assertThat(consumer.take(Duration.ZERO)).isPresent();
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +83,22 @@ class QueueIndexTest {
     delay("a", 10);
     store.kv().put(keys.claim("a"), Bytes.empty());
     assertThat(index.nextDelayEndMillis()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void delayedItem_delayedAgain_waitsForTheNewEnd() {
+    delay("a", 10);
+    delay("a", 20);
+    index.endDelays(10, 0);
+    assertThat(free()).isEmpty();
+  }
+
+  @Test
+  void newItem_behindOmittedOnes_doesNotOvertakeThem() {
+    IntStream.range(0, 9).forEach(i -> add("item" + i));
+    index.take("item0");
+    add("late");
+    assertThat(free()).hasSize(7).endsWith("item7");
   }
 
   @Test
