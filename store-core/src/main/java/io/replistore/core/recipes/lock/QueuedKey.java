@@ -37,7 +37,10 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
     WAIT,
     /** Take the place only if there is no other key at all. */
     IF_EMPTY,
-    /** Take the place, but give it up again if it would have to wait. */
+    /**
+     * Take the place, but give it up again if it would have to wait. Its key must be in the range
+     * of its predecessors, or the watcher might not report in time that it has to.
+     */
     IMMEDIATE
   }
 

@@ -3,10 +3,8 @@ package io.replistore.core.recipes.lock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.Revision;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeResult;
-import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.lock.Waiters.Waiter;
@@ -153,17 +151,8 @@ final class WaitQueue implements ListWatch.Handler {
 
   @Override
   public void onEvents(WatchSignal.Events signal) {
-    apply(signal.events(), signal.revision());
-  }
-
-  @Override
-  public void onProgress(WatchSignal.Progress signal) {
-    apply(List.of(), signal.revision());
-  }
-
-  private void apply(List<Event> events, Revision now) {
     synchronized (lock) {
-      waiters.apply(events, now);
+      waiters.apply(signal.events(), signal.revision());
     }
     resume();
   }
@@ -182,21 +171,17 @@ final class WaitQueue implements ListWatch.Handler {
   /** Notifies the affected waiters, and ends the queue if none is left. */
   private void resume() {
     List<Runnable> notifications;
-    boolean needsProgress;
     boolean isOver;
     synchronized (lock) {
       if (!isRead || ended) {
         return;
       }
       notifications = waiters.notifications();
-      needsProgress = waiters.needsProgress();
       isOver = waiters.isEmpty();
       ended = isOver;
     }
     if (isOver) {
       close();
-    } else if (needsProgress) {
-      listWatch.requestProgress();
     }
     notifications.forEach(Runnable::run);
   }

@@ -103,7 +103,6 @@ final class Waiters {
   }
 
   private void put(KeyValue key) {
-    delete(key.key());
     created.put(key.key(), key.createRevision());
     keys.put(key.createRevision(), predecessors.share(key.value()));
   }
@@ -137,6 +136,8 @@ final class Waiters {
         taken += next.getValue();
         next = rest.hasNext() ? rest.next() : null;
       }
+      // A reader's own key is not watched. It only waits if a writer existed at its token, so the
+      // deletion of that writer's key moves the revision past the token.
       if (taken > space || first.token().isAfter(revision)) {
         return;
       }
@@ -155,16 +156,5 @@ final class Waiters {
         notifications.add(one::onBehind);
       }
     }
-  }
-
-  /**
-   * Whether the first waiter needs a progress signal: it waits for the revision of its own key,
-   * which is outside the watched range, so no event may arrive.
-   */
-  boolean needsProgress() {
-    Map.Entry<Revision, Waiter> first = waiting.firstEntry();
-    return first != null
-        && first.getKey().isAfter(revision)
-        && !predecessors.range().contains(first.getValue().key());
   }
 }

@@ -53,15 +53,20 @@ class LockRetryTest extends ScriptedFixture {
    * Readers watch only the writers, so no event shows that the watcher has passed a reader's key.
    */
   @Test
-  void reader_joinsWhileTheWatcherLags_isAdmittedByAProgressSignal() {
+  void reader_joinsWhileTheWatcherLags_waitsForAWriterThatItHasNotSeenYet() {
     FencedLock reader = recipes.readWriteLock("rw").readLock();
-    HeldLock writing = store.coordination().readWriteLock("rw").writeLock().lock(LONG);
+    FencedLock writer = store.coordination().readWriteLock("rw").writeLock();
+    HeldLock writing = writer.lock(LONG);
     CompletableFuture<HeldLock> first = reader.lockAsync(LONG);
     script.holdSignals();
     writing.close();
+    CompletableFuture<HeldLock> unseen = writer.lockAsync(LONG);
     CompletableFuture<HeldLock> second = reader.lockAsync(LONG);
     script.deliverSignals();
     resultOf(first).close();
+    assertThat(second).isNotDone();
+
+    resultOf(unseen).close();
     resultOf(second).close();
     assertNoLeaks();
   }

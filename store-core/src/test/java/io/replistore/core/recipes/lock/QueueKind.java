@@ -32,9 +32,10 @@ public enum QueueKind implements QueueHistory.Rule {
     Acquisition acquisition(BoundSession session, Random random, Mode mode) {
       RecipeKeys all = RecipeKind.READ_WRITE_LOCK.keys("m");
       RecipeKeys writers = all.inner("write");
+      Mode given = mode == Mode.IMMEDIATE ? Mode.IF_EMPTY : mode;
       return random.nextInt(3) == 0
           ? at(writers, session, "", new Predecessors.All(all.all()), mode)
-          : at(all.inner("read"), session, "", new Predecessors.All(writers.all()), mode);
+          : at(all.inner("read"), session, "", new Predecessors.All(writers.all()), given);
     }
 
     @Override
