@@ -112,6 +112,8 @@
     <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
+    <pitest-plugin.version>1.30.2</pitest-plugin.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>

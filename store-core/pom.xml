@@ -142,4 +142,46 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For .ci/mutation, which selects the classes and the tests. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest-plugin.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <!-- Too slow to run for each mutant. -->
+              <excludedTestClasses>*LinearizabilityTest,*ModelTest,*ScaleTest,*ThreadsTest,*.RocksDb*</excludedTestClasses>
+              <excludedGroups>${test.excluded}</excludedGroups>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <!-- JUnit interrupts a blocked test before PIT's timeout, which costs a new JVM. -->
+              <argLine>${test.jvm.quick} -ea -Xmx1g -Djunit.jupiter.execution.timeout.default=10s -Dorg.slf4j.simpleLogger.defaultLogLevel=off</argLine>
+              <timeoutConstant>12000</timeoutConstant>
+              <threads>3</threads>
+              <outputFormats>HTML,XML</outputFormats>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
