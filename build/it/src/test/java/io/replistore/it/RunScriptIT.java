@@ -41,10 +41,10 @@ class RunScriptIT {
   void run_releaseIsNotInTheClone_namesItAndFailsOnlyIfStrict() throws Exception {
     repository.stub("mvnw", "echo '[INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0'");
 
-    assertThat(repository.run(".ci/run exhaustive"))
+    assertThat(repository.run(".ci/run upgrades"))
         .contains("not in this clone", "1 passed, 0 failed")
         .endsWith("exit 0");
-    assertThat(repository.run(".ci/run --strict exhaustive")).endsWith("exit 1");
+    assertThat(repository.run(".ci/run --strict upgrades")).endsWith("exit 1");
   }
 
   @Test
