@@ -76,6 +76,8 @@ class RemoteStoreTest {
     assertThat(client.async().when(new WriteCondition(List.of(), List.of(), List.of()))).isEmpty();
     assertThatThrownBy(() -> client.cluster().membership().remove(MemberId.of("local")))
         .isInstanceOf(NotPermittedException.class);
+    assertThat(client.cluster().rollbackWindow()).isEmpty();
+    assertThatThrownBy(client.cluster()::finalizeUpgrade).isInstanceOf(NotPermittedException.class);
     assertThatThrownBy(() -> client.maintenance().hash(Revision.ZERO))
         .isInstanceOf(NotPermittedException.class);
   }
