@@ -67,6 +67,13 @@ public final class StuckTestGuard
     watch(context);
   }
 
+  /** Such a test has a watchdog for each of its seeds. */
+  private static boolean isSimulated(ExtensionContext context) {
+    return context.getTestMethod().stream()
+        .flatMap(method -> Stream.of(method.getAnnotations()))
+        .anyMatch(annotation -> annotation.annotationType().getSimpleName().equals("Simulated"));
+  }
+
   /** The next phase, including JVM shutdown, gets the full timeout again. */
   private static void watch(ExtensionContext context) {
     if (IS_SIMULATION) {
@@ -75,6 +82,9 @@ public final class StuckTestGuard
     String name = context.getUniqueId();
     synchronized (StuckTestGuard.class) {
       alarm.cancel(false);
+      if (isSimulated(context)) {
+        return;
+      }
       alarm = CLOCK.schedule(() -> end(name), TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
   }
