@@ -7,7 +7,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.MemberChange;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.members.MemberTable;
 import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,10 +188,17 @@ public final class InvariantHooks {
     }
   }
 
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.membership.change.MemberChangeRequests")
-  public static void request(Object requests, MemberChange change, Deadline deadline) {
-    if (Task.active() != null && change instanceof MemberChange.Remove) {
-      World.current().removals().add(change.member().name());
+  /** Only a committed removal lets a member stop. A request for one may have been rejected. */
+  @Hook(value = BEFORE, type = "io.replistore.core.members.MemberTableHolder")
+  public static void publish(Object holder, MemberTable committed) {
+    if (Task.active() != null) {
+      Set<String> removals = World.current().removals();
+      committed.removed().forEach(id -> removals.add(id.name()));
+      committed
+          .pending()
+          .map(MemberTable.Pending::change)
+          .filter(MemberChange.Remove.class::isInstance)
+          .ifPresent(removal -> removals.add(removal.member().name()));
     }
   }
 

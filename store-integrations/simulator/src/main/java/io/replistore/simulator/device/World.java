@@ -147,7 +147,7 @@ public final class World {
         : drives.values().stream().anyMatch(Drive::isDamaged);
   }
 
-  /** The names of the members whose removal was requested. */
+  /** The names of the members whose removal is committed. */
   Set<String> removals() {
     return removals;
   }
