@@ -39,7 +39,7 @@ final class BulkWorkload extends RecipeWorkload {
 
   @Override
   void start(ReplicatedStore store) {
-    watchSlowly(store.readOnly());
+    own(store, watchSlowly(store.readOnly()));
     repeat(1_200, () -> store.kv().put("/large", "v".repeat(random.nextInt(12_000))));
     repeat(4_000, () -> replaceAll(store));
     repeat(3_000, () -> read(store.readOnly()));
@@ -85,7 +85,7 @@ final class BulkWorkload extends RecipeWorkload {
     }
   }
 
-  private void watchSlowly(ReplicatedStore view) {
+  private Watcher watchSlowly(ReplicatedStore view) {
     long[] last = {0};
     Watcher watcher =
         view.watch()
@@ -120,6 +120,7 @@ final class BulkWorkload extends RecipeWorkload {
           pause(3_000);
           watcher.resume();
         });
+    return watcher;
   }
 
   /** Renewals that overlap travel to the leader in one message. */

@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.error.IndeterminateException;
@@ -215,6 +216,21 @@ final class ClusterOperator {
     }
     while (members.stream().anyMatch(SimulatedMember::isUp)) {
       members.forEach(SimulatedMember::kill);
+    }
+  }
+
+  /** Restarts each member gracefully, and waits until it is ready, as an orchestrator does. */
+  void deployRolling() {
+    simulation.note("operator: begins a rolling deployment");
+    for (SimulatedMember member : dice.some(cluster.members(), cluster.members().size())) {
+      injector.execute(member::stop);
+      dice.sleepUpTo(dice.oneOf(50, 1_500));
+      member.restart();
+      inTime(
+          () ->
+              await(
+                  List.of(member), store -> Optional.of(store.cluster()).filter(Cluster::isReady)));
+      dice.sleepUpTo(1_000);
     }
   }
 

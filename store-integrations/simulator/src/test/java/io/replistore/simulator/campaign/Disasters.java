@@ -7,6 +7,7 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.kv.GetResult;
 import io.replistore.core.BackupArchive;
@@ -316,6 +317,7 @@ final class Disasters {
     operator.othersThan(voters).forEach(cluster::retire);
     Internals.onDamaged(learner);
     operator.shutDown(voters);
+    ledger.beginNewHistory();
     if (rollsBack) {
       voters.forEach(voter -> voter.disk().rollBack());
     } else {
@@ -324,31 +326,35 @@ final class Disasters {
     }
     cluster.awaitHealthy();
     for (int left = dice.oneOf(0, 2, 30); left > 0; left--) {
-      written = operator.get(store -> store.kv().put("/other", ""));
+      var other = operator.get(ledger::write);
     }
     GetResult lastCopy = operator.get(store -> store.kv().get("/last-copy"));
     boolean isOnlyCopy = !lastCopy.exists();
     learner.restart();
+    boolean isDetectable = true;
+    if (rollsBack && lastCopy.term().equals(term)) {
+      // Two histories with the same term differ only in their entries, which snapshots truncate.
+      // The first contact decides, so it happens before the faults.
+      simulation.sleep(Duration.ofSeconds(3));
+      isDetectable = leaderRetains(lastIndex);
+    }
     operator.perhapsCrashSoon(() -> learner);
     operator.duringFaults(FAULTS);
     learner.restart();
     simulation.sleep(Duration.ofSeconds(8));
     learner.kill();
-    // Two histories with the same term differ only in their entries, which snapshots truncate.
-    boolean isDetectable =
-        !rollsBack || !lastCopy.term().equals(term) || allVotersRetain(voters, lastIndex);
     assertThat(
             !isOnlyCopy
                 || !isDetectable
                 || new DataFiles(simulation, learner).hasCopyOf("/last-copy"))
         .as("%s has kept the last copy of an acknowledged write", learner)
         .isTrue();
+    operator.inTime(() -> operator.onEach(ledger::verify));
   }
 
-  private boolean allVotersRetain(List<SimulatedMember> voters, long index) {
-    return voters.stream()
-        .map(voter -> operator.query(voter, store -> store.metrics().log()))
-        .flatMap(Optional::stream)
-        .allMatch(log -> log.lastIndex() - log.entries() < index);
+  private boolean leaderRetains(long index) {
+    SimulatedMember leader = cluster.leader();
+    StoreMetrics.Log log = leader.call(() -> leader.store().metrics().log());
+    return log.lastIndex() - log.entries() < index;
   }
 }

@@ -12,7 +12,9 @@ import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,7 +26,10 @@ final class ElectionWorkload extends RecipeWorkload {
 
   private final Holders leaders = new Holders(simulation, "the election", 1);
   private final Map<ReplicatedStore, Observer> observers = new IdentityHashMap<>();
-  private int writes;
+  private final List<ReplicatedStore> writers = new ArrayList<>();
+
+  /** Not in every seed, because a new candidacy hides that the old one was stuck. */
+  private final boolean withdraws = oneIn(3);
 
   ElectionWorkload(Simulation simulation) {
     super(simulation);
@@ -63,12 +68,15 @@ final class ElectionWorkload extends RecipeWorkload {
     }
 
     void act(ReplicatedStore store, SessionRecipes current) {
-      if (candidacy == null || !current.equals(session) || oneIn(25)) {
+      if (candidacy == null
+          || !current.equals(session)
+          || (withdraws && !areFaultsOver && oneIn(25))) {
         if (candidacy != null) {
           candidacy.withdraw().join();
           check(term == null, "withdraw completed before onRevoked");
         }
-        candidacy = current.election(NAME).join(store.cluster().self().toString(), this);
+        candidacy =
+            own(store, current.election(NAME).join(store.cluster().self().toString(), this));
         session = current;
       }
       if (term != null) {
@@ -78,33 +86,38 @@ final class ElectionWorkload extends RecipeWorkload {
   }
 
   @Override
+  boolean hasCriticalSteps() {
+    return true;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     Observer observer = new Observer();
     observers.put(store, observer);
-    var unused = store.coordination().election(NAME).observe(observer);
+    own(store, store.coordination().election(NAME).observe(observer));
     Candidate candidate = new Candidate();
     Supplier<SessionRecipes> sessions = sessions(store);
     repeat(500, () -> candidate.act(store, sessions.get()));
   }
 
   private void lead(ReplicatedStore store, Term term) {
+    criticalStep(store);
     term.holder.observe();
     work();
     term.holder.observe();
     if (term.holder.write(store)) {
-      writes++;
+      writers.add(store);
     }
-    if (oneIn(5)) {
+    if (areFaultsOver || oneIn(5)) {
       term.leadership.resign();
     } else if (oneIn(4)) {
-      term.leadership.proclaim("after write " + writes);
+      term.leadership.proclaim("after write " + writers.size());
     }
   }
 
   @Override
   void verify(SimulatedCluster cluster) {
-    int before = writes;
-    eventually("a leader writes", () -> writes > before);
+    awaitEach(cluster, "writes as the leader", writers);
     stop();
     for (SimulatedMember member : cluster.members()) {
       Election election = storeOf(member).coordination().election(NAME);

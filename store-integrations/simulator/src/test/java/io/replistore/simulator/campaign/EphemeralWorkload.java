@@ -35,6 +35,11 @@ final class EphemeralWorkload extends RecipeWorkload {
   }
 
   @Override
+  boolean hasCriticalSteps() {
+    return true;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     List<EphemeralKey> keys = new ArrayList<>();
     keysByStore.put(store, keys);
@@ -58,6 +63,7 @@ final class EphemeralWorkload extends RecipeWorkload {
       return;
     }
     EphemeralKey key = keys.get(random.nextInt(keys.size()));
+    criticalStep(part);
     switch (random.nextInt(8)) {
       case 0 -> {
         keys.remove(key);

@@ -173,6 +173,7 @@ final class HistoryLoad implements Members {
     }
     report.requireNoViolation();
     assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(10);
+    recorder.openWatches().forEach(OpenWatch::close);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.Op;
+import io.replistore.core.command.Outcome;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
@@ -23,13 +24,13 @@ final class KeyTtlWorkload extends RecipeWorkload {
 
   @Override
   void start(ReplicatedStore store) {
-    repeat(600, () -> refreshOrDelete(store));
+    repeat(2_500, () -> refreshOrDelete(store));
     repeat(3_000, () -> outlive(store));
   }
 
   private void refreshOrDelete(ReplicatedStore store) {
     String key = "/lasting/" + random.nextInt(3);
-    switch (random.nextInt(4)) {
+    switch (random.nextInt(6)) {
       case 0 -> store.kv().delete(KeyRange.prefix("/lasting/"));
       case 1 -> store.txn().then(Op.put(key, "1", o -> o.ttl(NEVER)), Op.get(key)).commit();
       default -> store.kv().put(key, "1", o -> o.ttl(NEVER).withPrevious());
@@ -40,7 +41,7 @@ final class KeyTtlWorkload extends RecipeWorkload {
     String key = "/expiring/" + expiring++;
     Duration earliest = simulation.elapsed().plus(TTL);
     store.kv().put(key, "1", o -> o.ttl(TTL));
-    pause((int) TTL.toMillis());
+    rest((int) TTL.toMillis());
     boolean exists = store.kv().get(key).exists();
     check(exists || simulation.elapsed().compareTo(earliest) >= 0, key + " expired early");
   }
@@ -54,5 +55,8 @@ final class KeyTtlWorkload extends RecipeWorkload {
     List<KeyValue> lasting = store.kv().range(KeyRange.prefix("/lasting/")).keyValues();
     assertThat(leasesWithTtl(cluster, NEVER))
         .containsExactlyInAnyOrderElementsOf(lasting.stream().map(KeyValue::lease).toList());
+    eventually(
+        "the keys are deleted",
+        () -> attempt(() -> store.kv().delete(KeyRange.prefix("/lasting/"))) == Outcome.APPLIED);
   }
 }

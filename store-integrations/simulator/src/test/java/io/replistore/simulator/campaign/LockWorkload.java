@@ -12,6 +12,8 @@ import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -36,17 +38,22 @@ final class LockWorkload extends RecipeWorkload {
         case SEMAPHORE -> PERMITS;
       };
   private final Holders holders = new Holders(simulation, kind.name(), capacity);
-  private int writes;
+  private final List<ReplicatedStore> writers = new ArrayList<>();
 
   LockWorkload(Simulation simulation) {
     super(simulation);
   }
 
   @Override
+  boolean hasCriticalSteps() {
+    return true;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     Supplier<SessionRecipes> sessions = sessions(store);
     repeat(1_500, () -> use(store, sessions.get()));
-    if (oneIn(2)) {
+    if (oneIn(2) || store.cluster().members().size() == 1) {
       Supplier<SessionRecipes> more = sessions(store);
       repeat(3_000, () -> use(store, more.get()));
     }
@@ -66,8 +73,8 @@ final class LockWorkload extends RecipeWorkload {
         if (oneIn(2)) {
           Optional<HeldPermits> later =
               oneIn(4)
-                  ? awaitOrCancel(semaphore.tryAcquireAsync(permits)).flatMap(held -> held)
-                  : awaitOrCancel(semaphore.acquireAsync(permits, timeout()));
+                  ? awaitOrCancel(store, semaphore.tryAcquireAsync(permits)).flatMap(held -> held)
+                  : awaitOrCancel(store, semaphore.acquireAsync(permits, timeout()));
           later.ifPresent(held -> hold(store, held, permits, () -> await(held.closeAsync())));
           return;
         }
@@ -84,8 +91,8 @@ final class LockWorkload extends RecipeWorkload {
     if (oneIn(2)) {
       Optional<HeldLock> later =
           oneIn(4)
-              ? awaitOrCancel(lock.tryLockAsync()).flatMap(held -> held)
-              : awaitOrCancel(lock.lockAsync(timeout()));
+              ? awaitOrCancel(store, lock.tryLockAsync()).flatMap(held -> held)
+              : awaitOrCancel(store, lock.lockAsync(timeout()));
       later.ifPresent(held -> hold(store, held, weight, () -> await(held.closeAsync())));
       return;
     }
@@ -93,18 +100,25 @@ final class LockWorkload extends RecipeWorkload {
     acquired.ifPresent(held -> hold(store, held, weight, held::close));
   }
 
-  private <T> Optional<T> awaitOrCancel(CompletableFuture<T> request) {
+  private <T> Optional<T> awaitOrCancel(ReplicatedStore store, CompletableFuture<T> request) {
     if (oneIn(3)) {
       pause(oneIn(2) ? 10 : 500);
       if (request.cancel(false)) {
         return Optional.empty();
       }
     }
+    pause(100);
+    if (!request.isDone()) {
+      criticalStep(store);
+    }
     return Optional.of(await(request));
   }
 
   private Duration timeout() {
-    return oneIn(8) ? Duration.ZERO : Duration.ofMillis(1 + random.nextInt(oneIn(4) ? 50 : 4_000));
+    return oneIn(8)
+        ? Duration.ZERO
+        : Duration.ofMillis(
+            1 + random.nextInt(new Dice(simulation).oneOf(50, 4_000, 4_000, 20_000)));
   }
 
   private void hold(ReplicatedStore store, Fenced held, int weight, Runnable release) {
@@ -115,17 +129,17 @@ final class LockWorkload extends RecipeWorkload {
       work();
       holder.observe();
       if (holder.write(store)) {
-        writes++;
+        writers.add(store);
       }
     } finally {
+      criticalStep(store);
       release.run();
     }
   }
 
   @Override
   void verify(SimulatedCluster cluster) {
-    int before = writes;
-    eventually("a holder writes", () -> writes > before);
+    awaitEach(cluster, "writes as a holder", writers);
     stop();
     ReplicatedStore store = storeOf(cluster.leader());
     eventually(

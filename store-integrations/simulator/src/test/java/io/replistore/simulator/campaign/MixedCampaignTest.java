@@ -10,8 +10,11 @@ import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /**
@@ -39,18 +42,18 @@ class MixedCampaignTest {
   private MemberChanges changes;
   private Mishaps mishaps;
   private Disasters disasters;
+  private AimedFaults aimed;
+  private Leftovers leftovers;
   private boolean isLoadOver;
 
   @Simulated(seeds = 1, minutesMax = 30)
-  void sampleForTheDefaultBuild(Simulation started) throws InterruptedException {
+  void sampleForTheDefaultBuild(Simulation started) throws Exception {
     anyDeployment_underAnyIncidents_keepsAllGuarantees(started);
   }
 
   @NeedsManySeeds
   @Simulated(seeds = 30, minutesMax = 30)
-  void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started)
-      throws InterruptedException {
-
+  void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started) throws Exception {
     prepare(started);
     bootstrap();
     // The full load cannot excuse lost or wrong data, so such incidents come before or after it.
@@ -87,11 +90,22 @@ class MixedCampaignTest {
     cluster = deployment.cluster;
     ledger = new WriteLedger(simulation);
     history = new HistoryLoad(simulation, cluster);
-    operator = new ClusterOperator(simulation, deployment, history::inBurst);
+    ReadWorkload reads = new ReadWorkload(simulation);
+    Executor injector =
+        change ->
+            history.inBurst(
+                () -> {
+                  reads.readEverywhere();
+                  dice.sleepUpTo(1);
+                  change.run();
+                });
+    operator = new ClusterOperator(simulation, deployment, injector);
+    aimed = new AimedFaults(operator, injector);
+    leftovers = new Leftovers(operator);
     changes = new MemberChanges(operator);
     mishaps = new Mishaps(operator, changes);
     disasters = new Disasters(operator, changes, ledger);
-    recipes = RecipeWorkload.draw(simulation, plan);
+    recipes = RecipeWorkload.draw(simulation, plan, reads);
     recipes.forEach(recipe -> operator.exclude(recipe.excludedFaults()));
   }
 
@@ -106,6 +120,7 @@ class MixedCampaignTest {
     }
     new Thread(() -> ledger.run(store), "ledger").start();
     if (loadBegins.join() && !isLoadOver && member != null) {
+      leftovers.attach(store);
       history.attach(member, store);
       recipes.forEach(recipe -> recipe.attach(store));
     }
@@ -133,23 +148,40 @@ class MixedCampaignTest {
     }
   }
 
-  private void runUnderLoad() throws InterruptedException {
+  private void runUnderLoad() throws Exception {
     operator.inTime(() -> operator.retry(history::begin));
     operator.inTime(() -> operator.onEach(ledger::read));
     loadBegins.complete(true);
     history.startClients();
     for (int i = 0; i < plan.episodes(); i++) {
-      history.disturb(
-          () -> {
-            incident();
-            settle();
-          });
+      disturb(dice.below(5) < 2 ? operator::deployRolling : this::incident);
+    }
+    if (operator.voters().size() >= 3) {
+      // These are last, because a restart would hide a recipe that they have left stuck.
+      disturb(aimed::atReplication);
+      RecipeWorkload target =
+          dice.pick(recipes.stream().filter(RecipeWorkload::hasCriticalSteps).toList());
+      disturb(() -> aimed.atRecipe(target, mishaps.areSurvivable()));
     }
     simulation.note("the incidents have ended");
+    recipes.forEach(recipe -> recipe.areFaultsOver = true);
+    List<FutureTask<?>> checks = new ArrayList<>();
+    recipes.forEach(recipe -> checks.add(operator.start(() -> recipe.verify(cluster))));
     history.stopClients();
-    history.disturb(() -> recipes.forEach(recipe -> recipe.verify(cluster)));
+    for (FutureTask<?> check : checks) {
+      check.get();
+    }
     history.verify(plan.tuning().compactsAutomatically());
+    leftovers.closeAndCheck(recipes);
     isLoadOver = true;
+  }
+
+  private void disturb(Runnable incident) {
+    history.disturb(
+        () -> {
+          incident.run();
+          settle();
+        });
   }
 
   private void incident() {
@@ -196,6 +228,7 @@ class MixedCampaignTest {
   private void settle() {
     cluster.awaitHealthy();
     operator.inTime(changes::awaitSettled);
+    LeaseTables.compare(operator);
   }
 
   private void finish() {
@@ -207,7 +240,6 @@ class MixedCampaignTest {
     operator.inTime(() -> operator.onEach(ledger::verify));
     operator.inTime(changes::awaitSettled);
     if (dice.oneIn(25)) {
-      ledger.allowRollback();
       disasters.leaveLastCopyOnLearner();
     }
   }

@@ -29,6 +29,11 @@ final class NumberWorkload extends RecipeWorkload {
   }
 
   @Override
+  boolean hasCriticalSteps() {
+    return true;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     Sequence sequence = store.coordination().sequence("ids", o -> o.blockSize(3));
     repeat(1_500, () -> issue(sequence.next()));
@@ -49,6 +54,7 @@ final class NumberWorkload extends RecipeWorkload {
 
   /** Additions that are combined into one write. */
   private void incrementTogether(ReplicatedStore store) {
+    criticalStep(store);
     long before = counts.last();
     int count = 2 + random.nextInt(4);
     unknown += count;

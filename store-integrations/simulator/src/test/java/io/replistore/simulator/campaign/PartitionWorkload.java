@@ -32,8 +32,12 @@ final class PartitionWorkload extends RecipeWorkload {
   private final int count;
   private final List<Holders> partitions = new ArrayList<>();
   private final Map<ReplicatedStore, Worker> workers = new IdentityHashMap<>();
-  private boolean areFaultsOver;
+
   private int assignments;
+  private int completedHandOvers;
+
+  /** Not in every seed, because a new participation hides that the old one was stuck. */
+  private final boolean withdraws = oneIn(2);
 
   PartitionWorkload(Simulation simulation) {
     super(simulation);
@@ -67,10 +71,16 @@ final class PartitionWorkload extends RecipeWorkload {
     @Override
     public CompletionStage<?> onRevoked(HeldPartition partition) {
       Holders.Holder holder = end(partition);
+      criticalStep(store);
       if (!areFaultsOver && oneIn(20)) {
         return new CompletableFuture<>();
       }
-      if (oneIn(4)) {
+      if (areFaultsOver) {
+        pause(100);
+        completedHandOvers += holder.observe() ? 1 : 0;
+      } else if (oneIn(4)) {
+        pause(500);
+        holder.observe();
         attempt(() -> holder.write(store));
       }
       holder.observe();
@@ -88,18 +98,21 @@ final class PartitionWorkload extends RecipeWorkload {
     }
 
     void act(SessionRecipes current) {
-      if (participation == null || !current.equals(session) || (!areFaultsOver && oneIn(15))) {
+      if (participation == null
+          || !current.equals(session)
+          || (withdraws && !areFaultsOver && oneIn(15))) {
         Participation last = participation;
         participation = null;
         if (last != null) {
           last.close();
           eventually("the listener has returned", held::isEmpty);
         }
-        participation = join(current);
+        participation = own(store, join(current));
         session = current;
       }
       if (!held.isEmpty()) {
         Holders.Holder holder = List.copyOf(held.values()).get(random.nextInt(held.size()));
+        criticalStep(store);
         work();
         holder.observe();
         holder.write(store);
@@ -118,6 +131,11 @@ final class PartitionWorkload extends RecipeWorkload {
   }
 
   @Override
+  boolean hasCriticalSteps() {
+    return true;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     Worker worker = new Worker(store);
     workers.put(store, worker);
@@ -127,7 +145,6 @@ final class PartitionWorkload extends RecipeWorkload {
 
   @Override
   void verify(SimulatedCluster cluster) {
-    areFaultsOver = true;
     List<Worker> all =
         new ArrayList<>(cluster.members().stream().map(member -> ownOf(member, workers)).toList());
     List<LeaseId> sessions = awaitBalance(all);
@@ -135,6 +152,7 @@ final class PartitionWorkload extends RecipeWorkload {
     SimulatedMember member = cluster.leader();
     Worker extra = new Worker(storeOf(member));
     int before = assignments;
+    completedHandOvers = 0;
     extra.participation = member.call(() -> extra.join(extra.store.coordination()));
     all.add(extra);
     List<LeaseId> grown = awaitBalance(all);
@@ -149,6 +167,9 @@ final class PartitionWorkload extends RecipeWorkload {
             + all.size());
 
     int share = extra.share();
+    check(
+        !grown.containsAll(sessions) || completedHandOvers >= share,
+        "a partition has moved before its owner finished the hand-over");
     before = assignments;
     all.remove(extra);
     member.call(

@@ -25,12 +25,12 @@ record Plan(
     boolean restores,
     boolean isLoopback,
     Tuning tuning) {
-  /** About three simulated minutes. */
-  private static final int EPISODES_OF_LONG_RUN = 14;
+  /** About two simulated minutes. */
+  private static final int EPISODES_OF_LONG_RUN = 10;
 
   static Plan draw(Dice dice) {
     // Five members and long runs are rare, because they cost much more CPU time.
-    int voters = dice.oneIn(25) ? 5 : dice.oneIn(6) ? 1 : 3;
+    int voters = dice.oneIn(25) ? 5 : dice.oneIn(10) ? 1 : 3;
     int episodes = dice.oneIn(200) ? EPISODES_OF_LONG_RUN : dice.oneIn(8) ? 2 : 1;
     boolean backsUp = dice.oneIn(5);
     return new Plan(

@@ -18,7 +18,6 @@ import io.replistore.api.kv.Op;
 import io.replistore.core.command.Outcome;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
-import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -75,7 +73,6 @@ final class QueueWorkload extends RecipeWorkload {
   private final boolean hasDelays = kind == Kind.DELAY || oneIn(2);
   private final Map<String, Item> items = new LinkedHashMap<>();
   private boolean isDraining;
-  private Consumer<ReplicatedStore> beforeCompletion = store -> {};
 
   QueueWorkload(Simulation simulation) {
     super(simulation);
@@ -98,9 +95,14 @@ final class QueueWorkload extends RecipeWorkload {
   }
 
   @Override
+  boolean hasCriticalSteps() {
+    return true;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     ItemQueue queue = queue(store.coordination());
-    repeat(4_000, () -> produce(queue));
+    repeat(3_000, () -> produce(queue));
     Supplier<SessionRecipes> sessions = sessions(store);
     repeat(500, () -> consume(store, queue(sessions.get())));
   }
@@ -156,6 +158,7 @@ final class QueueWorkload extends RecipeWorkload {
       work();
     }
     holder.observe();
+    criticalStep(store);
     if (item.isPoison || oneIn(6)) {
       if (hasDelays) {
         int delay = random.nextInt(3_000);
@@ -164,7 +167,7 @@ final class QueueWorkload extends RecipeWorkload {
       }
       return; // The item returns to the queue, or becomes a dead letter.
     }
-    beforeCompletion.accept(store);
+
     if (oneIn(2) ? complete(claim, item) : completeInTransaction(store, claim, item)) {
       check(++item.completions == 1, item.name + " was completed twice");
     }
@@ -230,30 +233,8 @@ final class QueueWorkload extends RecipeWorkload {
         .succeeded();
   }
 
-  /**
-   * The next completion commits, but its member receives nothing for a while. The other faults
-   * rarely begin in the milliseconds that a write takes.
-   */
-  private void loseResponses(SimulatedCluster cluster) {
-    beforeCompletion =
-        store -> {
-          beforeCompletion = next -> {};
-          SimulatedMember member = cluster.member(store.cluster().self().name());
-          cluster.members().stream()
-              .filter(other -> !other.equals(member))
-              .forEach(other -> simulation.network().cut(other, member));
-        };
-    pause(12_000);
-    beforeCompletion = store -> {};
-    cluster.heal();
-    cluster.awaitHealthy();
-  }
-
   @Override
   void verify(SimulatedCluster cluster) {
-    if (oneIn(4)) {
-      loseResponses(cluster);
-    }
     isDraining = true;
     ReplicatedStore store = storeOf(cluster.leader());
     ItemQueue queue = queue(store.coordination());

@@ -7,6 +7,7 @@ import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.MemberRemovedException;
+import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
@@ -26,8 +27,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,40 +58,57 @@ abstract class RecipeWorkload {
   final Simulation simulation;
   final Random random;
   private final boolean usesDefaultSession;
+  private final Duration sessionTtl;
   private final List<Thread> threads = new ArrayList<>();
   private final String namespace;
 
   /** What the workload uses of each process's store. */
   private final Map<ReplicatedStore, ReplicatedStore> parts = new IdentityHashMap<>();
 
+  private final Map<ReplicatedStore, List<AutoCloseable>> opened = new IdentityHashMap<>();
   private boolean isStopping;
+
+  /** From then on, the workload causes no trouble itself. */
+  boolean areFaultsOver;
+
+  /** The fault for one of the next critical steps. */
+  @Nullable Consumer<ReplicatedStore> trap;
 
   RecipeWorkload(Simulation simulation) {
     this.simulation = simulation;
     random = simulation.random();
-    usesDefaultSession = oneIn(4);
+    usesDefaultSession = oneIn(2);
+    // Only a session that survives an outage must clean up after it.
+    sessionTtl = oneIn(2) ? TTL.multipliedBy(3) : TTL;
     namespace = oneIn(3) ? "/" + getClass().getSimpleName() + "/" : "";
   }
 
-  /** The workloads of one seed. All their keys begin with a slash. */
-  static List<RecipeWorkload> draw(Simulation simulation, Plan plan) {
+  /**
+   * The workloads that every seed has, and some of the others. All their keys begin with a slash.
+   */
+  static List<RecipeWorkload> draw(Simulation simulation, Plan plan, ReadWorkload reads) {
     Dice dice = new Dice(simulation);
-    List<Function<Simulation, RecipeWorkload>> all =
+    List<Function<Simulation, RecipeWorkload>> common =
         List.of(
             QueueWorkload::new,
-            LockWorkload::new,
             ElectionWorkload::new,
             PartitionWorkload::new,
             EphemeralWorkload::new,
-            KeyTtlWorkload::new,
             NumberWorkload::new,
-            TopicWorkload::new,
-            ViewWorkload::new,
-            BarrierWorkload::new,
-            InspectionWorkload::new);
-    List<RecipeWorkload> drawn = new ArrayList<>();
-    dice.some(all, dice.oneOf(0, 0, 1, 1, 1, 1, 1, 2))
-        .forEach(kind -> drawn.add(kind.apply(simulation)));
+            TopicWorkload::new);
+    List<Function<Simulation, RecipeWorkload>> rare =
+        List.of(ViewWorkload::new, BarrierWorkload::new, InspectionWorkload::new);
+    List<RecipeWorkload> drawn =
+        new ArrayList<>(
+            List.of(
+                reads,
+                new LeaseWorkload(simulation),
+                new LockWorkload(simulation),
+                new KeyTtlWorkload(simulation)));
+    dice.some(common, 2).forEach(kind -> drawn.add(kind.apply(simulation)));
+    if (dice.oneIn(3)) {
+      drawn.add(dice.pick(rare).apply(simulation));
+    }
     if (plan.tuning().hasTinyQuota() || dice.oneIn(30)) {
       drawn.add(new BulkWorkload(simulation));
     }
@@ -103,6 +124,20 @@ abstract class RecipeWorkload {
   /** Runs after the faults, while the threads still run. Calls {@link #stop}. */
   abstract void verify(SimulatedCluster cluster);
 
+  /** Whether it calls {@link #criticalStep}. */
+  boolean hasCriticalSteps() {
+    return false;
+  }
+
+  /** Marks a moment at which an outage of {@code store} leaves the recipe with work to recover. */
+  final void criticalStep(ReplicatedStore store) {
+    Consumer<ReplicatedStore> fault = trap;
+    if (fault != null && oneIn(2)) {
+      trap = null;
+      fault.accept(store);
+    }
+  }
+
   Set<Fault> excludedFaults() {
     return Set.of();
   }
@@ -111,13 +146,39 @@ abstract class RecipeWorkload {
   final void attach(ReplicatedStore store) {
     ReplicatedStore part = namespace.isEmpty() ? store : store.namespace(namespace);
     parts.put(store, part);
-    new Thread(
+    opened.put(part, new ArrayList<>());
+    startThread(
+        () -> {
+          while (attempt(() -> start(part)) != Outcome.APPLIED) {
+            pause(1_000);
+          }
+        });
+  }
+
+  /** Registers a recipe or a session of {@code part}, for {@link Leftovers}. */
+  final <T extends AutoCloseable> T own(ReplicatedStore part, T resource) {
+    opened.get(part).add(resource);
+    return resource;
+  }
+
+  final void closeRecipes(SimulatedCluster cluster) {
+    close(cluster, resource -> !(resource instanceof Session));
+  }
+
+  final void closeSessions(SimulatedCluster cluster) {
+    close(cluster, Session.class::isInstance);
+  }
+
+  private void close(SimulatedCluster cluster, Predicate<AutoCloseable> isDue) {
+    for (SimulatedMember member : cluster.members()) {
+      for (AutoCloseable resource : ownOf(member, opened).stream().filter(isDue).toList()) {
+        member.call(
             () -> {
-              while (attempt(() -> start(part)) != Outcome.APPLIED) {
-                pause(1_000);
-              }
-            })
-        .start();
+              resource.close();
+              return resource;
+            });
+      }
+    }
   }
 
   /** The store that {@link #start} has got in the current process of {@code member}. */
@@ -127,16 +188,36 @@ abstract class RecipeWorkload {
   }
 
   /** Starts a thread that runs {@code step} after random pauses, until {@link #stop}. */
-  final void repeat(int pauseMillisMax, Runnable step) {
-    Thread thread =
-        new Thread(
-            () -> {
-              for (pause(pauseMillisMax); !isStopping; pause(pauseMillisMax)) {
-                attempt(step);
-              }
-            });
+  final Thread repeat(int pauseMillisMax, Runnable step) {
+    return startThread(
+        () -> {
+          for (rest(pauseMillisMax); !isStopping; rest(pauseMillisMax)) {
+            attempt(step);
+          }
+        });
+  }
+
+  /** Starts a thread that runs {@code step} after each {@link #wake}, until {@link #stop}. */
+  final Thread whenWoken(Runnable step) {
+    return startThread(
+        () -> {
+          while (!isStopping) {
+            LockSupport.parkNanos(TTL.toNanos());
+            attempt(step);
+          }
+        });
+  }
+
+  /** The threads may be in other processes. */
+  static void wake(List<Thread> parked) {
+    List.copyOf(parked).stream().filter(Thread::isAlive).forEach(LockSupport::unpark);
+  }
+
+  private Thread startThread(Runnable work) {
+    Thread thread = new Thread(work);
     threads.add(thread);
     thread.start();
+    return thread;
   }
 
   /** Fails the seed on any exception that a fault does not explain. */
@@ -164,8 +245,13 @@ abstract class RecipeWorkload {
     }
   }
 
+  final boolean isStopping() {
+    return isStopping;
+  }
+
   final void stop() {
     isStopping = true;
+    wake(threads);
     eventually("all calls return", () -> threads.stream().noneMatch(Thread::isAlive));
   }
 
@@ -181,11 +267,20 @@ abstract class RecipeWorkload {
       @Override
       public SessionRecipes get() {
         if (session == null || !session.isAlive()) {
-          session = store.coordination().openSession(o -> o.ttl(TTL));
+          session = own(store, store.coordination().openSession(o -> o.ttl(sessionTtl)));
         }
         return session;
       }
     };
+  }
+
+  /** Waits until the process of each member has added its store to {@code served} once more. */
+  final void awaitEach(SimulatedCluster cluster, String goal, List<ReplicatedStore> served) {
+    served.clear();
+    for (SimulatedMember member : cluster.members()) {
+      ReplicatedStore own = storeOf(member);
+      eventually(member + " " + goal, () -> served.contains(own));
+    }
   }
 
   /** What the current process of {@code member} has put into {@code byStore}. */
@@ -211,9 +306,18 @@ abstract class RecipeWorkload {
 
   final void eventually(String goal, BooleanSupplier isReached) {
     Duration deadline = simulation.elapsed().plus(SimulatedCluster.RECOVERY_TIME);
-    while (!isReached.getAsBoolean()) {
+    while (!holds(isReached)) {
       check(simulation.elapsed().compareTo(deadline) < 0, "timed out waiting until " + goal);
       simulation.sleep(POLL);
+    }
+  }
+
+  /** The other workloads may fill a small limit on pending requests. */
+  private static boolean holds(BooleanSupplier condition) {
+    try {
+      return condition.getAsBoolean();
+    } catch (OverloadedException e) {
+      return false;
     }
   }
 
@@ -231,8 +335,16 @@ abstract class RecipeWorkload {
     simulation.sleep(Duration.ofMillis(random.nextInt(millisMax)));
   }
 
+  /** Like {@link #pause}, but {@link #stop} ends it. */
+  final void rest(int millisMax) {
+    long end = simulation.elapsed().plusMillis(random.nextInt(millisMax)).toNanos();
+    while (!isStopping && simulation.elapsed().toNanos() < end) {
+      LockSupport.parkNanos(end - simulation.elapsed().toNanos());
+    }
+  }
+
   /** Holds a resource for a while, and sometimes for longer than the TTL. */
   final void work() {
-    pause(oneIn(12) ? 5_000 : 300);
+    pause(areFaultsOver ? 50 : oneIn(trap == null ? 12 : 2) ? 5_000 : 300);
   }
 }

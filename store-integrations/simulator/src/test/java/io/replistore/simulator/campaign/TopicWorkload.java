@@ -82,11 +82,21 @@ final class TopicWorkload extends RecipeWorkload {
   }
 
   @Override
+  boolean hasCriticalSteps() {
+    return true;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     Topic<Long> topic =
         store.coordination().topic("events", Codec.int64(), o -> o.messagesMax(messagesMax));
     subscribe(store, topic, Revision.of(1));
-    repeat(1_200, () -> publish(topic));
+    repeat(
+        1_200,
+        () -> {
+          criticalStep(store);
+          publish(topic);
+        });
     repeat(
         10_000,
         () -> {
@@ -97,7 +107,7 @@ final class TopicWorkload extends RecipeWorkload {
 
   private void subscribe(ReplicatedStore store, Topic<Long> topic, Revision first) {
     Subscriber subscriber = new Subscriber(first);
-    var unused = topic.subscribe(TopicStart.from(first), subscriber);
+    own(store, topic.subscribe(TopicStart.from(first), subscriber));
     subscribers.add(subscriber);
     latest.put(store, subscriber);
   }

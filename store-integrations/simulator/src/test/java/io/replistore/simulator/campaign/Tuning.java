@@ -45,10 +45,10 @@ record Tuning(
         // Frequent snapshots would free a full log memory before a health check times out.
         fillsLogMemory
             ? 100_000
-            : dice.oneIn(40) ? 5 : dice.oneOf(25, 60, 60, 100_000, 100_000, 100_000, 100_000),
+            : dice.oneIn(40) ? 10 : dice.oneOf(40, 40, 100, 100_000, 100_000, 100_000, 100_000),
         !fillsLogMemory && dice.oneIn(30) ? 80_000 : 256 << 20,
         dice.oneIn(3) ? dice.oneOf(0, 500, 3_000, 3_000, 3_000) : 3_600_000,
-        dice.oneOf(3, 3, 3, 3, 15),
+        dice.oneOf(3, 3, 3, 9, 15),
         dice.either(OptionalInt.empty(), OptionalInt.of(dice.oneOf(0, 4_000))),
         fillsLogMemory || dice.oneIn(3),
         fillsLogMemory,

@@ -57,13 +57,13 @@ final class ViewWorkload extends RecipeWorkload {
     Revision configRevision = Revision.ZERO;
 
     Views(ReplicatedStore store) {
-      var unused = store.watch().view(DATA).addListener(this::onData);
-      config = store.coordination().config("/config/", ViewWorkload::readShare);
+      var unused = own(store, store.watch().view(DATA)).addListener(this::onData);
+      config = own(store, store.coordination().config("/config/", ViewWorkload::readShare));
       unused = config.addListener(this::onConfig);
       ServiceRegistry registry = store.coordination().registry("main");
-      services = registry.follow(SERVICE);
+      services = own(store, registry.follow(SERVICE));
       ServiceInstance self = ServiceInstance.of(SERVICE, "instance-" + instances++);
-      registration = registry.register(self, o -> o.ttl(TTL).retrying());
+      registration = own(store, registry.register(self, o -> o.ttl(TTL).retrying()));
     }
 
     private void onData(ViewUpdate update) {

@@ -40,7 +40,6 @@ final class WriteLedger {
   private Revision newest = Revision.ZERO;
   private int attempts;
   private boolean isIdle;
-  private boolean mayRollBack;
 
   WriteLedger(Simulation simulation) {
     this.simulation = simulation;
@@ -73,14 +72,16 @@ final class WriteLedger {
     isIdle = true;
   }
 
-  /** Terms and revisions begin again after a rollback or a new bootstrap. */
-  void allowRollback() {
-    mayRollBack = true;
+  /** Terms and revisions begin again after a rollback or a new bootstrap. All members are down. */
+  void beginNewHistory() {
+    leaders.clear();
+    acknowledged.clear();
+    newest = Revision.ZERO;
   }
 
   private void onLeader(MemberId leader, long term) {
     MemberId first = leaders.computeIfAbsent(term, absent -> leader);
-    if (!mayRollBack && !first.equals(leader)) {
+    if (!first.equals(leader)) {
       simulation.fail("term " + term + " has two leaders: " + first + " and " + leader);
     }
   }
@@ -113,7 +114,7 @@ final class WriteLedger {
   }
 
   private void requireAtLeast(ReplicatedStore store, Revision revision, Revision min) {
-    if (!mayRollBack && revision.isBefore(min)) {
+    if (revision.isBefore(min)) {
       simulation.fail(
           store.cluster().self()
               + " responds with revision "

@@ -1,0 +1,161 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.simulator.Internals;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedNetwork;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Faults at the moments that leases and reads must survive, which random faults rarely hit. Each
+ * begins while the leader has holders, and reads and writes in flight. Needs three voters.
+ */
+final class AimedFaults {
+  private static final Duration PROBE_TTL = Duration.ofSeconds(10);
+
+  private final ClusterOperator operator;
+  private final Simulation simulation;
+  private final SimulatedNetwork network;
+  private final SimulatedCluster cluster;
+  private final Dice dice;
+  private final Executor injector;
+
+  /** {@code injector} starts requests, and then runs a fault or a heal. */
+  AimedFaults(ClusterOperator operator, Executor injector) {
+    this.operator = operator;
+    this.injector = injector;
+    simulation = operator.simulation;
+    network = simulation.network();
+    cluster = operator.cluster;
+    dice = operator.dice;
+  }
+
+  void atReplication() {
+    dice.sleepUpTo(2_000);
+    SimulatedMember leader = cluster.leader();
+    SimulatedMember follower = dice.pick(operator.othersThan(List.of(leader)));
+    switch (dice.below(11)) {
+      case 0, 1 -> isolate(leader);
+      case 2, 3 -> deposeUnnoticed(leader);
+      case 4, 5 -> {
+        injector.execute(leader::kill);
+        dice.sleepUpTo(5_000);
+      }
+      case 6, 7 -> delayAndIsolate(leader, follower);
+      case 8 -> loseResponses(leader, follower);
+      default -> fillDisk(dice.either(leader, follower));
+    }
+    injector.execute(cluster::heal);
+  }
+
+  /** It still considers itself the leader, but must not acknowledge what needs a quorum. */
+  private void isolate(SimulatedMember leader) {
+    LeaseId lease = operator.get(store -> store.leases().grant(PROBE_TTL).id());
+    injector.execute(() -> network.isolate(leader));
+    Tuning tuning = operator.deployment.plan.tuning();
+    if (tuning.leaderLeaseReads()) {
+      simulation.sleep(Duration.ofMillis(tuning.electionMillis()));
+    }
+    operator.inTime(
+        () -> requireFailure(leader, "a read", store -> store.kv().get("?")),
+        () -> requireFailure(leader, "a write", store -> store.kv().put("/minority", "")),
+        () -> requireFailure(leader, "a renewal", store -> store.leases().keepAlive(lease)),
+        () -> requireFailure(leader, "a TTL query", store -> store.leases().timeToLive(lease)));
+  }
+
+  private void requireFailure(
+      SimulatedMember member, String name, Consumer<ReplicatedStore> request) {
+    if (operator.attempt(member, request)) {
+      simulation.fail(member + " has acknowledged " + name + " without a quorum");
+    }
+  }
+
+  /** It resumes with waiting callers, and before any message reports its successor. */
+  private void deposeUnnoticed(SimulatedMember leader) {
+    injector.execute(leader::pause);
+    network.isolate(leader);
+    simulation.sleep(RecipeWorkload.TTL);
+    dice.sleepUpTo(4_000);
+    injector.execute(leader::resume);
+    dice.sleepUpTo(500);
+  }
+
+  /** The follower acts on old responses, and then gets none for longer than a TTL. */
+  private void delayAndIsolate(SimulatedMember leader, SimulatedMember follower) {
+    Duration delay = Duration.ofMillis(dice.oneOf(150, 300, 600));
+    network.delay(leader, follower, delay.dividedBy(2), delay);
+    simulation.sleep(RecipeWorkload.TTL);
+    injector.execute(() -> network.isolate(follower));
+    simulation.sleep(RecipeWorkload.TTL.plusSeconds(1));
+  }
+
+  /**
+   * The follower's writes commit without its knowledge, and it may retry them with another leader.
+   */
+  private void loseResponses(SimulatedMember leader, SimulatedMember follower) {
+    injector.execute(() -> network.cut(leader, follower));
+
+    dice.sleepUpTo(3_000);
+    if (dice.oneIn(2)) {
+      leader.kill();
+      dice.sleepUpTo(3_000);
+    }
+  }
+
+  /** It reopens its data while it cannot catch up. */
+  private void fillDisk(SimulatedMember member) {
+    injector.execute(member.disk()::fill);
+    dice.sleepUpTo(1_500);
+    network.isolate(member);
+    member.disk().heal();
+    dice.sleepUpTo(dice.oneOf(500, 4_000));
+    network.heal();
+    // A heal of the cluster would restart it instead.
+    operator.inTime(() -> operator.retry(List.of(member), store -> store.kv().get("?")));
+  }
+
+  /**
+   * Begins an outage of a member at a critical step of {@code workload}.
+   *
+   * @param mayDamage whether the others can replace the data of any member
+   */
+  void atRecipe(RecipeWorkload workload, boolean mayDamage) {
+    CompletableFuture<Duration> outage = new CompletableFuture<>();
+    workload.trap =
+        part ->
+            outage.complete(beginOutage(cluster.member(part.cluster().self().name()), mayDamage));
+    for (int left = 50; left > 0 && workload.trap != null; left--) {
+      simulation.sleep(Duration.ofMillis(100));
+    }
+    if (workload.trap == null) {
+      simulation.sleep(outage.join());
+    }
+    workload.trap = null;
+    injector.execute(cluster::heal);
+  }
+
+  /** Returns its length, which may exceed the timeout of a release, that of a request, or a TTL. */
+  private Duration beginOutage(SimulatedMember member, boolean mayDamage) {
+    // The number of repairs per hour is limited.
+    if (mayDamage && !Internals.isDamaged(member) && dice.oneIn(3)) {
+      simulation.note("a read on " + member + " meets a damaged block");
+      Internals.onDamaged(member);
+      StoreInternals.state(member.store()).fail(new CorruptionException("a block is damaged"));
+      return Duration.ZERO;
+    }
+    if (dice.oneIn(3)) {
+      operator.othersThan(List.of(member)).forEach(other -> network.cut(other, member));
+    } else {
+      network.isolate(member);
+    }
+    return Duration.ofMillis(dice.oneOf(2_500, 5_500, 9_000) + dice.below(1_000));
+  }
+}

@@ -1,0 +1,116 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Op;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Every member reads just before each write, and as soon as it is acknowledged. That is when a
+ * stale read can occur, so it finds more than readers at any fixed rate, and costs less.
+ */
+final class ReadWorkload extends RecipeWorkload {
+  private static final String KEY = "/fresh";
+
+  /** Short, so that a member without a leader soon has a new read in flight. */
+  private static final Duration TIMEOUT = Duration.ofMillis(1_500);
+
+  private final List<Thread> early = new ArrayList<>();
+  private final List<Thread> late = new ArrayList<>();
+
+  /** The newest revision of any write or linearizable read that has returned. */
+  private long newest;
+
+  ReadWorkload(Simulation simulation) {
+    super(simulation);
+  }
+
+  @Override
+  void start(ReplicatedStore store) {
+    Reader reader = new Reader(store);
+    early.add(whenWoken(reader::read));
+    late.add(whenWoken(reader::read));
+    repeat(3_000, reader::write);
+    repeat(400, reader::readLocally);
+  }
+
+  /** Puts a read in flight on every member. */
+  void readEverywhere() {
+    wake(early);
+  }
+
+  private final class Reader {
+    private final ReplicatedStore store;
+
+    /** What even a serializable read must show on this member. */
+    private long floor;
+
+    Reader(ReplicatedStore store) {
+      this.store = store;
+    }
+
+    void write() {
+      wake(early);
+      pause(oneIn(2) ? 1 : 40);
+      onResponse(store.kv().put(KEY, "").revision().value());
+      wake(late);
+      readLocally();
+    }
+
+    void read() {
+      long min = newest;
+      long revision =
+          (oneIn(4)
+                  ? store.txn().then(Op.get(KEY)).commit().revision()
+                  : store.kv().get(KEY, o -> o.timeout(TIMEOUT)).revision())
+              .value();
+      require(revision, min, "linearizable");
+      onResponse(revision);
+    }
+
+    private void onResponse(long revision) {
+      newest = Math.max(newest, revision);
+      floor = Math.max(floor, revision);
+    }
+
+    void readLocally() {
+      long acknowledged = newest;
+      long min = floor;
+      try {
+        long revision = store.kv().get(KEY, o -> o.serializable()).revision().value();
+        require(revision, min, "serializable");
+        floor = Math.max(floor, revision);
+      } catch (UnavailableException e) {
+        if (store.status().failure().isPresent()
+            || store.cluster().localHealth().state().equals("REPAIRING")) {
+          floor = Math.max(floor, acknowledged); // It must catch up before it serves again.
+        }
+      }
+    }
+
+    private void require(long revision, long min, String kind) {
+      if (revision < min) {
+        simulation.fail(
+            "a "
+                + kind
+                + " read on "
+                + store.cluster().self()
+                + " is stale: revision "
+                + revision
+                + " after "
+                + min);
+      }
+    }
+  }
+
+  @Override
+  void verify(SimulatedCluster cluster) {
+    long before = newest;
+    eventually("a write is acknowledged", () -> newest > before);
+    stop();
+  }
+}

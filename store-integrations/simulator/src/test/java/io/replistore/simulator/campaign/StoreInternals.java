@@ -1,0 +1,56 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.recipes.session.SessionLease;
+import io.replistore.core.time.Ticker;
+import java.lang.reflect.Field;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/** What the checkers need from inside a member, which has no code for tests. */
+final class StoreInternals {
+  private StoreInternals() {}
+
+  static LocalState state(ReplicatedStore store) {
+    return (LocalState) get(store, "state");
+  }
+
+  /** The lease of the session that recipes share; it lasts until the store is closed. */
+  static Optional<LeaseId> defaultSession(ReplicatedStore store) {
+    Object shared = ((AtomicReference<?>) get(get(store, "sessions"), "shared")).get();
+    return Optional.ofNullable((CompletableFuture<?>) shared)
+        .map(opening -> (SessionLease) opening.exceptionally(failure -> null).getNow(null))
+        .filter(SessionLease::isAlive)
+        .map(lease -> (LeaseId) get(lease, "id"));
+  }
+
+  /** Makes all later timers of {@code store} pass through a wrapper of its clock. */
+  static <T extends Ticker> T wrapClock(ReplicatedStore store, Function<Ticker, T> wrapper) {
+    Ticker scoped = state(store).ticker();
+    T wrapped = wrapper.apply((Ticker) get(scoped, "clock"));
+    try {
+      field(scoped, "clock").set(scoped, wrapped);
+      return wrapped;
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(e.toString(), e);
+    }
+  }
+
+  private static Object get(Object owner, String name) {
+    try {
+      return field(owner, name).get(owner);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(e.toString(), e);
+    }
+  }
+
+  private static Field field(Object owner, String name) throws NoSuchFieldException {
+    Field field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field;
+  }
+}
