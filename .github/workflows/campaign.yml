@@ -28,3 +28,15 @@ jobs:
           path: |
             target/campaign
             store-integrations/simulator/target/surefire-reports
+
+  planted-bugs:
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/planted-bugs
