@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -52,7 +53,12 @@ public final class RecordFiles {
       List<Path> files = new ArrayList<>(writeAheadFiles(directory));
       files.addAll(currentManifest(directory));
       for (Path file : files) {
-        List<Long> damaged = damagedRecords(file);
+        List<Long> damaged;
+        try {
+          damaged = damagedRecords(file);
+        } catch (NoSuchFileException e) {
+          continue; // Another holder of the database has deleted it, and RocksDB reports that lock.
+        }
         if (!damaged.isEmpty()) {
           throw new CorruptionException(
               "the storage is corrupt: the record at byte " + damaged.get(0) + " of " + file);
