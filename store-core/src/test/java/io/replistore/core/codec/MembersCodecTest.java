@@ -100,7 +100,7 @@ class MembersCodecTest {
                 + "01"
                 + "000161");
     assertThat(MembersCodec.decode(value)).isEqualTo(bootstrapped);
-    value[0] = 6;
+    value[0] = 7;
     assertThatThrownBy(() -> MembersCodec.decode(value))
         .isInstanceOf(UnsupportedFormatException.class);
   }
