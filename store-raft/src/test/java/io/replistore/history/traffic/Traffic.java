@@ -58,11 +58,12 @@ public final class Traffic {
 
   /** Retains the history that is written during {@code action}. */
   public void withoutCompaction(Runnable action) {
+    boolean before = compacts;
     compacts = false;
     try {
       action.run();
     } finally {
-      compacts = true;
+      compacts = before;
     }
   }
 

@@ -111,7 +111,8 @@ final class Rollout {
     turn++;
   }
 
+  /** A step is not retried, and the load compacts so often that a recipe would ask for that. */
   private void request(String member, Step step) {
-    cluster.member(member).run(step, turn, backups);
+    run.withoutCompaction(() -> cluster.member(member).run(step, turn, backups));
   }
 }
