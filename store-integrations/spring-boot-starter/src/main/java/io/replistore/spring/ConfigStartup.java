@@ -143,7 +143,9 @@ final class ConfigStartup {
           "starting without the cluster's configuration; it takes effect once this member has"
               + " caught up prefix={} reason={}",
           view.prefix(),
-          StoreException.describe(NestedExceptionUtils.getMostSpecificCause(e)));
+          e instanceof TimeoutException
+              ? "no response within replistore.request-timeout (" + timeout.toMillis() + " ms)"
+              : StoreException.describe(NestedExceptionUtils.getMostSpecificCause(e)));
     }
     return false;
   }
