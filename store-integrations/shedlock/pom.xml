@@ -35,6 +35,11 @@
     </dependency>
     <dependency>
       <groupId>io.replistore</groupId>
+      <artifactId>store-raft</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.replistore</groupId>
       <artifactId>store-client</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -12,6 +12,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +25,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
@@ -35,13 +34,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps ShedLock's locks in the store. A lock is the key {@code /shedlock/NAME}, whose value is the
- * name of the member that has taken it. It is attached to a lease that is never renewed, so it
- * expires after {@code lockAtMostFor} by the store's clock, regardless of the instances' clocks.
+ * Keeps ShedLock's locks in the store. A lock is the key {@code /shedlock/NAME}, whose value names
+ * its holder and its deadline: the end of {@code lockAtMostFor}, or of {@code lockAtLeastFor} once
+ * it is unlocked. The lock is free from then on, regardless of failovers, restarts and restores.
  *
- * <p>{@code lockAtMostFor} is raised to the minimum TTL of a lease, 1.5 s by default. While the
- * store is unreachable, {@link #lock} throws and the job does not run. Unlocking does not throw: a
- * failed release is retried in the background until the store closes.
+ * <p>Deadlines use ShedLock's {@link ClockProvider}, so the instances' clocks must be synchronized:
+ * an instance whose clock is ahead of the holder's can take the lock that much earlier. A lease
+ * deletes the key when the same time has passed on the store's clock.
+ *
+ * <p>While the store is unreachable or full, no job starts: {@link #lock} throws instead of taking
+ * a lock. Unlocking does not throw: a failed release is retried in the background until the store
+ * closes.
  *
  * <pre>{@code
  * @Bean
@@ -56,12 +59,6 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
   private static final Logger log = LoggerFactory.getLogger(ReplistoreLockProvider.class);
   private static final String PREFIX = "/shedlock/";
   private static final long CLOSE_TIMEOUT_SECONDS = 10;
-
-  /**
-   * Ends the value of a lock that is only kept for the rest of {@code lockAtLeastFor}. The lock is
-   * free once its lease is that old, even if the lease was raised to the minimum TTL.
-   */
-  private static final Pattern REST = Pattern.compile(" rest=(\\d{1,18})ms$");
 
   private final ReplicatedStore store;
   private final String self;
@@ -90,15 +87,21 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
   public Optional<SimpleLock> lock(LockConfiguration configuration) {
     forgetExpired();
     String name = configuration.getName();
+    // Not getLockAtMostUntil(): a configuration that is reused would exclude no other instance.
+    Instant deadline = ClockProvider.now().plus(configuration.getLockAtMostFor());
     KeyValue present = store.kv().get(key(name)).keyValue();
-    if (present != null && !hasExpired(present)) {
-      return Optional.empty();
+    if (present != null) {
+      if (!hasExpired(present)) {
+        return Optional.empty();
+      }
+      delete(present);
     }
+    Bytes value = LockValue.running(self, deadline);
     Compare isFree = Compare.notExists(key(name));
     // The caller sees a failure, so a lock that may have been taken must not block other instances.
     Consumer<LeaseId> undo = lease -> revokeLater(name, lease);
-    return put(name, self, configuration.getLockAtMostFor(), isFree, undo)
-        .map(lease -> track(new Lock(lease, configuration)));
+    return put(name, value, configuration.getLockAtMostFor(), isFree, undo)
+        .map(lease -> track(new Lock(lease, configuration, deadline)));
   }
 
   /**
@@ -135,21 +138,40 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
     return Bytes.utf8(PREFIX + name);
   }
 
-  /** Whether a lock's time is over, in which case it is deleted: its lease may expire later. */
+  private static boolean hasPassed(Instant deadline) {
+    return !ClockProvider.now().isBefore(deadline);
+  }
+
   private boolean hasExpired(KeyValue lock) {
-    LeaseStatus lease;
+    return LockValue.deadline(lock.value()).filter(ReplistoreLockProvider::hasPassed).isPresent()
+        || (hasLease(lock) && hasExpiredByLease(lock));
+  }
+
+  private static boolean hasLease(KeyValue lock) {
+    return !lock.lease().equals(LeaseId.NONE);
+  }
+
+  /**
+   * Can be late, but never early. This ends the locks of releases that write no deadline, and those
+   * of tests that advance only the store's clock.
+   */
+  private boolean hasExpiredByLease(KeyValue lock) {
     try {
-      lease = store.leases().timeToLive(lock.lease());
+      LeaseStatus lease = store.leases().timeToLive(lock.lease());
+      return age(lease).compareTo(LockValue.rest(lock.value()).orElse(lease.granted())) >= 0;
     } catch (LeaseNotFoundException e) {
       return true; // It has just expired.
     }
-    Matcher rest = REST.matcher(lock.value().utf8());
-    Duration ttl = rest.find() ? Duration.ofMillis(Long.parseLong(rest.group(1))) : lease.granted();
-    if (age(lease).compareTo(ttl) < 0) {
-      return false;
+  }
+
+  /** Deletes a lock unless it has changed since it was read: each value has its own lease. */
+  private void delete(KeyValue lock) {
+    if (hasLease(lock)) {
+      revoke(lock.lease());
+    } else {
+      Compare isUnchanged = Compare.modRevision(lock.key()).isEqualTo(lock.modRevision());
+      var unused = store.txn().when(isUnchanged).then(Op.delete(lock.key())).commit();
     }
-    revoke(lock.lease());
-    return true;
   }
 
   /** A lower bound, so that no lock ends early: a client gets the remaining TTL rounded down. */
@@ -188,11 +210,11 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
    * @param whenUnknown gets the lease if it is unknown whether the key was put on it
    */
   private Optional<LeaseId> put(
-      String name, String value, Duration ttl, Compare condition, Consumer<LeaseId> whenUnknown) {
+      String name, Bytes value, Duration ttl, Compare condition, Consumer<LeaseId> whenUnknown) {
     for (Duration longer = ttl; ; longer = longer.multipliedBy(2)) {
       LeaseId lease = grant(name, longer);
       try {
-        Op put = Op.put(key(name), Bytes.utf8(value), o -> o.lease(lease));
+        Op put = Op.put(key(name), value, o -> o.lease(lease));
         if (store.txn().when(condition).then(put).commit().succeeded()) {
           return Optional.of(lease);
         }
@@ -212,24 +234,26 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
 
   private final class Lock extends AbstractSimpleLock {
     private final String name;
+    private final Instant deadline;
 
     /** The key is on one of them. There are several if the outcome of a move is unknown. */
     private final List<LeaseId> leases = new CopyOnWriteArrayList<>();
 
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-    Lock(LeaseId lease, LockConfiguration configuration) {
+    Lock(LeaseId lease, LockConfiguration configuration, Instant deadline) {
       super(configuration);
       this.name = configuration.getName();
+      this.deadline = deadline;
       leases.add(lease);
     }
 
     boolean isExpired() {
-      return ClockProvider.now().isAfter(lockConfiguration.getLockAtMostUntil());
+      return hasPassed(deadline);
     }
 
     /** Puts the key on a new lease, unless the lock has expired; another instance may hold it. */
-    private Optional<LeaseId> move(String value, Duration ttl) {
+    private Optional<LeaseId> move(Bytes value, Duration ttl) {
       for (LeaseId lease : leases) {
         Compare isOurs = Compare.lease(key(name)).isEqualTo(lease);
         Optional<LeaseId> moved = put(name, value, ttl, isOurs, leases::add);
@@ -244,17 +268,19 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
     protected void doUnlock() {
       release(
           () -> {
-            long rest = restMillis();
-            if (rest > 0) {
-              var unused = move(self + " rest=" + rest + "ms", Duration.ofMillis(rest));
+            long millis = restMillis();
+            if (millis > 0) {
+              Duration rest = Duration.ofMillis(millis);
+              Instant until = lockConfiguration.getLockAtLeastUntil();
+              var unused = move(LockValue.finished(self, until, rest), rest);
             }
             revokeAll();
           });
     }
 
     /**
-     * What is left of {@code lockAtLeastFor} by the store's clock, or by ShedLock's if that is
-     * less: a Raft failover restarts the age of a lease.
+     * What is left of {@code lockAtLeastFor} by ShedLock's clock, or by the store's if that is
+     * less, as when the wall clock was set back.
      */
     private long restMillis() {
       Duration left =
@@ -273,10 +299,12 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration changed) {
-      // The lease of an expired lock may last a little longer, but the contract is to fail.
+      Instant until = changed.getLockAtMostUntil();
+      Bytes value = LockValue.running(self, until);
+      // The key of an expired lock may still exist, but the contract is to fail.
       Optional<LeaseId> longer =
-          isExpired() ? Optional.empty() : move(self, changed.getLockAtMostFor());
-      Optional<SimpleLock> extended = longer.map(lease -> track(new Lock(lease, changed)));
+          isExpired() ? Optional.empty() : move(value, changed.getLockAtMostFor());
+      Optional<SimpleLock> extended = longer.map(lease -> track(new Lock(lease, changed, until)));
       release(this::revokeAll);
       return extended;
     }

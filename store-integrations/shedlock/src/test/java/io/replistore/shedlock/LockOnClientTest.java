@@ -1,7 +1,6 @@
 package io.replistore.shedlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.client.RemoteStore;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client sees TTLs in whole seconds, which must not end a lock early. */
+/** A client sees TTLs in whole seconds, which must not end a lock early or late. */
 @NeedsSockets
 class LockOnClientTest {
   private final ManualTicker clock = new ManualTicker();
@@ -65,8 +64,8 @@ class LockOnClientTest {
     clock.advance(Duration.ofMillis(4_900));
     assertThat(lock(0)).isEmpty();
 
-    clock.advance(Duration.ofSeconds(1));
-    await().until(() -> lock(0).isPresent());
+    clock.advance(Duration.ofMillis(100));
+    assertThat(lock(0)).isPresent();
   }
 
   @Test
@@ -77,7 +76,7 @@ class LockOnClientTest {
     clock.advance(Duration.ofMillis(600));
     assertThat(lock(0)).isEmpty();
 
-    clock.advance(Duration.ofSeconds(1));
+    clock.advance(Duration.ofMillis(100));
     assertThat(lock(0)).isPresent();
   }
 }
