@@ -13,10 +13,10 @@ import io.replistore.api.error.FutureRevisionException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Outcome;
-import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StoreHasher;
+import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.mvcc.read.ResponseSize;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +71,7 @@ final class Invariants {
         .as("compact revision")
         .isEqualTo(expected.compactRevision());
     assertThat(replica.state().store().meta().size()).as("size").isEqualTo(expected.size());
-    assertThat(replica.state().leases().all()).as("leases").isEqualTo(expected.leases());
+    assertThat(replica.leases()).as("leases").isEqualTo(expected.leases());
     checkEntries(replica, expected);
     try (ReadView view = replica.state().store().read()) {
       checkAttachments(view, expected);
@@ -104,7 +104,7 @@ final class Invariants {
 
   private static void checkAttachments(ReadView view, Truth.State expected) {
     for (LeaseId lease : expected.leases().keySet()) {
-      assertThat(LeaseTable.keys(view, lease, ResponseSize.unlimited()))
+      assertThat(StoredLeases.keys(view, lease, ResponseSize.unlimited()))
           .as("keys on lease %s", lease)
           .containsExactlyElementsOf(
               expected.entries().values().stream()

@@ -45,7 +45,7 @@ final class LeaseTimes {
   void checkPromoted(Replica replica) {
     notBefore.forEach(
         (lease, earliest) -> {
-          LeaseCodec.Entry entry = replica.state().leases().get(lease.id());
+          LeaseCodec.Entry entry = replica.lease(lease.id());
           if (entry != null && entry.grantedIndex() == lease.grantedIndex()) {
             long left = replica.lessor().remainingMillis(lease.id()).orElse(0);
             if (replica.now().plusMillis(left).compareTo(earliest) < 0) {

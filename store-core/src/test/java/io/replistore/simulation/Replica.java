@@ -23,11 +23,14 @@ import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StateThreads;
 import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
+import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.time.ManualTicker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -102,7 +105,7 @@ final class Replica {
     return new StoreEngine.Seams(
         (command, timeout) -> CompletableFuture.failedFuture(new UnavailableException("unused")),
         timeout -> CompletableFuture.completedFuture(null),
-        () -> new LessorAuthority(state, lessor, () -> new Term(promotedTerm)),
+        () -> new LessorAuthority(state, lessor, () -> new Term(promotedTerm), Runnable::run),
         new SimulatedMember(self),
         () -> new LocalMetrics(state, () -> 0),
         Runnable::run,
@@ -203,7 +206,9 @@ final class Replica {
   void promote(long term) {
     promotedTerm = term;
     lessor.promote(
-        LessorListener.leaseStates(state), EXTENSION, new TermProposals(this, group, term));
+        action -> LessorListener.forEachTracked(state, action),
+        EXTENSION,
+        new TermProposals(this, group, term));
   }
 
   /** Demotes its lessor. */
@@ -224,7 +229,7 @@ final class Replica {
   /** Renews {@code id} on its lessor; {@code isReceived} is whether the response arrives. */
   void renew(LeaseId id, boolean isReceived) {
     Duration call = now();
-    LeaseCodec.Entry requested = state.leases().get(id);
+    LeaseCodec.Entry requested = lease(id);
     lessor
         .renew(id)
         .whenComplete(
@@ -237,12 +242,24 @@ final class Replica {
 
   private void renewed(
       LeaseId id, LeaseCodec.@Nullable Entry requested, Duration call, boolean isReceived) {
-    LeaseCodec.Entry entry = state.leases().get(id);
+    LeaseCodec.Entry entry = lease(id);
     if (requested == null || entry == null || entry.grantedIndex() != requested.grantedIndex()) {
       group.fail(new AssertionError(id + " was renewed when it was gone"));
     } else if (isReceived) {
       group.renewed(new GrantedLease(id, entry.grantedIndex()), entry.ttlMillis(), call);
     }
+  }
+
+  LeaseCodec.@Nullable Entry lease(LeaseId id) {
+    return state.store().read(view -> StoredLeases.find(view, id));
+  }
+
+  Map<LeaseId, LeaseCodec.Entry> leases() {
+    Map<LeaseId, LeaseCodec.Entry> leases = new TreeMap<>();
+    try (ReadView view = state.store().read()) {
+      StoredLeases.forEach(view.snapshot(), leases::put);
+    }
+    return leases;
   }
 
   /** A proposal for {@code index} of the log waits to be applied. */

@@ -77,7 +77,17 @@ public enum Alarm {
    *
    * @since 0.4.0
    */
-  DATA_SET_ASIDE(false);
+  DATA_SET_ASIDE(false),
+
+  /**
+   * The leases that a leader holds on its heap would take a fifth of this member's heap. Until an
+   * upgrade from 0.4.0 is finalized, these are all leases and keys with a TTL. At four times as
+   * many, this member rejects new ones and also raises {@link #NO_SPACE}; sessions, deletes and
+   * other puts still work.
+   *
+   * @since 0.5.0
+   */
+  TOO_MANY_LEASES(false);
 
   private final boolean isCritical;
 

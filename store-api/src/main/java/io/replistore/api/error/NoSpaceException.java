@@ -14,12 +14,23 @@ public final class NoSpaceException extends UnavailableException {
 
   /** Reports that the store uses {@code usedBytes} of its {@code quotaBytes}. */
   public NoSpaceException(long usedBytes, long quotaBytes) {
-    super(
+    this(
         "the store is full: "
             + usedBytes
             + " of "
             + quotaBytes
-            + " bytes; nothing was changed; delete keys and compact, or raise quotaBytes");
+            + " bytes; nothing was changed; delete keys and compact, or raise quotaBytes",
+        usedBytes,
+        quotaBytes);
+  }
+
+  /**
+   * Reports that something else than the data has reached its limit of {@code quotaBytes}.
+   *
+   * @since 0.5.0
+   */
+  public NoSpaceException(String message, long usedBytes, long quotaBytes) {
+    super(message);
     this.usedBytes = usedBytes;
     this.quotaBytes = quotaBytes;
   }

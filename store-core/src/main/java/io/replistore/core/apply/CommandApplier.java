@@ -18,6 +18,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.read.CompareEvaluator;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class CommandApplier {
   private final MemberId self;
   private final MvccWriter writer;
   private final LeaseApplier leases;
+  private final KeyLeases keyLeases;
   private final MemberApplier members;
   private final LogEntry entry;
   private final RequestApplier requests;
@@ -35,25 +37,25 @@ final class CommandApplier {
   CommandApplier(
       MemberId self,
       MvccWriter writer,
-      LeaseApplier leases,
+      LeaseTable table,
+      LeaseReports reports,
       MemberApplier members,
       LogEntry entry) {
     this.self = self;
     this.writer = writer;
-    this.leases = leases;
+    this.leases = new LeaseApplier(writer, table, reports, entry);
+    this.keyLeases = new KeyLeases(writer, table, leases);
     this.members = members;
     this.entry = entry;
-    this.requests =
-        new RequestApplier(
-            writer, leases.ofPuts(writer, entry.index()), this::header, entry.awaited());
+    this.requests = new RequestApplier(writer, keyLeases, this::header, entry.awaited());
     this.space = new QuotaGuard(writer);
-    writer.whenDetached(leases::onDetached);
+    writer.whenDetached(keyLeases::onDetached);
   }
 
   Outcome apply() {
     try {
       Result result = apply(entry.command());
-      leases.endOrphans(writer);
+      keyLeases.endOrphans();
       space.clearAlarmIfSpace();
       return new Outcome.Done(entry.awaited() ? result : acknowledged());
     } catch (RequestException
@@ -91,11 +93,19 @@ final class CommandApplier {
       case LEASE_GRANT -> grant((Command.LeaseGrant) command);
       case LEASE_REVOKE -> revoke((Command.LeaseRevoke) command);
       case LEASE_EXPIRE -> {
-        leases.expire(writer, ((Command.LeaseExpire) command).leases());
+        leases.expire(((Command.LeaseExpire) command).leases());
         yield acknowledged();
       }
       case LEASE_CHECKPOINT -> {
-        leases.checkpoint(writer, ((Command.LeaseCheckpoint) command).entries());
+        leases.checkpoint(((Command.LeaseCheckpoint) command).entries());
+        yield acknowledged();
+      }
+      case LEASE_RENEW -> {
+        leases.renew((Command.LeaseRenew) command);
+        yield acknowledged();
+      }
+      case LEASE_TICK -> {
+        leases.tick((Command.LeaseTick) command);
         yield acknowledged();
       }
       case BEGIN_MEMBER_CHANGE -> {
@@ -134,12 +144,12 @@ final class CommandApplier {
 
   private Result grant(Command.LeaseGrant grant) {
     space.admit(grant, grant.quotaBytes());
-    leases.grant(writer, entry.index(), grant.id(), grant.ttlMillis());
+    leases.grant(grant);
     return new Lease(header(), grant.id(), Duration.ofMillis(grant.ttlMillis()));
   }
 
   private Result revoke(Command.LeaseRevoke revoke) {
-    leases.revoke(writer, revoke.id(), revoke.within());
+    leases.revoke(revoke.id(), revoke.within());
     return new LeaseRevoked(header(), revoke.id());
   }
 

@@ -11,135 +11,117 @@ import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.mvcc.LeaseTable;
-import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
-import io.replistore.core.mvcc.ReadView;
-import java.util.ArrayList;
+import io.replistore.core.mvcc.StoredLeases;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Updates the lease table and notifies the listener after the commit. Apply thread only. */
+/** Grants, renews and ends leases. One instance per command. */
 final class LeaseApplier {
-  private final MvccStore store;
+  private final MvccWriter writer;
   private final LeaseTable leases;
-  private final LeaseListener listener;
+  private final LeaseReports reports;
+  private final LogEntry entry;
 
-  /** The notifications of the current batch, delivered after the commit. */
-  private final List<Runnable> notifications = new ArrayList<>();
-
-  /** The notifications in {@link #notifications} that report a grant. */
-  private final Map<LeaseId, Runnable> grants = new TreeMap<>();
-
-  /** The leases of single keys that have lost their key in the current request. */
-  private final List<LeaseId> orphans = new ArrayList<>();
-
-  LeaseApplier(MvccStore store, LeaseTable leases, LeaseListener listener) {
-    this.store = store;
+  LeaseApplier(MvccWriter writer, LeaseTable leases, LeaseReports reports, LogEntry entry) {
+    this.writer = writer;
     this.leases = leases;
-    this.listener = listener;
+    this.reports = reports;
+    this.entry = entry;
   }
 
-  LeaseTable table() {
-    return leases;
-  }
-
-  /** Notifies the listener of the committed changes. */
-  void publish() {
-    notifications.forEach(Runnable::run);
-    notifications.clear();
-    grants.clear();
-  }
-
-  void grant(MvccWriter writer, long index, LeaseId id, long ttlMillis) {
-    if (leases.contains(id)) {
-      throw new LeaseExistsException(id);
-    }
-    add(writer, id, new LeaseCodec.Entry(ttlMillis, 0, index));
-  }
-
-  private void add(MvccWriter writer, LeaseId id, LeaseCodec.Entry lease) {
-    writer.addLease(id, lease);
-    leases.put(id, lease);
-    GrantedLease granted = new GrantedLease(id, lease.grantedIndex());
-    Runnable reported = () -> listener.onGranted(granted, lease.ttlMillis());
-    notifications.add(reported);
-    grants.put(id, reported);
-  }
-
-  /** The leases as the puts of log entry {@code index} use them. */
-  RequestApplier.Leases ofPuts(MvccWriter writer, long index) {
-    return new RequestApplier.Leases() {
-      @Override
-      public boolean exists(LeaseId id) {
-        return leases.contains(id);
-      }
-
-      @Override
-      public LeaseId grantForKey(LeaseId preferred, long ttlMillis) {
-        LeaseId id = preferred;
-        while (leases.contains(id)) {
-          id = LeaseId.of(id.value() % Long.MAX_VALUE + 1);
-        }
-        add(writer, id, new LeaseCodec.Entry(ttlMillis, 0, index, true));
-        return id;
-      }
-
-      @Override
-      public void onAttached(LeaseId id) {
-        LeaseCodec.Entry lease = leases.get(id);
-        if (lease != null && lease.isOfKey()) {
-          // A lease that keys share must not end with one of them.
-          replace(
-              writer,
-              id,
-              new LeaseCodec.Entry(
-                  lease.ttlMillis(), lease.remainingMillis(), lease.grantedIndex()));
-        }
-      }
-    };
-  }
-
-  private void replace(MvccWriter writer, LeaseId id, LeaseCodec.Entry changed) {
-    writer.putLease(id, changed);
-    leases.put(id, changed);
-  }
-
-  /** See {@link MvccWriter#whenDetached}. */
-  void onDetached(long lease) {
-    if (isOfKey(LeaseId.of(lease))) {
-      orphans.add(LeaseId.of(lease));
-    }
+  /** Whether deadlines are on the replicated clock. */
+  boolean hasClock() {
+    return entry.timeNanos().isPresent() || leases.hasClock();
   }
 
   /**
-   * Ends the leases that have lost their key. A later put of the request may have taken one over.
+   * The time of this command. An entry without one reached the leader before it continued the clock
+   * from the stored time, so a TTL that counts from there is not too short.
    */
-  void endOrphans(MvccWriter writer) {
-    for (LeaseId id : orphans) {
-      if (isOfKey(id)) {
-        remove(writer, id);
+  private long now() {
+    return leases.advanceTo(entry.timeNanos().orElse(0));
+  }
+
+  LeaseCodec.@Nullable Entry get(LeaseId id) {
+    return leases.get(writer, id);
+  }
+
+  void grant(Command.LeaseGrant grant) {
+    if (get(grant.id()) != null) {
+      throw new LeaseExistsException(grant.id());
+    }
+    add(grant.id(), new LeaseCodec.Entry(grant.ttlMillis(), 0, entry.index()), grant.isOfSession());
+  }
+
+  /** Grants a lease that ends with its only key. {@code id} must be free. */
+  void grantForKey(LeaseId id, long ttlMillis) {
+    add(id, new LeaseCodec.Entry(ttlMillis, 0, entry.index(), true), false);
+  }
+
+  private void add(LeaseId id, LeaseCodec.Entry lease, boolean isOfSession) {
+    if (hasClock() && !isOfSession) {
+      schedule(id, lease, lease.ttlMillis());
+    } else {
+      leases.put(writer, id, lease);
+      reports.granted(id, lease);
+    }
+  }
+
+  private void schedule(LeaseId id, LeaseCodec.Entry lease, long remainingMillis) {
+    leases.put(writer, id, lease.scheduled(now(), remainingMillis));
+    reports.scheduled();
+  }
+
+  private void track(LeaseId id, LeaseCodec.Entry lease, long remainingMillis) {
+    leases.put(writer, id, lease.tracked(remainingMillis));
+    if (lease.isScheduled()) {
+      reports.unscheduled(id, lease);
+    }
+  }
+
+  void renew(Command.LeaseRenew renew) {
+    for (LeaseId id : renew.ids()) {
+      LeaseCodec.Entry lease = get(id);
+      if (lease == null || !lease.isScheduled()) {
+        continue;
+      }
+      if (lease.deadlineNanos() <= now()) {
+        expire(id);
+      } else if (renew.mayTrack() && !lease.isOfKey()) {
+        track(id, lease, 0);
+      } else {
+        schedule(id, lease, lease.ttlMillis());
       }
     }
-    orphans.clear();
   }
 
-  private boolean isOfKey(LeaseId id) {
-    LeaseCodec.Entry lease = leases.get(id);
-    return lease != null && lease.isOfKey();
+  void checkpoint(List<Command.Remaining> entries) {
+    for (Command.Remaining remaining : entries) {
+      LeaseCodec.Entry lease = find(remaining.lease());
+      if (lease == null) {
+        continue;
+      }
+      LeaseId id = remaining.lease().id();
+      long millis = remaining.remainingMillis();
+      if (millis > 0 && hasClock()) {
+        schedule(id, lease, millis);
+      } else {
+        track(id, lease, millis);
+      }
+      reports.checkpointed(id, millis);
+    }
   }
 
-  void revoke(MvccWriter writer, LeaseId id, KeyRange within) {
-    if (!leases.contains(id)) {
+  void revoke(LeaseId id, KeyRange within) {
+    if (get(id) == null) {
       throw new LeaseNotFoundException(id);
     }
     if (!within.equals(KeyRange.all())) {
-      forEachKey(id, key -> requireWithin(id, key, within));
+      StoredLeases.forEachKey(writer, id, key -> requireWithin(id, key, within));
     }
-    end(writer, id);
+    end(id);
   }
 
   private static void requireWithin(LeaseId id, Bytes key, KeyRange within) {
@@ -148,78 +130,66 @@ final class LeaseApplier {
     }
   }
 
-  void expire(MvccWriter writer, List<GrantedLease> expired) {
+  void tick(Command.LeaseTick tick) {
+    if (hasClock()) {
+      long unused = now();
+      leases.takeDue(writer, tick.leasesMax(), tick.lookaheadMillis()).forEach(this::expire);
+    }
+  }
+
+  void expire(List<GrantedLease> expired) {
     for (GrantedLease lease : expired) {
       if (find(lease) != null) {
-        end(writer, lease.id());
-        writer.endRequest();
+        expire(lease.id());
       }
     }
   }
 
-  private void end(MvccWriter writer, LeaseId id) {
+  private void expire(LeaseId id) {
+    end(id);
+    writer.endRequest();
+  }
+
+  private void end(LeaseId id) {
+    remove(id);
     AtomicInteger listed = new AtomicInteger();
-    forEachKey(
+    StoredLeases.forEachKey(
+        writer,
         id,
         key -> {
-          IndexEntry entry = writer.latest(key);
-          if (entry == null) {
+          IndexEntry latest = writer.latest(key);
+          if (latest == null) {
             return;
           }
           if (listed.incrementAndGet() <= MvccWriter.LISTED_MAX && !writer.isFull()) {
-            writer.delete(key, entry);
+            writer.delete(key, latest);
           } else {
-            writer.deleteUnlisted(key, entry);
+            writer.deleteUnlisted(key, latest);
           }
         });
-    remove(writer, id);
   }
 
-  private void remove(MvccWriter writer, LeaseId id) {
-    writer.deleteLease(id);
-    leases.remove(id);
-    Runnable unreported = grants.remove(id);
-    if (unreported == null) {
-      notifications.add(() -> listener.onEnded(id));
-    } else {
-      // The same log entry may grant the ID again, and the two leases would be indistinguishable.
-      // So the listener must not learn of the ended one, or it would propose its expiry.
-      notifications.remove(unreported);
-    }
-  }
-
-  private void forEachKey(LeaseId id, Consumer<Bytes> action) {
-    try (ReadView view = store.read()) {
-      LeaseTable.forEachKey(view, id, action);
-    }
+  /** Removes a lease, but not its keys. */
+  void remove(LeaseId id) {
+    leases.remove(writer, id);
+    reports.ended(id);
   }
 
   /** Whether a committed key of the lease lies in one of {@code ranges}. */
   boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
-    try (ReadView view = store.read()) {
-      return ranges.stream().anyMatch(range -> LeaseTable.hasKeyIn(view, id, range));
-    }
-  }
-
-  void checkpoint(MvccWriter writer, List<Command.Remaining> entries) {
-    for (Command.Remaining entry : entries) {
-      LeaseCodec.Entry lease = find(entry.lease());
-      if (lease != null) {
-        LeaseId id = entry.lease().id();
-        long remaining = entry.remainingMillis();
-        replace(
-            writer,
-            id,
-            new LeaseCodec.Entry(
-                lease.ttlMillis(), remaining, lease.grantedIndex(), lease.isOfKey()));
-        notifications.add(() -> listener.onCheckpointed(id, remaining));
-      }
-    }
+    return ranges.stream().anyMatch(range -> StoredLeases.hasKeyIn(writer, id, range));
   }
 
   /** The entry of {@code lease}; null if it has ended, even if its ID was granted again. */
   private LeaseCodec.@Nullable Entry find(GrantedLease lease) {
-    LeaseCodec.Entry entry = leases.get(lease.id());
-    return entry != null && entry.grantedIndex() == lease.grantedIndex() ? entry : null;
+    LeaseCodec.Entry found = get(lease.id());
+    if (found != null && found.grantedIndex() == lease.grantedIndex()) {
+      return found;
+    }
+    if (hasClock() && (found == null || found.isScheduled())) {
+      // The leader may not know, because a large delete does not report the leases that it ends.
+      reports.ended(lease.id());
+    }
+    return null;
   }
 }

@@ -1,6 +1,7 @@
 package io.replistore.core.apply;
 
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.codec.ScheduleCodec;
 import io.replistore.core.command.Command.GrantedLease;
 
 /**
@@ -9,23 +10,24 @@ import io.replistore.core.command.Command.GrantedLease;
  */
 public interface LeaseListener {
   /** A no-op listener. */
-  LeaseListener NONE =
-      new LeaseListener() {
-        @Override
-        public void onGranted(GrantedLease lease, long ttlMillis) {}
+  LeaseListener NONE = new LeaseListener() {};
 
-        @Override
-        public void onEnded(LeaseId id) {}
+  /** A lease was granted that the leader must track. */
+  default void onGranted(GrantedLease lease, long ttlMillis) {}
 
-        @Override
-        public void onCheckpointed(LeaseId id, long remainingMillis) {}
-      };
-
-  void onGranted(GrantedLease lease, long ttlMillis);
+  /** A scheduled lease was renewed, and the leader must track it from now on. */
+  default void onUnscheduled(GrantedLease lease, long ttlMillis) {}
 
   /** A lease was revoked, or has expired. */
-  void onEnded(LeaseId id);
+  default void onEnded(LeaseId id) {}
 
   /** The remaining TTL of a lease was checkpointed; zero means the full TTL. */
-  void onCheckpointed(LeaseId id, long remainingMillis);
+  default void onCheckpointed(LeaseId id, long remainingMillis) {}
+
+  /**
+   * The replicated clock or its deadlines have changed.
+   *
+   * @param added how many deadlines were set since the last call
+   */
+  default void onSchedule(ScheduleCodec.Clock clock, int added) {}
 }

@@ -22,7 +22,8 @@ import java.util.List;
 public final class MvccStateMachine implements StateMachine {
   private final MemberId self;
   private final MvccStore store;
-  private final LeaseApplier leases;
+  private final LeaseTable leases;
+  private final LeaseReports leaseReports;
   private final MemberApplier members;
   private final Deduplicator deduplicator;
   private final Compactor compactor;
@@ -58,7 +59,8 @@ public final class MvccStateMachine implements StateMachine {
       int outcomesMax) {
     this.self = self;
     this.store = store;
-    this.leases = new LeaseApplier(store, leases, leaseListener);
+    this.leases = leases;
+    this.leaseReports = new LeaseReports(leases, leaseListener);
     this.members = new MemberApplier(store);
     this.deduplicator = new Deduplicator(store, new ResponseReplayer(self, store), outcomesMax);
     this.compactor = compactor;
@@ -102,11 +104,13 @@ public final class MvccStateMachine implements StateMachine {
     try {
       for (int i = 0; i < entries.size(); i++) {
         LogEntry entry = entries.get(i);
-        if ((writer.mustCommit() || readsCommitted(entry, writer)) && commitChanges(writer)) {
+        boolean isFull = writer.mustCommit() || leases.isFull();
+        if ((isFull || readsCommitted(entry, writer)) && commitChanges(writer)) {
           writer.close();
           writer = store.newWriter();
         }
-        CommandApplier applier = new CommandApplier(self, writer, leases, members, entry);
+        CommandApplier applier =
+            new CommandApplier(self, writer, leases, leaseReports, members, entry);
         outcomes.add(responses.fit(deduplicator.apply(entry, writer, applier::apply)));
         writer.endRequest();
         if (i + 1 == entries.size() || entries.get(i + 1).index() > entry.index()) {
@@ -119,7 +123,7 @@ public final class MvccStateMachine implements StateMachine {
     } finally {
       writer.close();
     }
-    leases.publish();
+    leaseReports.publish();
     members.publish();
     compactor.start();
     return outcomes;
@@ -129,6 +133,7 @@ public final class MvccStateMachine implements StateMachine {
   private boolean commitChanges(MvccWriter writer) {
     deduplicator.writeTo(writer);
     members.writeTo(writer);
+    leases.writeTo(writer);
     if (writer.isEmpty()) {
       return false;
     }
@@ -152,7 +157,9 @@ public final class MvccStateMachine implements StateMachine {
             || readsCommitted(conditional.write(), writer);
       }
       case TXN -> readsPast(((Command.Txn) command).request());
-      case COMPACT -> true;
+      case COMPACT, LEASE_TICK -> true;
+      case LEASE_RENEW ->
+          ((Command.LeaseRenew) command).ids().stream().anyMatch(writer::hasMovedKeys);
       case LEASE_REVOKE -> writer.hasMovedKeys(((Command.LeaseRevoke) command).id());
       case LEASE_EXPIRE -> {
         Command.LeaseExpire expire = (Command.LeaseExpire) command;
@@ -203,7 +210,7 @@ public final class MvccStateMachine implements StateMachine {
     try {
       replacement.run();
       try (ReadView view = store.read()) {
-        leases.table().reload(view);
+        leases.reload(view);
         deduplicator.reload(view);
         members.reload(view);
       }

@@ -40,9 +40,12 @@ final class RequestApplier extends TxnRunner {
       return true;
     }
 
-    /** Grants the lease of a key with a TTL, under {@code preferred} if that ID is free. */
-    default LeaseId grantForKey(LeaseId preferred, long ttlMillis) {
-      return preferred;
+    /** Grants the lease of a key with a TTL. */
+    LeaseId grantForKey(long ttlMillis);
+
+    /** The TTL that the history keeps for a put on this lease; zero for none. */
+    default long ttlToRecord(LeaseId id) {
+      return 0;
     }
 
     /** A key that did not have this lease is attached to it. */
@@ -110,7 +113,8 @@ final class RequestApplier extends TxnRunner {
         awaited && put.options().previous() && previous != null
             ? writer.keyValue(new Found(put.key(), previous))
             : null;
-    writer.put(put.key(), newValue(put, previous), newLease(put.options(), previous), previous);
+    LeaseId lease = newLease(put.options(), previous);
+    writer.put(put.key(), newValue(put, previous), lease, leases.ttlToRecord(lease), previous);
     return new PutResult(header(), before);
   }
 
@@ -130,9 +134,7 @@ final class RequestApplier extends TxnRunner {
     return switch (options.leaseMode()) {
       case DETACH -> LeaseId.NONE;
       case KEEP -> before;
-      case TTL ->
-          leases.grantForKey(
-              LeaseId.of(writer.hashOfNextChange()), options.ttl().orElseThrow().toMillis());
+      case TTL -> leases.grantForKey(options.ttl().orElseThrow().toMillis());
       case ATTACH -> {
         if (!options.lease().equals(before)) {
           leases.onAttached(options.lease());

@@ -67,6 +67,8 @@ record ResponseReplayer(MemberId self, MvccStore store) {
           TXN,
           LEASE_EXPIRE,
           LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
           BEGIN_MEMBER_CHANGE,
           SETTLE_MEMBER_CHANGE ->
           null;
@@ -80,7 +82,7 @@ record ResponseReplayer(MemberId self, MvccStore store) {
 
       RequestApplier requests =
           new RequestApplier(
-              past, new RequestApplier.Leases() {}, revision -> header(revision, then), true);
+              past, ttlMillis -> past.leaseOfNextPut(), revision -> header(revision, then), true);
       return new Outcome.Done(execute(command, requests));
     } catch (KeyNotFoundException e) {
       return new Outcome.Rejected(e);
@@ -106,6 +108,8 @@ record ResponseReplayer(MemberId self, MvccStore store) {
           LEASE_REVOKE,
           LEASE_EXPIRE,
           LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
           BEGIN_MEMBER_CHANGE,
           SETTLE_MEMBER_CHANGE ->
           throw new IllegalStateException("unexpected duplicate of " + command);

@@ -32,6 +32,8 @@ public final class WriteCost {
           LEASE_REVOKE,
           LEASE_EXPIRE,
           LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
           BEGIN_MEMBER_CHANGE,
           SETTLE_MEMBER_CHANGE ->
           0;

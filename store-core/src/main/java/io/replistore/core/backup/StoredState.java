@@ -3,13 +3,11 @@ package io.replistore.core.backup;
 import io.replistore.core.backup.format.BackedUpLease;
 import io.replistore.core.backup.format.BackupContent;
 import io.replistore.core.backup.format.BlockBuilder;
-import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.mvcc.StateCopy;
-import io.replistore.core.storage.StorageIterator;
+import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.storage.StorageSnapshot;
-import io.replistore.core.storage.Table;
 
 /**
  * The content of a full backup.
@@ -36,13 +34,9 @@ public record StoredState(StateCopy copy, long readableFrom, MemoryBudget memory
   }
 
   static void addLeases(StorageSnapshot snapshot, BlockBuilder blocks) {
-    try (StorageIterator at =
-        snapshot.iterator(Table.LEASES, LeaseCodec.lowest(), LeaseCodec.end())) {
-      for (; at.isValid(); at.next()) {
-        LeaseCodec.Entry lease = LeaseCodec.decode(at.value());
-        long id = LeaseCodec.id(at.key());
-        blocks.add(new BackedUpLease(id, lease.ttlMillis(), lease.remainingMillis()));
-      }
-    }
+    StoredLeases.forEach(
+        snapshot,
+        (id, lease) ->
+            blocks.add(new BackedUpLease(id.value(), lease.ttlMillis(), lease.remainingMillis())));
   }
 }

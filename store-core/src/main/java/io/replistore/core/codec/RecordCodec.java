@@ -10,14 +10,18 @@ import java.util.Arrays;
  *
  * <pre>
  * put:       version(1) 'P' superseded(8) create(8) count(8) lease(8) keyLength(4) key value
+ * with TTL:  version(1) 'T' superseded(8) create(8) count(8) lease(8) ttlMillis(8) keyLength(4)
+ *            key value
  * tombstone: version(1) 'D' superseded(8) keyLength(4) key
  * </pre>
  *
  * <p>{@code superseded} is {@link StoreSize#supersededBytes()} as it was before the revision of the
- * change.
+ * change. Since format 5, a put on a lease has that lease's TTL, so that a restore of this version
+ * can grant the lease again after it has ended.
  */
 public final class RecordCodec {
   private static final byte PUT = 'P';
+  private static final byte PUT_WITH_TTL = 'T';
   private static final byte TOMBSTONE = 'D';
   private static final int PUT_HEADER = 2 + 8 + 8 + 8 + 8 + 4;
   private static final int TOMBSTONE_HEADER = 2 + 8 + 4;
@@ -33,24 +37,47 @@ public final class RecordCodec {
    * @param version the number of puts since
    * @param lease the lease that the key was put on, or zero
    * @param value what was put
+   * @param ttlMillis the TTL of the lease; zero if there is none, or it was not recorded
    */
   public record Entry(
-      boolean tombstone, Bytes key, long create, long version, long lease, Bytes value) {}
+      boolean tombstone,
+      Bytes key,
+      long create,
+      long version,
+      long lease,
+      Bytes value,
+      long ttlMillis) {}
 
   public static byte[] encodePut(
       long superseded, Bytes key, long create, long version, long lease, Bytes value) {
+    return encodePut(superseded, key, create, version, lease, value, 0);
+  }
+
+  public static byte[] encodePut(
+      long superseded,
+      Bytes key,
+      long create,
+      long version,
+      long lease,
+      Bytes value,
+      long ttlMillis) {
+    byte kind = ttlMillis == 0 ? PUT : PUT_WITH_TTL;
+    int header = headerLength(kind);
     byte[] k = UnsafeBytes.array(key);
     byte[] v = UnsafeBytes.array(value);
-    byte[] record = new byte[PUT_HEADER + k.length + v.length];
+    byte[] record = new byte[header + k.length + v.length];
     record[0] = Layout.VERSION;
-    record[1] = PUT;
+    record[1] = kind;
     BigEndian.putLong(record, 2, superseded);
     BigEndian.putLong(record, 10, create);
     BigEndian.putLong(record, 18, version);
     BigEndian.putLong(record, 26, lease);
-    BigEndian.putInt(record, 34, k.length);
-    System.arraycopy(k, 0, record, PUT_HEADER, k.length);
-    System.arraycopy(v, 0, record, PUT_HEADER + k.length, v.length);
+    if (kind == PUT_WITH_TTL) {
+      BigEndian.putLong(record, 34, ttlMillis);
+    }
+    BigEndian.putInt(record, header - 4, k.length);
+    System.arraycopy(k, 0, record, header, k.length);
+    System.arraycopy(v, 0, record, header + k.length, v.length);
     return record;
   }
 
@@ -81,7 +108,7 @@ public final class RecordCodec {
   }
 
   public static Bytes key(byte[] record) {
-    int header = isTombstone(record) ? TOMBSTONE_HEADER : PUT_HEADER;
+    int header = isTombstone(record) ? TOMBSTONE_HEADER : headerLength(record[1]);
     return UnsafeBytes.wrap(Arrays.copyOfRange(record, header, header + keyLength(record)));
   }
 
@@ -90,7 +117,7 @@ public final class RecordCodec {
     if (isTombstone(record)) {
       return Bytes.empty();
     }
-    int start = PUT_HEADER + keyLength(record);
+    int start = headerLength(record[1]) + keyLength(record);
     return UnsafeBytes.wrap(Arrays.copyOfRange(record, start, record.length));
   }
 
@@ -102,7 +129,7 @@ public final class RecordCodec {
 
   public static Entry decode(byte[] record) {
     if (isTombstone(record)) {
-      return new Entry(true, key(record), 0, 0, 0, Bytes.empty());
+      return new Entry(true, key(record), 0, 0, 0, Bytes.empty(), 0);
     }
     keyLength(record);
     return new Entry(
@@ -111,15 +138,22 @@ public final class RecordCodec {
         BigEndian.getLong(record, 10),
         BigEndian.getLong(record, 18),
         BigEndian.getLong(record, 26),
-        value(record));
+        value(record),
+        record[1] == PUT_WITH_TTL ? BigEndian.getLong(record, 34) : 0);
+  }
+
+  private static int headerLength(byte kind) {
+    return switch (kind) {
+      case TOMBSTONE -> TOMBSTONE_HEADER;
+      case PUT -> PUT_HEADER;
+      case PUT_WITH_TTL -> PUT_HEADER + 8;
+      default -> throw new CorruptionException("a revision record has the unknown kind " + kind);
+    };
   }
 
   private static int keyLength(byte[] record) {
     boolean tombstone = record[1] == TOMBSTONE;
-    int header = tombstone ? TOMBSTONE_HEADER : PUT_HEADER;
-    if (!tombstone && record[1] != PUT) {
-      throw new CorruptionException("a revision record has the unknown kind " + record[1]);
-    }
+    int header = headerLength(record[1]);
     Layout.checkLength(record.length, header, "a revision record");
     int length = BigEndian.getInt(record, header - 4);
     int space = record.length - header;

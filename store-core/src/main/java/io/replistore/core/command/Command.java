@@ -31,6 +31,8 @@ public sealed interface Command {
     LEASE_REVOKE,
     LEASE_EXPIRE,
     LEASE_CHECKPOINT,
+    LEASE_RENEW,
+    LEASE_TICK,
     BEGIN_MEMBER_CHANGE,
     SETTLE_MEMBER_CHANGE
   }
@@ -61,6 +63,8 @@ public sealed interface Command {
             case CONDITIONAL,
                 LEASE_EXPIRE,
                 LEASE_CHECKPOINT,
+                LEASE_RENEW,
+                LEASE_TICK,
                 BEGIN_MEMBER_CHANGE,
                 SETTLE_MEMBER_CHANGE ->
                 false;
@@ -154,12 +158,19 @@ public sealed interface Command {
    * @param id not {@link LeaseId#NONE}
    * @param ttlMillis positive
    * @param quotaBytes the quota to enforce; 0 for none
+   * @param isOfSession whether it will be renewed, so that the leader tracks it from the start.
+   *     Since format 5
    */
-  record LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes) implements Command {
+  record LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes, boolean isOfSession)
+      implements Command {
     public LeaseGrant {
       requireQuota(quotaBytes);
       require(!id.isNone(), "the lease ID must not be NONE");
       require(ttlMillis > 0, "the TTL must be positive");
+    }
+
+    public LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes) {
+      this(id, ttlMillis, quotaBytes, false);
     }
 
     @Override
@@ -225,7 +236,8 @@ public sealed interface Command {
 
   /**
    * Records the remaining TTL of leases, so that a new leader does not reset them to their full
-   * TTL. Leases that no longer exist are skipped.
+   * TTL. Since format 5 it schedules them on the replicated clock, and with the full TTL it returns
+   * them to the leader. Leases that no longer exist are skipped.
    *
    * @param entries the leases and their remaining TTLs
    */
@@ -249,6 +261,43 @@ public sealed interface Command {
   record Remaining(GrantedLease lease, long remainingMillis) {
     public Remaining {
       require(remainingMillis >= 0, "the remaining TTL must not be negative");
+    }
+  }
+
+  /**
+   * Renews leases that are scheduled on the replicated clock, and expires those among them that are
+   * due. Other leases are skipped. Since format 5.
+   *
+   * @param ids the leases
+   * @param mayTrack whether the leader has the memory to track them, which spares further writes
+   */
+  record LeaseRenew(List<LeaseId> ids, boolean mayTrack) implements Command {
+    public LeaseRenew {
+      ids = List.copyOf(ids);
+      require(!ids.contains(LeaseId.NONE), "the lease ID must not be NONE");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_RENEW;
+    }
+  }
+
+  /**
+   * Advances the replicated clock to the time of its log entry, and expires leases that are due.
+   * Since format 5.
+   *
+   * @param leasesMax how many leases it expires at most; positive
+   * @param lookaheadMillis how far to search for the next deadline; positive
+   */
+  record LeaseTick(int leasesMax, long lookaheadMillis) implements Command {
+    public LeaseTick {
+      require(leasesMax > 0 && lookaheadMillis > 0, "the bounds of a tick must be positive");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_TICK;
     }
   }
 

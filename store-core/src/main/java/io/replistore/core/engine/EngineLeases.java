@@ -3,6 +3,7 @@ package io.replistore.core.engine;
 import io.replistore.api.KeyRange;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.ReadConsistency;
@@ -21,7 +22,8 @@ import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.request.ReadYourWrites;
 import io.replistore.core.engine.request.RequestProposer;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.mvcc.LeaseTable;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.mvcc.StoredLeases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +35,9 @@ import java.util.function.Supplier;
 final class EngineLeases implements Leases {
   /** How long a confirmed renewal waits for this member to apply the preceding writes. */
   private static final Duration RENEWAL_TIMEOUT = Duration.ofMillis(200);
+
+  /** The heap that each ID of {@link #list} takes. */
+  private static final int LISTED_BYTES = 32;
 
   private final LocalState state;
   private final LocalReader reader;
@@ -83,7 +88,7 @@ final class EngineLeases implements Leases {
 
   @Override
   public Lease grant(Duration ttl) {
-    return grant(requests.newLeaseId(), ttl);
+    return grant(RequestProposer.newLeaseId(), ttl);
   }
 
   @Override
@@ -156,17 +161,22 @@ final class EngineLeases implements Leases {
         .store()
         .read(
             view -> {
-              if (LeaseTable.find(view, id) == null) {
+              if (StoredLeases.find(view, id) == null) {
                 throw new LeaseNotFoundException(id);
               }
-              return ranges.stream().anyMatch(range -> LeaseTable.hasKeyIn(view, id, range));
+              return ranges.stream().anyMatch(range -> StoredLeases.hasKeyIn(view, id, range));
             });
   }
 
   @Override
   public LeaseList list() {
     state.serving().check();
-    return state.read(view -> new LeaseList(reader.header(view.revision()), LeaseTable.ids(view)));
+    long bytes = state.leases().size() * LISTED_BYTES;
+    if (bytes > MemoryBudget.leaseListBytes()) {
+      throw new ResponseTooLargeException(MemoryBudget.leaseListBytes(), bytes);
+    }
+    return state.read(
+        view -> new LeaseList(reader.header(view.revision()), StoredLeases.ids(view)));
   }
 
   @Override
@@ -194,7 +204,7 @@ final class EngineLeases implements Leases {
 
     @Override
     public CompletableFuture<Lease> grant(Duration ttl) {
-      return grant(requests.newLeaseId(), ttl);
+      return grant(RequestProposer.newLeaseId(), ttl);
     }
 
     @Override

@@ -35,7 +35,7 @@ record EngineMonitoring(
 
   @Override
   public int leases() {
-    return state.leases().size();
+    return (int) Math.min(state.leases().size(), Integer.MAX_VALUE);
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.replistore.core.lease;
 
+import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.Remaining;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +38,12 @@ final class CheckpointQueue {
     }
   }
 
-  /** The next checkpoint to propose, resets first; null if none is needed or one is in flight. */
-  @Nullable Checkpoint next(long nowNanos) {
+  /**
+   * The next checkpoint to propose, resets first; null if none is needed or one is in flight.
+   *
+   * @param schedules whether a checkpoint moves its leases to the replicated clock
+   */
+  @Nullable Checkpoint next(long nowNanos, boolean schedules) {
     if (isInFlight) {
       return null;
     }
@@ -48,7 +52,7 @@ final class CheckpointQueue {
       checkpoint.addReset(resets.remove());
     }
     while (checkpoint.size() < entriesMax && !due.isEmpty()) {
-      checkpoint.addDue(due.remove(), nowNanos);
+      checkpoint.addDue(due.remove(), nowNanos, schedules);
     }
     isInFlight = checkpoint.size() > 0;
     return isInFlight ? checkpoint : null;
@@ -64,6 +68,9 @@ final class CheckpointQueue {
     /** The leases that are reset to their full TTL. */
     final List<LeaseEntry> resets = new ArrayList<>();
 
+    /** The leases that move to the replicated clock. */
+    final List<LeaseEntry> scheduled = new ArrayList<>();
+
     private final List<Remaining> entries = new ArrayList<>();
 
     private int size() {
@@ -77,22 +84,27 @@ final class CheckpointQueue {
       }
     }
 
-    private void addDue(LeaseEntry entry, long nowNanos) {
+    private void addDue(LeaseEntry entry, long nowNanos, boolean schedules) {
       // Skip leases that were renewed in the meantime, or that are being reset.
       boolean wanted = entry.checkpointDue && !entry.resetPending && !entry.ended;
       entry.checkpointDue = false;
-      long remainingMillis = entry.ownRemainingMillis(nowNanos);
-      if (wanted && !entry.isOver(nowNanos) && remainingMillis < entry.ttlMillis) {
+      // The next leader extends a tracked lease again, but not a scheduled one.
+      long remainingMillis =
+          schedules ? entry.remainingMillis(nowNanos) : entry.ownRemainingMillis(nowNanos);
+      if (wanted && !entry.isOver(nowNanos) && (schedules || remainingMillis < entry.ttlMillis)) {
         // Set this now and not when it is applied, because it may be applied without this member
         // learning of it.
         entry.shortened = true;
         entries.add(new Remaining(entry.lease, remainingMillis));
+        if (schedules) {
+          scheduled.add(entry);
+        }
       }
     }
 
     @Override
-    CompletableFuture<?> sendTo(LeaseProposals proposals) {
-      return proposals.checkpoint(entries);
+    Command command() {
+      return new Command.LeaseCheckpoint(entries);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.replistore.core.lease;
 
+import io.replistore.core.command.Command;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,8 +88,8 @@ final class ExpiryQueue {
     }
 
     @Override
-    CompletableFuture<?> sendTo(LeaseProposals proposals) {
-      return proposals.expire(entries.stream().map(entry -> entry.lease).toList());
+    Command command() {
+      return new Command.LeaseExpire(entries.stream().map(entry -> entry.lease).toList());
     }
   }
 }

@@ -9,7 +9,6 @@ import io.replistore.core.lease.ExpiryQueue.Expiry;
 import io.replistore.core.time.Nanos;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +17,18 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deadlines of all leases during one period of this member's leadership. It decides what to
- * propose and which renewals to complete, but only returns these actions, so that the caller can
- * run them without a lock. Not thread-safe; guarded by {@link Lessor}.
+ * The deadlines of the tracked leases, and the ticks for the scheduled ones, during one period of
+ * this member's leadership. It decides what to propose and which renewals to complete, but only
+ * returns these actions, so that the caller can run them without a lock. Not thread-safe; guarded
+ * by {@link Lessor}.
  */
 final class LeaseClock {
+  /**
+   * A scheduled lease that is due this soon stays tracked too. So a crashed holder's session
+   * expires on time, even behind a backlog of keys with a TTL.
+   */
+  private static final long SOON_MILLIS = 60_000;
+
   private final LessorOptions options;
   private final LeaseProposals proposals;
   private final long tickNanos;
@@ -30,6 +36,11 @@ final class LeaseClock {
   private final TimerWheel wheel;
   private final ExpiryQueue expiries;
   private final CheckpointQueue checkpoints;
+  private final RenewalQueue renewals;
+
+  /** Null while the cluster has no replicated clock. */
+  private @Nullable TickPlanner ticks;
+
   // The newest time that was observed. It must not go back if two threads read the clock in one
   // order and get here in the other.
   private long nowNanos;
@@ -42,6 +53,7 @@ final class LeaseClock {
     wheel = new TimerWheel(nowNanos / tickNanos);
     expiries = new ExpiryQueue(options);
     checkpoints = new CheckpointQueue(options.checkpointEntriesMax());
+    renewals = new RenewalQueue(options.checkpointEntriesMax());
   }
 
   /** The destination of the returned proposals. */
@@ -53,12 +65,38 @@ final class LeaseClock {
     nowNanos = Math.max(nowNanos, nanos);
   }
 
-  /** Starts tracking the existing leases, each with its remaining TTL plus {@code extension}. */
-  void start(Collection<LeaseState> states, Duration extension) {
-    for (LeaseState state : states) {
-      // Checkpoint soon, so that even a short leadership counts against the TTL.
-      add(entry(state, Nanos.of(extension)), 0);
+  /** Starts tracking an existing lease, with its remaining TTL plus {@code extension}. */
+  void inherit(LeaseState state, Duration extension) {
+    // Checkpoint soon, so that even a short leadership counts against the TTL.
+    add(entry(state, Nanos.of(extension)), 0);
+  }
+
+  /** Starts using the replicated clock. The leases that were granted without it move there soon. */
+  void startTicks(long offsetNanos, Schedule schedule) {
+    if (ticks == null) {
+      ticks = new TickPlanner(options, offsetNanos, schedule);
+      for (LeaseEntry entry : leases.values()) {
+        if (!entry.isOver(nowNanos)) {
+          planCheckpoint(entry, 0);
+          schedule(entry);
+        }
+      }
     }
+  }
+
+  void onSchedule(Schedule schedule, int added) {
+    if (ticks != null) {
+      ticks.update(schedule, added);
+    }
+  }
+
+  boolean tracks(LeaseId id) {
+    return leases.containsKey(id);
+  }
+
+  /** See {@link Lessor#renewScheduled}. */
+  CompletableFuture<Void> renewScheduled(LeaseId id) {
+    return renewals.add(id);
   }
 
   private LeaseEntry entry(LeaseState state, long extensionNanos) {
@@ -142,7 +180,8 @@ final class LeaseClock {
   long wakeNanos() {
     long tick = wheel.nextTick();
     long wheelNanos = tick > TimerWheel.NEVER / tickNanos ? TimerWheel.NEVER : tick * tickNanos;
-    return Math.min(wheelNanos, expiries.wakeNanos());
+    long ticksNanos = ticks == null ? TimerWheel.NEVER : ticks.wakeNanos();
+    return Math.min(wheelNanos, Math.min(expiries.wakeNanos(), ticksNanos));
   }
 
   /** Handles everything that is due. Returns the actions that complete waiting renewals. */
@@ -179,9 +218,15 @@ final class LeaseClock {
 
   /** The next proposal; null if there is none or too many are in flight. */
   @Nullable Proposal nextProposal() {
-    Proposal next = checkpoints.next(nowNanos);
+    Proposal next = checkpoints.next(nowNanos, ticks != null);
+    if (next == null) {
+      next = renewals.next(leases.size() < options.trackedMax());
+    }
     if (next == null) {
       next = expiries.next(nowNanos);
+    }
+    if (next == null && ticks != null) {
+      next = ticks.next(nowNanos);
     }
     if (next != null) {
       scheduleAfter(next, options.proposalTimeout());
@@ -198,13 +243,33 @@ final class LeaseClock {
     wheel.cancel(proposal);
     if (proposal instanceof Checkpoint checkpoint) {
       checkpoints.settle();
+      if (failure == null) {
+        checkpoint.scheduled.forEach(this::release);
+      }
       return settleResets(checkpoint.resets, failure);
     }
-    expiries.settle();
+    if (proposal instanceof RenewalQueue.Renewals) {
+      return renewals.settle(failure);
+    }
     if (proposal instanceof Expiry expiry) {
+      expiries.settle();
       proposeAgain(expiry.entries);
+    } else if (ticks != null) {
+      ticks.settle(nowNanos, failure == null);
     }
     return List.of();
+  }
+
+  /** Leaves a lease to the replicated clock, unless it was renewed on its way there. */
+  private void release(LeaseEntry entry) {
+    if (entry.ended || entry.resetPending) {
+      return;
+    }
+    entry.checkpointNanos = TimerWheel.NEVER;
+    entry.checkpointDue = false;
+    if (entry.remainingMillis(nowNanos) > SOON_MILLIS) {
+      end(entry.id);
+    }
   }
 
   /** Schedules a retry for leases that still exist although their expiry was proposed. */
@@ -235,8 +300,8 @@ final class LeaseClock {
   }
 
   /** Returns all waiting renewals, because this member is no longer the leader. */
-  List<CompletableFuture<Long>> abandon() {
-    List<CompletableFuture<Long>> waiting = new ArrayList<>();
+  List<CompletableFuture<?>> abandon() {
+    List<CompletableFuture<?>> waiting = new ArrayList<>(renewals.unfinished());
     leases.values().forEach(entry -> waiting.addAll(entry.takeWaiting()));
     return waiting;
   }

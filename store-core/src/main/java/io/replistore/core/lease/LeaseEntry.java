@@ -45,7 +45,7 @@ final class LeaseEntry extends TimerWheel.Node {
   /** Whether that reset is in progress. */
   boolean resetPending;
 
-  /** Whether its end was applied. */
+  /** Whether it is no longer tracked: it has ended, or the replicated clock has taken it over. */
   boolean ended;
 
   private List<CompletableFuture<Long>> waiting = List.of();

@@ -1,8 +1,6 @@
 package io.replistore.core.lease;
 
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Command.GrantedLease;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -15,7 +13,5 @@ import java.util.concurrent.CompletableFuture;
  * the outcome of the previous one is known or has timed out.
  */
 public interface LeaseProposals {
-  CompletableFuture<?> expire(List<GrantedLease> leases);
-
-  CompletableFuture<?> checkpoint(List<Command.Remaining> entries);
+  CompletableFuture<?> propose(Command command);
 }

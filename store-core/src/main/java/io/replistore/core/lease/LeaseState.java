@@ -9,4 +9,9 @@ import io.replistore.core.command.Command.GrantedLease;
  * @param ttlMillis its full TTL
  * @param remainingMillis the remaining TTL at the last checkpoint; zero means the full TTL
  */
-public record LeaseState(GrantedLease lease, long ttlMillis, long remainingMillis) {}
+public record LeaseState(GrantedLease lease, long ttlMillis, long remainingMillis) {
+  /** This lease with the same remaining TTL, as if a checkpoint had recorded that. */
+  public LeaseState checkpointed() {
+    return remainingMillis > 0 ? this : new LeaseState(lease, ttlMillis, ttlMillis);
+  }
+}

@@ -9,18 +9,19 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks lease deadlines while this member is the leader, and proposes their expiry. All its state
- * is in memory. Expiry is never proposed before the deadline, and normally at most {@link
- * LessorOptions#tick} after it; it can take longer if very many leases expire at once. The lease
- * ends when the proposal is applied.
+ * Tracks lease deadlines while this member is the leader, and proposes their expiry. Once the
+ * cluster has a {@linkplain #startClock replicated clock}, it tracks only the leases that are being
+ * renewed, and proposes ticks for all others. Expiry is never proposed before the deadline, and
+ * normally at most {@link LessorOptions#tick} after it; it can take longer if very many leases
+ * expire at once. The lease ends when the proposal is applied.
  *
  * <p>A lease is expired once a renewal or a tick finds that the clock has reached its deadline.
  * From then on it cannot be renewed, whether or not its expiry has been proposed.
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the apply thread, so dependent stages must be short or use another thread.
  *
  * <pre>{@code
- * lessor.promote(table.leases(), electionTimeout); // on the apply thread, with all before it applied
+ * lessor.promote(leases::forEach, electionTimeout); // on the apply thread, between two commands
  * lessor.renew(id).thenAccept(ttlMillis -> ...);
  * }</pre>
  */
@@ -39,6 +40,7 @@ public final class Lessor implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final LessorTimer timer;
   private final ProposalPump pump;
+  private final TermClock termClock;
 
   // A new one per promotion, so that late results from an earlier one are recognized.
   @GuardedBy("lock")
@@ -54,10 +56,11 @@ public final class Lessor implements AutoCloseable {
     this.options = options;
     this.timer = new LessorTimer(ticker, lock, this::wakeNanos, this::wake);
     this.pump = new ProposalPump(lock, this::nextProposal);
+    this.termClock = new TermClock(timer::nanos);
   }
 
   /** Promotes with the proposals that were passed to the constructor. */
-  public void promote(Collection<LeaseState> leases, Duration extension) {
+  public void promote(Consumer<Consumer<LeaseState>> leases, Duration extension) {
     promote(leases, extension, proposals);
   }
 
@@ -69,6 +72,8 @@ public final class Lessor implements AutoCloseable {
    * <p>Must be called on the apply thread between two commands, so that each grant or end is either
    * already in {@code leases} or is reported to this lessor afterwards.
    *
+   * @param leases passes each tracked lease to its argument, because a list of them may not fit in
+   *     the heap
    * @param extension the time during which clients may have been unable to renew
    * @param proposals used until the next promotion. It should reject proposals once this member's
    *     term is over, so that a delayed thread cannot expire a lease that the next leader has
@@ -76,13 +81,60 @@ public final class Lessor implements AutoCloseable {
    * @throws IllegalArgumentException if {@code extension} is negative, which would expire leases
    *     early
    */
-  public void promote(Collection<LeaseState> leases, Duration extension, LeaseProposals proposals) {
+  public void promote(
+      Consumer<Consumer<LeaseState>> leases, Duration extension, LeaseProposals proposals) {
     if (extension.isNegative()) {
       throw new IllegalArgumentException("extension must not be negative");
     }
     LeaseClock promoted = new LeaseClock(options, proposals, timer.nanos());
-    promoted.start(leases, extension);
+    leases.accept(lease -> promoted.inherit(lease, extension));
     replaceClock(promoted);
+  }
+
+  /**
+   * Continues the replicated clock as the leader of {@code term}. Called on the apply thread after
+   * {@link #promote}; further calls do nothing.
+   */
+  public void startClock(long term, Schedule stored) {
+    long offsetNanos = termClock.start(term, stored.nanos());
+    change(current -> current.startTicks(offsetNanos, stored));
+  }
+
+  /** The time for an entry of {@code term}; empty if the clock was not started in that term. */
+  public OptionalLong timeNanos(long term) {
+    return termClock.nanos(term);
+  }
+
+  /**
+   * The stored clock has changed, and {@code added} deadlines were set. Ignored if not in charge.
+   */
+  public void onSchedule(Schedule stored, int added) {
+    change(current -> current.onSchedule(stored, added));
+  }
+
+  /** A renewal has taken a lease off the replicated clock. Ignored if not in charge. */
+  public void onUnscheduled(GrantedLease lease, long ttlMillis) {
+    change(
+        current -> {
+          if (!current.tracks(lease.id())) {
+            current.grant(lease, ttlMillis);
+          }
+        });
+  }
+
+  private void change(Consumer<LeaseClock> change) {
+    long now = timer.nanos();
+    lock.lock();
+    try {
+      if (clock == null) {
+        return;
+      }
+      clock.observe(now);
+      change.accept(clock);
+    } finally {
+      lock.unlock();
+    }
+    timer.set();
   }
 
   /** Drops all deadlines and fails the waiting renewals, because this member no longer leads. */
@@ -184,8 +236,8 @@ public final class Lessor implements AutoCloseable {
    * applied.
    *
    * @return the full TTL in milliseconds; fails with {@link LeaseNotFoundException} if the lease is
-   *     unknown or has ended, with {@link UnavailableException} if this member is not or no longer
-   *     the leader, and with the proposal's failure if the reset failed
+   *     not tracked or has ended, with {@link UnavailableException} if this member is not or no
+   *     longer the leader, and with the proposal's failure if the reset failed
    */
   public CompletableFuture<Long> renew(LeaseId id) {
     long now = timer.nanos();
@@ -210,8 +262,30 @@ public final class Lessor implements AutoCloseable {
   }
 
   /**
+   * Renews a lease that is not tracked, by a write.
+   *
+   * @return completes when that is applied. If the lease still exists then, it was renewed
+   */
+  public CompletableFuture<Void> renewScheduled(LeaseId id) {
+    long now = timer.nanos();
+    CompletableFuture<Void> applied;
+    lock.lock();
+    try {
+      if (clock == null) {
+        return CompletableFuture.failedFuture(notInCharge());
+      }
+      clock.observe(now);
+      applied = clock.renewScheduled(id);
+    } finally {
+      lock.unlock();
+    }
+    followUp(List.of());
+    return applied;
+  }
+
+  /**
    * The remaining time of a lease, rounded up, so that it is only zero if the lease has expired;
-   * empty if it is unknown.
+   * empty if it is not tracked.
    *
    * @throws UnavailableException if this member is not in charge
    */

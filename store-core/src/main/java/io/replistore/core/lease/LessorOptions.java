@@ -24,6 +24,9 @@ import java.time.Duration;
  * @param waitingRenewalsMax how many renewals of one lease may wait for its end or for a
  *     checkpoint; further ones are rejected with {@link
  *     io.replistore.api.error.OverloadedException}
+ * @param clockInterval how often the replicated clock is written while it has deadlines, and
+ *     therefore how much time a leader change forgets
+ * @param trackedMax with this many tracked leases, a renewal no longer moves a lease to the heap
  */
 public record LessorOptions(
     Duration tick,
@@ -35,7 +38,9 @@ public record LessorOptions(
     Duration checkpointIntervalMax,
     int checkpointEntriesMax,
     int inheritedPerSecondMax,
-    int waitingRenewalsMax) {
+    int waitingRenewalsMax,
+    Duration clockInterval,
+    long trackedMax) {
 
   public static final LessorOptions DEFAULT =
       new LessorOptions(
@@ -48,7 +53,9 @@ public record LessorOptions(
           Duration.ofMinutes(5),
           1_000,
           5_000,
-          100);
+          100,
+          Duration.ofSeconds(1),
+          100_000);
 
   /**
    * Validates the options.
@@ -68,6 +75,7 @@ public record LessorOptions(
     requirePositive("checkpointEntriesMax", checkpointEntriesMax);
     requirePositive("inheritedPerSecondMax", inheritedPerSecondMax);
     requirePositive("waitingRenewalsMax", waitingRenewalsMax);
+    requirePositive("clockInterval", clockInterval);
   }
 
   public LessorOptions withTick(Duration tick) {
@@ -81,7 +89,9 @@ public record LessorOptions(
         checkpointIntervalMax,
         checkpointEntriesMax,
         inheritedPerSecondMax,
-        waitingRenewalsMax);
+        waitingRenewalsMax,
+        clockInterval,
+        trackedMax);
   }
 
   /** These options with another number of leases in one proposal to expire. */
@@ -96,7 +106,26 @@ public record LessorOptions(
         checkpointIntervalMax,
         checkpointEntriesMax,
         inheritedPerSecondMax,
-        waitingRenewalsMax);
+        waitingRenewalsMax,
+        clockInterval,
+        trackedMax);
+  }
+
+  /** These options with other bounds for the replicated clock. */
+  public LessorOptions withClock(Duration interval, long trackedLeasesMax) {
+    return new LessorOptions(
+        tick,
+        expireIdsMax,
+        expireInFlightMax,
+        retryDelay,
+        proposalTimeout,
+        checkpointIntervalMin,
+        checkpointIntervalMax,
+        checkpointEntriesMax,
+        inheritedPerSecondMax,
+        waitingRenewalsMax,
+        interval,
+        trackedLeasesMax);
   }
 
   private static void requirePositive(String name, int value) {

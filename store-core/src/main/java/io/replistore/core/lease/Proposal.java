@@ -1,6 +1,7 @@
 package io.replistore.core.lease;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.command.Command;
 import io.replistore.core.util.Futures;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ abstract class Proposal extends TimerWheel.Node {
   final void send(LeaseProposals proposals, Outcome outcome) {
     CompletableFuture<?> sent;
     try {
-      sent = sendTo(proposals);
+      sent = proposals.propose(command());
     } catch (RuntimeException e) {
       sent = CompletableFuture.failedFuture(e);
     }
@@ -38,13 +39,13 @@ abstract class Proposal extends TimerWheel.Node {
         sent.whenComplete((result, failure) -> outcome.settled(unwrapped(failure)));
   }
 
-  abstract CompletableFuture<?> sendTo(LeaseProposals proposals);
+  abstract Command command();
 
   private static @Nullable Throwable unwrapped(@Nullable Throwable failure) {
     Throwable cause = failure == null ? null : Futures.cause(failure);
     if (cause != null && !(cause instanceof StoreException)) {
       // A StoreException only means overload or a leader change, so it is not logged.
-      log.warn("a lease expiry or checkpoint proposal failed", cause);
+      log.warn("a lease proposal failed", cause);
     }
     return cause;
   }

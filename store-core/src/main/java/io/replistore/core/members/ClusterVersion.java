@@ -59,7 +59,9 @@ public enum ClusterVersion {
     /** Puts that grant a lease for their key. */
     KEY_TTL(V0_4),
     /** The response to a forwarded write includes the commit index. */
-    COMMIT_IN_RESPONSES(V0_4);
+    COMMIT_IN_RESPONSES(V0_4),
+    /** Log entries with a time, and leases with a deadline on the replicated clock. */
+    LEASE_CLOCK(V0_5, "keys with a TTL that need no heap, and whose age survives a leader change");
 
     private final ClusterVersion since;
 

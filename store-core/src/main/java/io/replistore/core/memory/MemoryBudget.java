@@ -16,6 +16,9 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
   /** The approximate heap size of an entry or an event, in addition to its keys and values. */
   public static final int ENTRY_OVERHEAD_BYTES = 200;
 
+  /** The heap that a tracked lease is counted with: what it needs after a rollback to 0.4.0. */
+  public static final int LEASE_BYTES = 300;
+
   private static final long HEAP = Runtime.getRuntime().maxMemory();
   private static final long MIB = 1 << 20;
   private static final long UNLIMITED = Long.MAX_VALUE / MIB;
@@ -172,6 +175,24 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
   /** The limit of each queue's index in a consuming process; like views, not in the sum. */
   public long queueIndexBytes() {
     return heapBytes / 12;
+  }
+
+  /** How many leases a leader takes onto its heap to renew them without a write; not in the sum. */
+  public long renewedLeases() {
+    return heapBytes / 8 / LEASE_BYTES;
+  }
+
+  /**
+   * The limit of the leases that a leader has no choice but to hold, as before format 5. It follows
+   * the heap and not the budget, so that it only rejects what would soon have exhausted the heap.
+   */
+  public static long leaseBytes() {
+    return Math.min(HEAP, UNLIMITED) / 5 * 4;
+  }
+
+  /** The limit of a list of all leases. Any number that {@link #leaseBytes} allows fits. */
+  public static long leaseListBytes() {
+    return HEAP / 8;
   }
 
   /** The whole budget, on the heap and native. */

@@ -2,8 +2,12 @@ package io.replistore.core.mvcc;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.mvcc.read.EntryCursor;
+import io.replistore.core.storage.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +22,15 @@ public final class DryRun extends MvccWriter {
     super(store, view, at, new WriterBatch(store, false), new ChangeCounts());
     this.view = view;
     this.at = at;
+  }
+
+  /** The lease that the next put got when it was executed. */
+  public LeaseId leaseOfNextPut() {
+    byte[] record = snapshot().get(Table.REVISIONS, keyOfNextChange());
+    if (record == null) {
+      throw new CorruptionException("a record of revision " + (at + 1) + " is missing");
+    }
+    return LeaseId.of(RecordCodec.decode(record).lease());
   }
 
   @Override

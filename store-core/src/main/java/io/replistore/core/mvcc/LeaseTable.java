@@ -1,130 +1,231 @@
 package io.replistore.core.mvcc;
 
-import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.LeaseCodec;
-import io.replistore.core.mvcc.read.ResponseSize;
+import io.replistore.core.codec.ScheduleCodec;
+import io.replistore.core.codec.ScheduleCodec.Clock;
+import io.replistore.core.codec.ScheduleCodec.Due;
+import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All leases, kept on the heap for fast checks. Attached keys are only in the storage. The apply
- * thread updates this table before the storage, so code that reports a lease together with its keys
- * or a revision must read it from a {@link ReadView} instead.
+ * The leases and the replicated clock as the apply thread sees them: the stored ones, and the
+ * changes of the current batch. Only those changes are on the heap. Other threads may read the
+ * counts, and find a lease with {@link StoredLeases}.
  */
 public final class LeaseTable {
-  private final Map<LeaseId, LeaseCodec.Entry> leases = new ConcurrentHashMap<>();
+  /** With this many changes, a batch is committed before its next request. */
+  private static final int CHANGES_MAX = 4_096;
+
+  /** Spares most reads of a session's lease, whose keys come and go. */
+  private static final int RECENT_COUNT = 256;
+
+  private Map<LeaseId, Change> changes = new LinkedHashMap<>();
+  private final @Nullable Read[] recent = new Read[RECENT_COUNT];
+  private @Nullable Clock writtenClock;
+  private volatile @Nullable Clock clock;
+  private final AtomicLong tracked = new AtomicLong();
+  private volatile boolean hasUnreportedEnds;
+
+  /** A lease as it is stored and as it will be; null where it does not exist. */
+  private record Change(LeaseCodec.@Nullable Entry stored, LeaseCodec.@Nullable Entry next) {}
+
+  private record Read(long id, LeaseCodec.@Nullable Entry stored) {}
 
   public LeaseTable(ReadView view) {
     reload(view);
   }
 
-  /** Replaces the content of the table by the leases in {@code view}. */
+  /** Continues from the leases in {@code view}. */
   public void reload(ReadView view) {
-    leases.clear();
-    forEach(view, leases::put);
+    changes = new LinkedHashMap<>();
+    Arrays.fill(recent, null);
+    writtenClock = StoredLeases.clock(view.snapshot());
+    clock = writtenClock;
+    tracked.set(0);
+    StoredLeases.forEachTracked(view.snapshot(), (id, lease) -> tracked.incrementAndGet());
   }
 
-  private static void forEach(ReadView view, BiConsumer<LeaseId, LeaseCodec.Entry> action) {
-    try (StorageIterator iterator =
-        view.snapshot().iterator(Table.LEASES, LeaseCodec.lowest(), LeaseCodec.end())) {
-      for (; iterator.isValid(); iterator.next()) {
-        LeaseId id = LeaseId.of(LeaseCodec.id(iterator.key()));
-        action.accept(id, LeaseCodec.decode(iterator.value()));
-      }
+  /** Whether the replicated clock was ever used. */
+  public boolean hasClock() {
+    return clock != null;
+  }
+
+  public Clock clock() {
+    return Objects.requireNonNullElse(clock, Clock.ZERO);
+  }
+
+  /** Moves the clock to {@code nanos} unless it is later, and returns its time. */
+  public long advanceTo(long nanos) {
+    Clock advanced = clock().advancedTo(nanos);
+    clock = advanced;
+    return advanced.nanos();
+  }
+
+  /** The number of all leases. */
+  public long size() {
+    return trackedCount() + clock().leases();
+  }
+
+  /** The number of leases that a leader must hold on its heap. */
+  public long trackedCount() {
+    return tracked.get();
+  }
+
+  /** Whether the end of a tracked lease may be readable, although the leader still tracks it. */
+  public boolean hasUnreportedEnds() {
+    return hasUnreportedEnds;
+  }
+
+  /** All changes were reported to the lessor. */
+  public void onReported() {
+    hasUnreportedEnds = false;
+  }
+
+  /** The lease {@code id}, or null if there is none. */
+  public LeaseCodec.@Nullable Entry get(MvccWriter writer, LeaseId id) {
+    return changeOf(writer, id).next();
+  }
+
+  private Change changeOf(MvccWriter writer, LeaseId id) {
+    Change change = changes.get(id);
+    if (change != null) {
+      return change;
+    }
+    Read read = recent[slot(id)];
+    if (read == null || read.id() != id.value()) {
+      read = new Read(id.value(), StoredLeases.find(writer, id));
+      recent[slot(id)] = read;
+    }
+    return new Change(read.stored(), read.stored());
+  }
+
+  private static int slot(LeaseId id) {
+    return (int) ((id.value() * 0x9E3779B97F4A7C15L) >>> 56) % RECENT_COUNT;
+  }
+
+  /** Adds or replaces a lease. */
+  public void put(MvccWriter writer, LeaseId id, LeaseCodec.Entry lease) {
+    change(writer, id, lease);
+    writer.addLeases(1);
+    if (lease.isScheduled()) {
+      clock = clock().plusLease(lease.deadlineNanos());
+    } else {
+      tracked.incrementAndGet();
     }
   }
 
-  /** The leases in {@code view}, in order. */
-  public static List<LeaseId> ids(ReadView view) {
-    List<LeaseId> ids = new ArrayList<>();
-    forEach(view, (id, lease) -> ids.add(id));
-    ids.sort(null);
-    return ids;
+  /** Removes a lease. The caller deletes its keys. */
+  public void remove(MvccWriter writer, LeaseId id) {
+    change(writer, id, null);
   }
 
-  /** The lease {@code id} in {@code view}, or null if there is none. */
-  public static LeaseCodec.@Nullable Entry find(ReadView view, LeaseId id) {
-    byte[] lease = view.snapshot().get(Table.LEASES, LeaseCodec.key(id.value()));
-    return lease == null ? null : LeaseCodec.decode(lease);
+  private void change(MvccWriter writer, LeaseId id, LeaseCodec.@Nullable Entry next) {
+    Change before = changeOf(writer, id);
+    changes.put(id, new Change(before.stored(), next));
+    LeaseCodec.Entry replaced = before.next();
+    if (replaced != null) {
+      subtract(writer, replaced);
+    }
   }
 
-  public LeaseCodec.@Nullable Entry get(LeaseId id) {
-    return leases.get(id);
-  }
-
-  public boolean contains(LeaseId id) {
-    return leases.containsKey(id);
-  }
-
-  public int size() {
-    return leases.size();
-  }
-
-  /** All leases in no particular order. Changes that are made during the call may be missing. */
-  public Map<LeaseId, LeaseCodec.Entry> all() {
-    return Map.copyOf(leases);
-  }
-
-  /** Adds or replaces a lease that is being written to the storage. */
-  public void put(LeaseId id, LeaseCodec.Entry lease) {
-    leases.put(id, lease);
-  }
-
-  /** Removes a lease that is being removed from the storage. */
-  public void remove(LeaseId id) {
-    leases.remove(id);
+  private void subtract(MvccWriter writer, LeaseCodec.Entry lease) {
+    writer.addLeases(-1);
+    if (lease.isScheduled()) {
+      clock = clock().minusLease();
+    } else {
+      tracked.decrementAndGet();
+      hasUnreportedEnds = true;
+    }
   }
 
   /**
-   * The keys attached to lease {@code id} in {@code view}, in order.
+   * Removes a lease without using the heap, for very large deletes. It is still found until the
+   * commit, which {@link MvccWriter#mustCommit} then demands.
    *
-   * @throws io.replistore.api.error.ResponseTooLargeException if {@code meter} rejects them
+   * @return false if the lease must be removed by {@link #remove} instead
    */
-  public static List<Bytes> keys(ReadView view, LeaseId id, ResponseSize meter) {
-    List<Bytes> keys = new ArrayList<>();
-    forEachKey(
-        view,
-        id,
-        key -> {
-          meter.add(key.length(), 0);
-          keys.add(key);
-        });
-    return keys;
-  }
-
-  /** Whether a key in {@code range} is attached to lease {@code id} in {@code view}. */
-  public static boolean hasKeyIn(ReadView view, LeaseId id, KeyRange range) {
-    Bytes end = range.endExclusive();
-    byte[] from = LeaseCodec.attachment(id.value(), range.start());
-    byte[] to =
-        end == null
-            ? LeaseCodec.attachmentsEnd(id.value())
-            : LeaseCodec.attachment(id.value(), end);
-    try (StorageIterator iterator = view.snapshot().iterator(Table.LEASES, from, to)) {
-      return iterator.isValid();
+  public boolean removeUnlisted(MvccWriter writer, LeaseId id) {
+    LeaseCodec.Entry lease = get(writer, id);
+    if (lease == null || !lease.isScheduled() || changes.containsKey(id)) {
+      return false;
     }
+    writer.deleteLeaseUnlisted(id, lease);
+    subtract(writer, lease);
+    return true;
   }
 
   /**
-   * Calls {@code action} for each key that is attached to lease {@code id} in {@code view}, in
-   * order.
+   * The first {@code countMax} leases that are due, which the caller must remove. Reads only
+   * committed data, so no changes may be pending.
+   *
+   * @param lookaheadMillis how far to search for the next deadline, which bounds the tombstones
+   *     that are skipped; positive
    */
-  public static void forEachKey(ReadView view, LeaseId id, Consumer<Bytes> action) {
-    byte[] from = LeaseCodec.attachments(id.value());
-    byte[] to = LeaseCodec.attachmentsEnd(id.value());
-    try (StorageIterator iterator = view.snapshot().iterator(Table.LEASES, from, to)) {
-      for (; iterator.isValid(); iterator.next()) {
-        action.accept(LeaseCodec.attachedKey(iterator.key()));
+  public List<LeaseId> takeDue(MvccWriter writer, int countMax, long lookaheadMillis) {
+    Clock now = clock();
+    List<LeaseId> due = new ArrayList<>();
+    if (now.leases() == 0 || now.head().nanos() > now.nanos()) {
+      return due;
+    }
+    Due head = Due.at(ScheduleCodec.after(now.nanos(), lookaheadMillis));
+    try (StorageIterator at =
+        writer
+            .snapshot()
+            .iterator(Table.LEASES, ScheduleCodec.key(now.head()), ScheduleCodec.key(head))) {
+      for (; at.isValid(); at.next()) {
+        Due next = ScheduleCodec.due(at.key());
+        if (next.nanos() > now.nanos() || due.size() == countMax) {
+          head = next;
+          break;
+        }
+        due.add(LeaseId.of(next.id()));
       }
     }
+    clock = now.withHead(head);
+    return due;
+  }
+
+  /** Whether the changes should be committed before the next request. */
+  public boolean isFull() {
+    return changes.size() >= CHANGES_MAX;
+  }
+
+  /** Writes the changes to {@code writer}, which is about to be committed. */
+  public void writeTo(MvccWriter writer) {
+    Clock now = clock;
+    if (now != null && !now.equals(writtenClock)) {
+      writer.atCommit(batch -> StoredLeases.putClock(batch, now));
+      writtenClock = now;
+    }
+    if (writer.mustCommit()) {
+      Arrays.fill(recent, null); // It may have unlisted leases.
+    }
+    if (!changes.isEmpty()) {
+      Map<LeaseId, Change> written = changes;
+      changes = new LinkedHashMap<>();
+      writer.atCommit(batch -> written.forEach((id, change) -> write(batch, id, change)));
+    }
+  }
+
+  private void write(StorageBatch batch, LeaseId id, Change change) {
+    LeaseCodec.Entry stored = change.stored();
+    LeaseCodec.Entry next = change.next();
+    if (stored != null) {
+      StoredLeases.delete(batch, id.value(), stored);
+    }
+    if (next != null) {
+      StoredLeases.put(batch, id.value(), next);
+    }
+    recent[slot(id)] = new Read(id.value(), next);
   }
 }

@@ -266,6 +266,15 @@ public final class MvccStore implements AutoCloseable {
     commitLock.lock();
   }
 
+  /** Called after the commit of a batch that has written undo records. */
+  void dropUndoRecords() {
+    locked(
+        () -> {
+          PartialBatchRollback.settleLeases(storage, revision());
+          published.publish(meta());
+        });
+  }
+
   /** Called once the parts are committed or abandoned. */
   void endParts() {
     commitLock.unlock();

@@ -6,6 +6,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.MembersCodec;
+import io.replistore.core.codec.RevisionCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.members.MemberTable;
@@ -106,11 +107,23 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
 
   /**
    * A positive number that identifies the next change. It is spread like a random lease ID, and is
-   * the same on all members and in a replay.
+   * the same on all members.
    */
   public long hashOfNextChange() {
     long hash = ((revision + 1) * 0x9E3779B97F4A7C15L + sub) * 0xBF58476D1CE4E5B9L;
     return Math.max(1, (hash ^ (hash >>> 31)) >>> 1);
+  }
+
+  /**
+   * A positive number that identifies the next change, and is close to that of the previous one.
+   */
+  public long numberOfNextChange() {
+    return (1L << 62) | ((((revision + 1) << 16) + sub) & Long.MAX_VALUE);
+  }
+
+  /** The key of the next change in the table of revisions. */
+  byte[] keyOfNextChange() {
+    return RevisionCodec.encode(revision + 1, sub);
   }
 
   /** The size of the store including the uncommitted changes. */
@@ -187,12 +200,18 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
    * @param previous the result of {@link #latest(Bytes)} for the key
    */
   public void put(Bytes key, Bytes value, LeaseId lease, @Nullable IndexEntry previous) {
+    put(key, value, lease, 0, previous);
+  }
+
+  /** Puts {@code key}, and records the TTL of its lease in the history unless it is zero. */
+  public void put(
+      Bytes key, Bytes value, LeaseId lease, long ttlMillis, @Nullable IndexEntry previous) {
     long main = revision + 1;
     long create = previous == null ? main : previous.create();
     long version = previous == null ? 1 : previous.version() + 1;
     IndexEntry entry =
         new IndexEntry(create, main, sub, version, lease.value(), value.length(), value);
-    batch.put(key, value, entry, previous, size.supersededBefore());
+    batch.put(key, value, entry, ttlMillis, previous, size.supersededBefore());
     events.put(key, value, entry, previous);
     changes.put(key, entry);
     size.put(key, value, previous);
@@ -257,7 +276,10 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
 
   /** Whether this writer must be committed and replaced before the next request. */
   public boolean mustCommit() {
-    return changes.isIncomplete() || changes.isFull() || events.isAlmostFull();
+    return changes.isIncomplete()
+        || changes.isFull()
+        || events.isAlmostFull()
+        || batch.hasUndoRecords();
   }
 
   /**
@@ -320,20 +342,14 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     return super.find(range, values || events.wantsPrevious(), meter);
   }
 
-  public void addLease(LeaseId id, LeaseCodec.Entry lease) {
-    size.addLeases(1);
-    putLease(id, lease);
+  /** Counts {@code count} more leases in the size; negative for fewer. */
+  void addLeases(int count) {
+    size.addLeases(count);
   }
 
-  public void putLease(LeaseId id, LeaseCodec.Entry lease) {
-    byte[] record = LeaseCodec.encode(lease);
-    batch.atCommit(last -> last.put(Table.LEASES, LeaseCodec.key(id.value()), record));
-  }
-
-  /** Removes an existing lease. Its keys must have been deleted first. */
-  public void deleteLease(LeaseId id) {
-    size.addLeases(-1);
-    batch.atCommit(last -> last.delete(Table.LEASES, LeaseCodec.key(id.value())));
+  /** Deletes a lease that has lost its key in the current request, like {@link #deleteUnlisted}. */
+  void deleteLeaseUnlisted(LeaseId id, LeaseCodec.Entry lease) {
+    batch.deleteLease(id.value(), lease, revision + 1);
   }
 
   /** Whether the keys of lease {@code id} may differ from those in the committed state. */
@@ -373,6 +389,9 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
             alarmQuotaBytes,
             base.meta().jump());
     store.commit(batch.last(), meta, changes, events);
+    if (batch.hasUndoRecords()) {
+      store.dropUndoRecords();
+    }
   }
 
   @Override

@@ -7,12 +7,15 @@ import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.codec.ScheduleCodec;
 import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
+import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * Rolls back a batch that was written in parts if the process exited before the last part. Its
@@ -37,19 +40,50 @@ final class PartialBatchRollback {
     try (StorageSnapshot before = storage.snapshot()) {
       new PartialBatchRollback(storage, before, revision).undo();
     }
+    settleLeases(storage, revision);
+  }
+
+  /**
+   * Restores the leases that parts after {@code revision} have deleted, and drops all undo records.
+   * Only the last request of a batch has such records, and none outlasts the next commit.
+   */
+  static void settleLeases(OrderedStorage storage, long revision) {
+    byte[] uncommitted = ScheduleCodec.undoKey(revision + 1, 0);
+    try (StorageSnapshot before = storage.snapshot();
+        StorageIterator records =
+            before.iterator(
+                Table.LEASES, ScheduleCodec.undoKey(revision, 0), ScheduleCodec.undoEnd())) {
+      inBatches(
+          storage,
+          records,
+          batch -> {
+            byte[] key = records.key();
+            batch.delete(Table.LEASES, key);
+            if (Arrays.compareUnsigned(key, uncommitted) >= 0) {
+              StoredLeases.put(
+                  batch, ScheduleCodec.undoId(key), LeaseCodec.decode(records.value()));
+            }
+          });
+    }
+  }
+
+  /** Calls {@code step} at each of the {@code records}. */
+  private static void inBatches(
+      OrderedStorage storage, StorageIterator records, Consumer<StorageBatch> step) {
+    while (records.isValid()) {
+      try (StorageBatch batch = storage.newBatch()) {
+        for (int i = 0; i < BATCH_CHANGES_MAX && records.isValid(); i++, records.next()) {
+          step.accept(batch);
+        }
+        storage.commit(batch);
+      }
+    }
   }
 
   private void undo() {
     byte[] from = RevisionCodec.lowest(revision + 1);
     try (StorageIterator records = before.iterator(Table.REVISIONS, from, null)) {
-      while (records.isValid()) {
-        try (StorageBatch batch = storage.newBatch()) {
-          for (int i = 0; i < BATCH_CHANGES_MAX && records.isValid(); i++, records.next()) {
-            undo(batch, records.key(), records.value());
-          }
-          storage.commit(batch);
-        }
-      }
+      inBatches(storage, records, batch -> undo(batch, records.key(), records.value()));
     }
   }
 

@@ -7,6 +7,7 @@ import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.codec.ScheduleCodec;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * and no other is published meanwhile. If the process exits in between, {@link
  * PartialBatchRollback} rolls them back at the next start.
  *
- * <p>Only key changes are written early, because only they can be rolled back; everything else
- * waits for the commit. Confined to the apply thread.
+ * <p>Only key changes and {@link #deleteLease} are written early, because only they can be rolled
+ * back; everything else waits for the commit. Confined to the apply thread.
  */
 final class WriterBatch implements AutoCloseable {
   /**
@@ -52,6 +53,7 @@ final class WriterBatch implements AutoCloseable {
   private StorageBatch part;
   private long partBytes;
   private boolean hasParts;
+  private boolean hasUndoRecords;
 
   /** Whether it must not be written in parts, however large it gets. */
   private boolean isWhole;
@@ -81,6 +83,7 @@ final class WriterBatch implements AutoCloseable {
       Bytes key,
       Bytes value,
       IndexEntry entry,
+      long ttlMillis,
       @Nullable IndexEntry previous,
       long supersededBefore) {
     long main = entry.mod();
@@ -92,7 +95,7 @@ final class WriterBatch implements AutoCloseable {
     put(
         Table.REVISIONS,
         RevisionCodec.encode(main, sub),
-        RecordCodec.encodePut(supersededBefore, key, create, version, lease, value));
+        RecordCodec.encodePut(supersededBefore, key, create, version, lease, value, ttlMillis));
     put(
         Table.INDEX,
         LatestCodec.key(key),
@@ -113,6 +116,17 @@ final class WriterBatch implements AutoCloseable {
     delete(Table.INDEX, LatestCodec.key(key));
     putHistory(HistoryCodec.key(key, main), HistoryCodec.encodeTombstone(sub));
     endChange();
+  }
+
+  /** Deletes a stored lease that ends at revision {@code main}, and keeps it for a rollback. */
+  void deleteLease(long id, LeaseCodec.Entry lease, long main) {
+    StoredLeases.delete(part, id, lease);
+    put(Table.LEASES, ScheduleCodec.undoKey(main, id), LeaseCodec.encode(lease));
+    hasUndoRecords = true;
+  }
+
+  boolean hasUndoRecords() {
+    return hasUndoRecords;
   }
 
   private void moveLease(Bytes key, long from, long to) {

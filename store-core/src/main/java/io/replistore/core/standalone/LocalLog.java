@@ -11,8 +11,10 @@ import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.state.LocalState;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +29,16 @@ final class LocalLog implements Proposer {
   static final long TERM = 1;
 
   private final LocalState state;
+  private final LongFunction<OptionalLong> timeOfTerm;
   private final AfterApply afterApply;
   private final InFlightLimit pending;
 
   /** Held by the thread that is applying. Fair, so that busy writers cannot starve others. */
   private final ReentrantLock applying = new ReentrantLock(true);
 
-  LocalLog(LocalState state, AfterApply afterApply) {
+  LocalLog(LocalState state, LongFunction<OptionalLong> timeOfTerm, AfterApply afterApply) {
     this.state = state;
+    this.timeOfTerm = timeOfTerm;
     this.afterApply = afterApply;
     this.pending = new InFlightLimit("pendingRequestsMax", state.limits().pendingRequestsMax());
   }
@@ -65,7 +69,8 @@ final class LocalLog implements Proposer {
   private Outcome apply(Command command) {
     state.serving().check();
     StateMachine machine = state.machine();
-    LogEntry entry = new LogEntry(machine.appliedIndex() + 1, TERM, command, true);
+    LogEntry entry =
+        new LogEntry(machine.appliedIndex() + 1, TERM, command, null, true, timeOfTerm.apply(TERM));
     try {
       return machine.apply(List.of(entry)).get(0);
     } catch (RuntimeException | Error e) {

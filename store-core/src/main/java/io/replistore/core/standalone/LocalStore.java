@@ -7,7 +7,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Command.GrantedLease;
+import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.LocalMetrics;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.compaction.QuotaManager;
@@ -20,7 +20,6 @@ import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StateThreads;
 import io.replistore.core.engine.state.StoreThreads;
-import io.replistore.core.lease.LeaseProposals;
 import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
 import io.replistore.core.memory.MemoryBudget;
@@ -30,7 +29,6 @@ import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Closer;
 import io.replistore.core.util.ThreadFailures;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +39,10 @@ public final class LocalStore {
   private static final MemberId SELF = MemberId.of("local");
   private static final long CACHE_BYTES_MAX = 16L << 20;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Long, because there is no next leader, and a test may advance its clock by years. */
+  private static final Duration CLOCK_INTERVAL = Duration.ofMinutes(5);
+
   private static final ReadBarrier NO_BARRIER = timeout -> CompletableFuture.completedFuture(null);
 
   private final Closer closer = new Closer();
@@ -71,9 +73,12 @@ public final class LocalStore {
       AfterApply afterApply = new AfterApply();
       Ticker ticker = new SettlingTicker(clock, dispatcher);
       // With a manual clock the smallest tick costs nothing, and leases expire exactly on time.
-      LessorOptions options = LessorOptions.DEFAULT.withExpireIdsMax(limits.leasesPerExpiryMax());
+      LessorOptions options =
+          LessorOptions.DEFAULT
+              .withExpireIdsMax(limits.leasesPerExpiryMax())
+              .withClock(CLOCK_INTERVAL, memory.renewedLeases());
       options = given.isPresent() ? options.withTick(Duration.ofMillis(1)) : options;
-      lessor = new Lessor(ticker, new Proposals(), options);
+      lessor = new Lessor(ticker, this::propose, options);
       state =
           new LocalState(
               SELF,
@@ -87,12 +92,13 @@ public final class LocalStore {
               new LessorListener(lessor),
               Host.NONE);
       closer.add(state::close);
-      log = new LocalLog(state, afterApply);
+      log = new LocalLog(state, lessor::timeNanos, afterApply);
       // Runs before the watchers end: closing waits for running listeners, and any writes they make
       // meanwhile are rejected immediately instead of blocking.
       closer.add(log::stop);
       closer.add(lessor::close);
-      lessor.promote(LessorListener.leaseStates(state), Duration.ZERO);
+      lessor.promote(action -> LessorListener.forEachTracked(state, action), Duration.ZERO);
+      lessor.startClock(LocalLog.TERM, LessorListener.schedule(state));
       QuotaManager quota =
           new QuotaManager(
               autoCompaction, state, log, NO_BARRIER, lessor::isInCharge, REQUEST_TIMEOUT);
@@ -143,7 +149,8 @@ public final class LocalStore {
     Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
     Executor listeners =
         threads.<Executor>map(t -> t.ofState().listeners()).orElse(this::callInline);
-    LeaseAuthority leases = new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM));
+    LeaseAuthority leases =
+        new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM), Runnable::run);
     StoreEngine.Metrics metrics = new LocalMetrics(state, log::pendingCount);
     return new StoreEngine(
         state,
@@ -172,16 +179,8 @@ public final class LocalStore {
     }
   }
 
-  private final class Proposals implements LeaseProposals {
-    @Override
-    public CompletableFuture<?> expire(List<GrantedLease> leases) {
-      return log.propose(new Command.LeaseExpire(leases), REQUEST_TIMEOUT);
-    }
-
-    @Override
-    public CompletableFuture<?> checkpoint(List<Command.Remaining> entries) {
-      return log.propose(new Command.LeaseCheckpoint(entries), REQUEST_TIMEOUT);
-    }
+  private CompletableFuture<Outcome> propose(Command command) {
+    return log.propose(command, REQUEST_TIMEOUT);
   }
 
   /**

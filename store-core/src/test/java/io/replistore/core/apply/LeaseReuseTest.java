@@ -17,6 +17,7 @@ import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,7 @@ class LeaseReuseTest {
     Outcome outcome = apply(new Command.LeaseExpire(List.of(new GrantedLease(ID, 1))));
 
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
-    assertThat(leases.contains(ID)).isTrue();
+    assertThat(stored()).isNotNull();
     assertThat(store.revision()).isEqualTo(2);
     assertThat(notifications).isEmpty();
   }
@@ -101,7 +102,7 @@ class LeaseReuseTest {
 
     apply(new Command.LeaseExpire(List.of(new GrantedLease(ID, 3))));
 
-    assertThat(leases.contains(ID)).isFalse();
+    assertThat(stored()).isNull();
     assertThat(store.revision()).isEqualTo(3);
     assertThat(notifications)
         .containsExactly(
@@ -115,8 +116,7 @@ class LeaseReuseTest {
     apply(new Command.LeaseCheckpoint(List.of(remaining(1, 10), remaining(3, 4000))));
     apply(new Command.LeaseCheckpoint(List.of(remaining(1, 20))));
 
-    assertThat(leases.get(ID)).isEqualTo(new LeaseCodec.Entry(5000, 4000, 3));
-    assertThat(readLeases().get(ID)).isEqualTo(new LeaseCodec.Entry(5000, 4000, 3));
+    assertThat(stored()).isEqualTo(new LeaseCodec.Entry(5000, 4000, 3));
   }
 
   /** Both grants have the same index, so a command for the first could end the second. */
@@ -141,5 +141,9 @@ class LeaseReuseTest {
 
   private static Command.Remaining remaining(long grantedIndex, long millis) {
     return new Command.Remaining(new GrantedLease(ID, grantedIndex), millis);
+  }
+
+  private LeaseCodec.Entry stored() {
+    return store.read(view -> StoredLeases.find(view, ID));
   }
 }

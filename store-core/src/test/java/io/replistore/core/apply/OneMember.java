@@ -76,7 +76,7 @@ final class OneMember implements AutoCloseable {
   }
 
   int leaseCount() {
-    return leases.all().size();
+    return (int) leases.size();
   }
 
   long hash() {

@@ -19,7 +19,7 @@ class LeaseCodecTest {
     assertThat(LeaseCodec.key(0x0102030405060708L)).isEqualTo(Hex.bytes("4c 0102030405060708"));
     assertThat(LeaseCodec.key(-2)).isEqualTo(Hex.bytes("4c fffffffffffffffe"));
     assertThat(LeaseCodec.id(Hex.bytes("4c fffffffffffffffe"))).isEqualTo(-2);
-    assertThat(LeaseCodec.lowest()).isEqualTo(Hex.bytes("4c"));
+    assertThat(LeaseCodec.lowest()).isEqualTo(LeaseCodec.key(1));
     assertThat(LeaseCodec.end()).isEqualTo(Hex.bytes("4d"));
   }
 

@@ -31,7 +31,7 @@ class RecordCodecTest {
   @Test
   void decode_put_roundTrips() {
     assertThat(RecordCodec.decode(Hex.bytes(PUT)))
-        .isEqualTo(new RecordCodec.Entry(false, KEY, 3, 2, 7, Bytes.utf8("va")));
+        .isEqualTo(new RecordCodec.Entry(false, KEY, 3, 2, 7, Bytes.utf8("va"), 0));
     assertThat(RecordCodec.isTombstone(Hex.bytes(PUT))).isFalse();
     assertThat(RecordCodec.value(Hex.bytes(PUT))).isEqualTo(Bytes.utf8("va"));
   }
@@ -47,7 +47,7 @@ class RecordCodecTest {
   @Test
   void decode_tombstone_hasOnlyTheKey() {
     assertThat(RecordCodec.decode(Hex.bytes(TOMBSTONE)))
-        .isEqualTo(new RecordCodec.Entry(true, KEY, 0, 0, 0, Bytes.empty()));
+        .isEqualTo(new RecordCodec.Entry(true, KEY, 0, 0, 0, Bytes.empty(), 0));
     assertThat(RecordCodec.value(Hex.bytes(TOMBSTONE))).isEqualTo(Bytes.empty());
   }
 

@@ -2,11 +2,15 @@ package io.replistore.core.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.lease.LeaseId;
 import io.replistore.core.NeedsProcesses;
+import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StoreHasher;
+import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
@@ -20,6 +24,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +92,7 @@ class CrashTest {
     try {
       CrashMember.applyUpTo(expected, index, () -> {});
       assertThat(hash(state)).as("hash at index %s", index).isEqualTo(hash(expected));
-      assertThat(state.leases().all()).isEqualTo(expected.leases().all());
+      assertThat(leases(state)).isEqualTo(leases(expected));
       StoreMeta meta = state.store().meta();
       assertThat(meta.compactedRevision())
           .as("the compaction has finished")
@@ -116,5 +122,13 @@ class CrashTest {
       }
     }
     return content;
+  }
+
+  private static Map<LeaseId, LeaseCodec.Entry> leases(LocalState state) {
+    Map<LeaseId, LeaseCodec.Entry> leases = new TreeMap<>();
+    try (ReadView view = state.store().read()) {
+      StoredLeases.forEach(view.snapshot(), leases::put);
+    }
+    return leases;
   }
 }

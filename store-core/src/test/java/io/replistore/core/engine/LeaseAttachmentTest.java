@@ -148,10 +148,11 @@ class LeaseAttachmentTest {
   }
 
   @Test
-  void checkpoint_afterReopening_keepsTheRemainingTtl_S8_9() {
+  void clock_afterReopening_keepsTheRemainingTtl_S8_9() {
+    List.of(ONE, OTHER).forEach(store.leases()::revoke);
     LeaseId longOne = LeaseId.of(3);
     store.leases().grant(longOne, Duration.ofMinutes(20));
-    ticker.advance(Duration.ofMinutes(12)); // checkpointed after 5 and after 10 minutes
+    ticker.advance(Duration.ofMinutes(12)); // the clock is written after 5 and after 10 minutes
     reopen();
 
     assertThat(store.leases().timeToLive(longOne).remaining()).isEqualTo(Duration.ofMinutes(10));

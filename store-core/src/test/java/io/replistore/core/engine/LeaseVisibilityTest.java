@@ -19,7 +19,6 @@ import io.replistore.core.engine.request.LessorAuthority;
 import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StateThreads;
-import io.replistore.core.lease.LeaseProposals;
 import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
 import io.replistore.core.storage.OrderedStorage;
@@ -46,7 +45,13 @@ class LeaseVisibilityTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ManualTicker ticker = new ManualTicker();
-  private final Lessor lessor = new Lessor(ticker, new NoProposals(), LessorOptions.DEFAULT);
+  private final Lessor lessor =
+      new Lessor(
+          ticker,
+          command -> {
+            throw new AssertionError("proposed " + command);
+          },
+          LessorOptions.DEFAULT);
   private final List<String> seen = new ArrayList<>();
   private Runnable beforeCommit = () -> {};
   private final LocalState state =
@@ -58,11 +63,12 @@ class LeaseVisibilityTest {
           ticker,
           new StateThreads(Dispatcher.on(Runnable::run), Runnable::run),
           new LessorListener(lessor));
-  private final LessorAuthority authority = new LessorAuthority(state, lessor, () -> new Term(1));
+  private final LessorAuthority authority =
+      new LessorAuthority(state, lessor, () -> new Term(1), Runnable::run);
 
   @BeforeEach
   void grantWithKey() {
-    lessor.promote(List.of(), Duration.ZERO);
+    lessor.promote(none -> {}, Duration.ZERO);
     apply(new Command.LeaseGrant(LEASE, 10_000, 0));
     apply(new Command.Put(new Op.Put(KEY, KEY, PutOptions.DEFAULT.lease(LEASE)), 0));
   }
@@ -135,18 +141,5 @@ class LeaseVisibilityTest {
               }
               return method.invoke(storage, args);
             });
-  }
-
-  /** No time passes here, so nothing is proposed. */
-  private static final class NoProposals implements LeaseProposals {
-    @Override
-    public CompletableFuture<?> expire(List<Command.GrantedLease> leases) {
-      throw new AssertionError("expired " + leases);
-    }
-
-    @Override
-    public CompletableFuture<?> checkpoint(List<Command.Remaining> entries) {
-      throw new AssertionError("checkpointed " + entries);
-    }
   }
 }

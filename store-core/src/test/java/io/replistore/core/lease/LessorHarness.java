@@ -3,6 +3,7 @@ package io.replistore.core.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.command.Command.Remaining;
 import io.replistore.core.time.CountingTicker;
@@ -79,7 +80,9 @@ final class LessorHarness implements LeaseProposals {
         Duration.ofSeconds(Long.MAX_VALUE),
         D.checkpointEntriesMax(),
         D.inheritedPerSecondMax(),
-        D.waitingRenewalsMax());
+        D.waitingRenewalsMax(),
+        D.clockInterval(),
+        D.trackedMax());
   }
 
   static LessorHarness promoted() {
@@ -96,7 +99,7 @@ final class LessorHarness implements LeaseProposals {
   }
 
   void promote(Duration extension) {
-    lessor.promote(List.copyOf(table.values()), extension);
+    lessor.promote(List.copyOf(table.values())::forEach, extension);
   }
 
   LeaseId grant(long id, Duration ttl) {
@@ -148,20 +151,25 @@ final class LessorHarness implements LeaseProposals {
   }
 
   @Override
-  public CompletableFuture<?> expire(List<GrantedLease> leases) {
+  public CompletableFuture<?> propose(Command command) {
+    return command instanceof Command.LeaseExpire expire
+        ? expire(expire.leases())
+        : checkpoint(((Command.LeaseCheckpoint) command).entries());
+  }
+
+  private CompletableFuture<?> expire(List<GrantedLease> leases) {
     List<LeaseId> ids = leases.stream().map(GrantedLease::id).toList();
     assertThat(leases).extracting(GrantedLease::grantedIndex).containsOnly(GRANTED_INDEX);
     expires.add(List.copyOf(ids));
-    return propose(() -> ids.forEach(this::end));
+    return submit(() -> ids.forEach(this::end));
   }
 
-  @Override
-  public CompletableFuture<?> checkpoint(List<Remaining> entries) {
+  private CompletableFuture<?> checkpoint(List<Remaining> entries) {
     checkpoints.add(List.copyOf(entries));
-    return propose(() -> entries.forEach(this::checkpointed));
+    return submit(() -> entries.forEach(this::checkpointed));
   }
 
-  private CompletableFuture<Void> propose(Runnable apply) {
+  private CompletableFuture<Void> submit(Runnable apply) {
     if (thrown != null) {
       throw thrown;
     }

@@ -3,12 +3,10 @@ package io.replistore.core.lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.Linearizability;
 import io.replistore.core.NeedsLincheck;
-import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jetbrains.lincheck.datastructures.IntGen;
@@ -23,11 +21,11 @@ public class LessorLinearizabilityTest {
   private static final long TTL_MILLIS = 10_000;
 
   private final Lessor lessor =
-      new Lessor(new ManualTicker(), new NoResponse(), LessorOptions.DEFAULT);
+      new Lessor(new ManualTicker(), command -> new CompletableFuture<>(), LessorOptions.DEFAULT);
   private long index;
 
   public LessorLinearizabilityTest() {
-    lessor.promote(List.of(), Duration.ZERO);
+    lessor.promote(none -> {}, Duration.ZERO);
   }
 
   /** There is only one apply thread. */
@@ -49,18 +47,6 @@ public class LessorLinearizabilityTest {
   @Operation
   public boolean isKnown(@Param(name = "lease") int id) {
     return lessor.remainingMillis(LeaseId.of(id)).isPresent();
-  }
-
-  private static final class NoResponse implements LeaseProposals {
-    @Override
-    public CompletableFuture<?> expire(List<GrantedLease> leases) {
-      return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletableFuture<?> checkpoint(List<Command.Remaining> entries) {
-      return new CompletableFuture<>();
-    }
   }
 
   /** The sequential specification. */

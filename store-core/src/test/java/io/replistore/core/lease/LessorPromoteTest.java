@@ -131,7 +131,7 @@ class LessorPromoteTest {
   void promote_withProposalsOfATerm_usesThem() {
     List<List<LeaseId>> expired = new ArrayList<>();
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
-    h.lessor.promote(h.table.values(), Duration.ZERO, recordingIn(expired));
+    h.lessor.promote(h.table.values()::forEach, Duration.ZERO, recordingIn(expired));
     h.advanceSeconds(10);
     assertThat(expired).containsExactly(List.of(id));
     assertThat(h.expires).isEmpty();
@@ -203,17 +203,11 @@ class LessorPromoteTest {
   }
 
   private static LeaseProposals recordingIn(List<List<LeaseId>> expired) {
-    return new LeaseProposals() {
-      @Override
-      public CompletableFuture<?> expire(List<Command.GrantedLease> leases) {
-        expired.add(leases.stream().map(Command.GrantedLease::id).toList());
-        return new CompletableFuture<>();
+    return command -> {
+      if (command instanceof Command.LeaseExpire expire) {
+        expired.add(expire.leases().stream().map(Command.GrantedLease::id).toList());
       }
-
-      @Override
-      public CompletableFuture<?> checkpoint(List<Command.Remaining> entries) {
-        return new CompletableFuture<>();
-      }
+      return new CompletableFuture<>();
     };
   }
 }

@@ -44,7 +44,7 @@ class LessorRacesTest {
     LeaseId id = h.grant(1, TTL);
     AtomicBoolean hasFailed = new AtomicBoolean();
     h.lessor.promote(
-        h.table.values(),
+        h.table.values()::forEach,
         Duration.ZERO,
         Proxies.of(
             LeaseProposals.class,

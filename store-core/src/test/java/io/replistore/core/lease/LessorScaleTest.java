@@ -3,8 +3,8 @@ package io.replistore.core.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
-import io.replistore.core.command.Command.Remaining;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ class LessorScaleTest {
     final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
     Shared() {
-      lessor.promote(List.of(), Duration.ZERO);
+      lessor.promote(none -> {}, Duration.ZERO);
     }
 
     void grantAndRenew(int first) {
@@ -131,7 +131,9 @@ class LessorScaleTest {
     }
 
     @Override
-    public CompletableFuture<?> expire(List<GrantedLease> leases) {
+    public CompletableFuture<?> propose(Command command) {
+      List<GrantedLease> leases =
+          command instanceof Command.LeaseExpire expire ? expire.leases() : List.of();
       for (GrantedLease lease : leases) {
         LeaseId id = lease.id();
         Long promise = promises.remove(id);
@@ -140,11 +142,6 @@ class LessorScaleTest {
         }
         lessor.onEnded(id);
       }
-      return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public CompletableFuture<?> checkpoint(List<Remaining> entries) {
       return CompletableFuture.completedFuture(null);
     }
   }

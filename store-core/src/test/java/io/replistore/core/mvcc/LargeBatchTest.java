@@ -28,6 +28,7 @@ class LargeBatchTest {
   private static final int KEYS = 60;
   private static final int PART_BYTES = 500;
   private static final LeaseId LEASE = LeaseId.of(7);
+  private static final LeaseCodec.Entry ENTRY = new LeaseCodec.Entry(1000, 0, 1);
 
   private final FailingStorage storage = new FailingStorage(new InMemoryStorage());
   private MvccStore store = open();
@@ -51,7 +52,7 @@ class LargeBatchTest {
 
   /** Some keys have history, some a lease, and some a value too large for the index. */
   private void fill() {
-    change(writer -> writer.addLease(LEASE, new LeaseCodec.Entry(1000, 0, 1)));
+    change(writer -> writer.atCommit(batch -> StoredLeases.put(batch, LEASE.value(), ENTRY)));
     for (int round = 0; round < 2; round++) {
       for (int i = round; i < KEYS; i += 1 + round) {
         Bytes key = key(i);
@@ -66,7 +67,7 @@ class LargeBatchTest {
 
   /** Two requests: one deletes, the other puts some of the keys again, and new ones. */
   private static void large(MvccWriter writer) {
-    writer.deleteLease(LEASE);
+    writer.atCommit(batch -> StoredLeases.delete(batch, LEASE.value(), ENTRY));
     writer.delete(KeyRange.closedOpen(key(2), key(KEYS - 5)));
     writer.endRequest();
     for (int i = 0; i < KEYS + 20; i += 4) {

@@ -15,6 +15,7 @@ import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class CompactionAfterErrorTest {
   @Test
   void transientOutOfMemory_compactsAtTheNextCheck() {
     try (LocalState state = TestState.open(new InMemoryStorage(), ticker)) {
-      LocalLog log = new LocalLog(state, new AfterApply());
+      LocalLog log = new LocalLog(state, term -> OptionalLong.empty(), new AfterApply());
       AtomicBoolean isShort = new AtomicBoolean(true);
       Proposer proposer =
           (command, timeout) -> {

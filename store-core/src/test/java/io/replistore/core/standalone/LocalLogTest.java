@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,7 @@ class LocalLogTest {
         };
     try (LocalState state =
         TestState.gatedBy(StoreLimits.builder().pendingRequestsMax(1).build(), gate)) {
-      LocalLog log = new LocalLog(state, new AfterApply());
+      LocalLog log = new LocalLog(state, term -> OptionalLong.empty(), new AfterApply());
       Thread first = start("first", log, 1);
       begun.await();
 
@@ -59,7 +60,7 @@ class LocalLogTest {
   @Test
   void propose_concurrentWithABusyWriter_isAppliedNext() throws InterruptedException {
     try (LocalState state = TestState.gatedBy(StoreLimits.DEFAULT, this::recordAndWait)) {
-      LocalLog log = new LocalLog(state, new AfterApply());
+      LocalLog log = new LocalLog(state, term -> OptionalLong.empty(), new AfterApply());
       Thread busy = start("busy", log, 2 * BEFORE);
       await().until(() -> applied.size() == BEFORE);
       Thread other = start("other", log, 1);

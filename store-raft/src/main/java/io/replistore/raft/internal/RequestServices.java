@@ -85,6 +85,7 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
         new RaftProposer(
             context,
             port,
+            leaseClock,
             state.machine()::appliedIndex,
             new ReadYourWrites(state.self(), state.gate(), timing.ticker()));
 
@@ -104,7 +105,7 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
     leases =
         new LeaseLeader(
             leadership,
-            leaseClock.authority(state, leadership),
+            leaseClock.authority(state, leadership, timing.retries()::soon),
             barrier,
             confirmations,
             leaderRequests,

@@ -46,6 +46,10 @@ final class KeyTtls implements Proposer {
     if (firstTtl(command).isEmpty()) {
       return proposer.propose(command, timeout);
     }
+    if (state.leaseMemory().isFull()
+        && !version.get().supports(ClusterVersion.Feature.LEASE_CLOCK)) {
+      return CompletableFuture.failedFuture(state.leaseMemory().rejection());
+    }
     Command limited = map(command, put -> put.ttl().map(ttl -> put.ttl(granted(ttl))).orElse(put));
     if (isSupported()) {
       return proposer.propose(limited, timeout);
@@ -80,7 +84,7 @@ final class KeyTtls implements Proposer {
     if (ttl.isEmpty() || isSupported()) {
       return proposer.propose(command, deadline.left());
     }
-    LeaseId id = RequestProposer.newLeaseId(state);
+    LeaseId id = RequestProposer.newLeaseId();
     Command attached = map(command, put -> put.ttl().equals(ttl) ? put.lease(id) : put);
     return proposer
         .propose(
@@ -104,6 +108,8 @@ final class KeyTtls implements Proposer {
           LEASE_REVOKE,
           LEASE_EXPIRE,
           LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
           BEGIN_MEMBER_CHANGE,
           SETTLE_MEMBER_CHANGE ->
           Optional.empty();
@@ -132,6 +138,8 @@ final class KeyTtls implements Proposer {
           LEASE_REVOKE,
           LEASE_EXPIRE,
           LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
           BEGIN_MEMBER_CHANGE,
           SETTLE_MEMBER_CHANGE ->
           command;

@@ -11,35 +11,63 @@ import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.lease.Lessor;
-import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.mvcc.StoredLeases;
+import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
  * Serves lease requests from this member's {@link Lessor}. The caller must have confirmed that this
  * member is the one that tracks the deadlines.
  *
- * @param term supplies the term for response headers
+ * @param term supplies the term of this leader
+ * @param reader reads the storage for renewals, which arrive on threads that must not block
  */
-public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> term)
+public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> term, Executor reader)
     implements LeaseAuthority {
 
   @Override
   public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {
-    return lessor.renew(id).thenApply(ttlMillis -> renewed(id, ttlMillis));
+    // The end of a lease becomes readable just before the lessor is notified. The revision is read
+    // first, so a lease that the lessor renews existed at that revision unless an end is
+    // unreported.
+    long revision = state.store().revision();
+    boolean mayHaveEnded = state.leases().hasUnreportedEnds();
+    CompletableFuture<Long> tracked = lessor.renew(id);
+    CompletableFuture<Lease> renewal =
+        mayHaveEnded
+            ? tracked.thenApplyAsync(ttlMillis -> stored(id), reader)
+            : tracked.thenApply(ttlMillis -> lease(revision, id, ttlMillis));
+    return renewal.exceptionallyCompose(
+        failure ->
+            Futures.cause(failure) instanceof LeaseNotFoundException && state.leases().hasClock()
+                ? renewScheduled(id)
+                : renewal);
   }
 
-  /**
-   * The end of a lease becomes readable just before the lessor is notified, but the lease table is
-   * updated even earlier. The revision is read first, so the lease existed at that revision.
-   */
-  private Lease renewed(LeaseId id, long ttlMillis) {
-    long revision = state.store().revision();
-    if (!state.leases().contains(id)) {
+  /** Reads the lease first, so that renewing one that does not exist writes nothing. */
+  private CompletableFuture<Lease> renewScheduled(LeaseId id) {
+    return CompletableFuture.supplyAsync(() -> stored(id), reader)
+        .thenCompose(exists -> lessor.renewScheduled(id))
+        .thenApplyAsync(applied -> stored(id), reader);
+  }
+
+  private Lease stored(LeaseId id) {
+    return state.store().read(view -> lease(view.revision(), id, find(view, id).ttlMillis()));
+  }
+
+  private static LeaseCodec.Entry find(ReadView view, LeaseId id) {
+    LeaseCodec.Entry lease = StoredLeases.find(view, id);
+    if (lease == null) {
       throw new LeaseNotFoundException(id);
     }
+    return lease;
+  }
+
+  private Lease lease(long revision, LeaseId id, long ttlMillis) {
     return new Lease(header(revision), id, Duration.ofMillis(ttlMillis));
   }
 
@@ -54,18 +82,24 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
 
   private LeaseStatus status(LeaseId id) {
     try (ReadView view = state.store().read()) {
-      LeaseCodec.Entry lease = LeaseTable.find(view, id);
-      if (lease == null) {
-        throw new LeaseNotFoundException(id);
-      }
-      long remaining = lessor.remainingMillis(id).orElse(lease.ttlMillis());
+      LeaseCodec.Entry lease = find(view, id);
+      long remaining = lessor.remainingMillis(id).orElseGet(() -> remainingMillis(lease));
       return new LeaseStatus(
           header(view.revision()),
           id,
           Duration.ofMillis(lease.ttlMillis()),
           Duration.ofMillis(remaining),
-          state.responses().give(meter -> LeaseTable.keys(view, id, meter)));
+          state.responses().give(meter -> StoredLeases.keys(view, id, meter)));
     }
+  }
+
+  /** Rounded up, so that it is only zero if the lease has expired. */
+  private long remainingMillis(LeaseCodec.Entry lease) {
+    if (!lease.isScheduled()) {
+      return lease.ttlMillis();
+    }
+    long now = lessor.timeNanos(term.get().value()).orElse(state.leases().clock().nanos());
+    return Math.max(0, 1 + Math.floorDiv(lease.deadlineNanos() - now - 1, 1_000_000L));
   }
 
   private Header header(long revision) {

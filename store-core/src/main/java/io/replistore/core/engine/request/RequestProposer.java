@@ -37,6 +37,10 @@ public final class RequestProposer {
   private final RequestValidator validator;
   private final Duration defaultTimeout;
   private final long quotaBytes;
+  private final Supplier<ClusterVersion> version;
+
+  /** Whether it may use the reserve. The only leases that do are those of sessions. */
+  private final boolean isReserve;
 
   public RequestProposer(
       LocalState state,
@@ -50,7 +54,8 @@ public final class RequestProposer {
         barrier,
         new RequestValidator(state.limits()),
         defaultTimeout,
-        state.quota().bytes());
+        version,
+        false);
   }
 
   private RequestProposer(
@@ -59,8 +64,11 @@ public final class RequestProposer {
       ReadBarrier barrier,
       RequestValidator validator,
       Duration defaultTimeout,
-      long quotaBytes) {
-    this.quotaBytes = quotaBytes;
+      Supplier<ClusterVersion> version,
+      boolean isReserve) {
+    this.version = version;
+    this.isReserve = isReserve;
+    this.quotaBytes = isReserve ? state.quota().withReserve() : state.quota().bytes();
     this.state = state;
     this.proposer = proposer;
     this.barrier = barrier;
@@ -77,12 +85,7 @@ public final class RequestProposer {
           return proposer.propose(command, timeout);
         };
     return new RequestProposer(
-        state,
-        keepingAlarm,
-        barrier,
-        validator.withReserve(),
-        defaultTimeout,
-        state.quota().withReserve());
+        state, keepingAlarm, barrier, validator.withReserve(), defaultTimeout, version, true);
   }
 
   /** A proposer whose writes are applied only if {@code condition} holds. */
@@ -91,7 +94,8 @@ public final class RequestProposer {
     Proposer conditional =
         (command, timeout) ->
             proposer.propose(new Command.Conditional(condition, command), timeout);
-    return new RequestProposer(state, conditional, barrier, validator, defaultTimeout, quotaBytes);
+    return new RequestProposer(
+        state, conditional, barrier, validator, defaultTimeout, version, isReserve);
   }
 
   public RequestValidator validator() {
@@ -166,24 +170,19 @@ public final class RequestProposer {
   public CompletableFuture<Outcome> grant(LeaseId id, Duration ttl, Duration timeout) {
     RequestValidator.checkLeaseId(id);
     long ttlMillis = validator.leaseTtlMillis(ttl);
+    boolean hasClock = version.get().supports(ClusterVersion.Feature.LEASE_CLOCK);
+    if (!hasClock && !isReserve && !state.leaseMemory().admits(ttlMillis)) {
+      return CompletableFuture.failedFuture(state.leaseMemory().rejection());
+    }
     return propose(
         Operation.LEASE_GRANT,
-        new Command.LeaseGrant(id, ttlMillis, quotaBytes),
+        new Command.LeaseGrant(id, ttlMillis, quotaBytes, isReserve && hasClock),
         Optional.of(timeout));
   }
 
-  /** A random id that no lease known to this member has. */
-  public LeaseId newLeaseId() {
-    return newLeaseId(state);
-  }
-
-  static LeaseId newLeaseId(LocalState state) {
-    while (true) {
-      LeaseId id = LeaseId.of(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
-      if (!state.leases().contains(id)) {
-        return id;
-      }
-    }
+  /** A random ID. Among 63 bits, a collision is too rare to read the storage for. */
+  public static LeaseId newLeaseId() {
+    return LeaseId.of(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
   }
 
   public CompletableFuture<Outcome> revoke(LeaseId id, KeyRange within, Duration timeout) {

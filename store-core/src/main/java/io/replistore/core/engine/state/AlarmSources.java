@@ -9,6 +9,7 @@ import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +22,7 @@ public final class AlarmSources {
   private final Host host;
   private final ServingState serving;
   private final QuotaAlarm quota;
+  private final LeaseMemory leases;
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs;
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
@@ -29,11 +31,13 @@ public final class AlarmSources {
       Host host,
       ServingState serving,
       QuotaAlarm quota,
+      LeaseMemory leases,
       CertificateMonitor certificates,
       RejectedConfigs rejectedConfigs) {
     this.host = host;
     this.serving = serving;
     this.quota = quota;
+    this.leases = leases;
     this.certificates = certificates;
     this.rejectedConfigs = rejectedConfigs;
   }
@@ -45,7 +49,8 @@ public final class AlarmSources {
 
   /** {@code health} with the explanations of {@code alarms} added to its reason. */
   public LocalHealth explained(LocalHealth health, Set<Alarm> alarms) {
-    Map<Alarm, String> texts = host.alarms();
+    Map<Alarm, String> texts = new HashMap<>(host.alarms());
+    texts.put(Alarm.TOO_MANY_LEASES, leases.describe());
     Stream<String> added = alarms.stream().sorted().map(alarm -> texts.getOrDefault(alarm, ""));
     String reason =
         Stream.concat(Stream.of(health.reason()), added)
@@ -68,7 +73,10 @@ public final class AlarmSources {
     if (!rejectedConfigs.byPrefix().isEmpty()) {
       alarms.add(Alarm.CONFIG_REJECTED);
     }
-    if (quota.update(meta)) {
+    if (leases.isLow()) {
+      alarms.add(Alarm.TOO_MANY_LEASES);
+    }
+    if (quota.update(meta) || leases.isFull()) {
       alarms.add(Alarm.NO_SPACE);
     }
     conditions.forEach(

@@ -2,23 +2,48 @@ package io.replistore.core.engine.state;
 
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.codec.ScheduleCodec;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.lease.LeaseState;
 import io.replistore.core.lease.Lessor;
-import java.util.List;
+import io.replistore.core.lease.Schedule;
+import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.mvcc.StoredLeases;
+import java.util.function.Consumer;
 
 /** Forwards applied lease changes to the lessor, and supplies its initial state. */
 public record LessorListener(Lessor lessor) implements LeaseListener {
-  /** The leases in {@code state}, in the form that {@link Lessor#promote} needs. */
-  public static List<LeaseState> leaseStates(LocalState state) {
-    return state.leases().all().entrySet().stream()
-        .map(
-            lease ->
-                new LeaseState(
-                    new GrantedLease(lease.getKey(), lease.getValue().grantedIndex()),
-                    lease.getValue().ttlMillis(),
-                    lease.getValue().remainingMillis()))
-        .toList();
+  /** Visits the tracked leases in {@code state}, as {@link Lessor#promote} needs. */
+  public static void forEachTracked(LocalState state, Consumer<LeaseState> action) {
+    try (ReadView view = state.store().read()) {
+      StoredLeases.forEachTracked(
+          view.snapshot(),
+          (id, lease) ->
+              action.accept(
+                  new LeaseState(
+                      new GrantedLease(id, lease.grantedIndex()),
+                      lease.ttlMillis(),
+                      lease.remainingMillis())));
+    }
+  }
+
+  /** The clock of {@code state}, as {@link Lessor#startClock} needs it. */
+  public static Schedule schedule(LocalState state) {
+    return schedule(state.leases().clock());
+  }
+
+  private static Schedule schedule(ScheduleCodec.Clock clock) {
+    return new Schedule(clock.nanos(), clock.leases(), clock.head().nanos());
+  }
+
+  @Override
+  public void onSchedule(ScheduleCodec.Clock clock, int added) {
+    lessor.onSchedule(schedule(clock), added);
+  }
+
+  @Override
+  public void onUnscheduled(GrantedLease lease, long ttlMillis) {
+    lessor.onUnscheduled(lease, ttlMillis);
   }
 
   @Override

@@ -56,6 +56,8 @@ public final class LocalState implements AutoCloseable {
   private final ServingState serving;
   private final MvccStore store;
   private final LeaseTable leases;
+  private final LeaseMemory leaseMemory =
+      new LeaseMemory(() -> leases().trackedCount(), MemoryBudget.leaseBytes());
   private final Compactor compactor;
   private final MvccStateMachine machine;
   private final WatchHub hub;
@@ -120,7 +122,8 @@ public final class LocalState implements AutoCloseable {
     this.timings = new LatencyRecorder(ticker);
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
-    this.alarmSources = new AlarmSources(host, serving, quotaAlarm, certificates, rejectedConfigs);
+    this.alarmSources =
+        new AlarmSources(host, serving, quotaAlarm, leaseMemory, certificates, rejectedConfigs);
     Commits commits = new Commits();
     this.store = openStore(storage, commits, memory.cacheBytes());
     try {
@@ -267,6 +270,10 @@ public final class LocalState implements AutoCloseable {
   /** The leases that exist. */
   public LeaseTable leases() {
     return leases;
+  }
+
+  public LeaseMemory leaseMemory() {
+    return leaseMemory;
   }
 
   /** The cluster's members. */

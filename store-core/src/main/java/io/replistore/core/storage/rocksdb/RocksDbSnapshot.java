@@ -33,7 +33,7 @@ final class RocksDbSnapshot implements StorageSnapshot {
     acquire();
     try {
       ColumnFamilyHandle family = database.family(table);
-      if (table == Table.INDEX) {
+      if (table == Table.INDEX || table == Table.LEASES) {
         // Lookups often miss. On a miss, `get` throws an exception inside the native code, which
         // costs more than the lookup.
         Holder<byte[]> value = new Holder<>();

@@ -41,7 +41,7 @@ final class LeaseTables {
     var barrier = store.kv().get("?");
     LocalState state = StoreInternals.state(store);
     Set<String> rows = state.read(LeaseTables::storedRows);
-    state.leases().all().forEach((id, lease) -> rows.add(id + " " + lease));
+    rows.add(state.leases().size() + " leases");
     return rows;
   }
 

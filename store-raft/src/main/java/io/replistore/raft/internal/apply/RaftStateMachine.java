@@ -179,14 +179,16 @@ public final class RaftStateMachine extends StateMachineAdapter {
     }
     byte[] bytes = bytesOf(iterator.getData());
     int from = entries.size();
-    for (CommandCodec.Proposed proposed : CommandCodec.decodeEntry(bytes)) {
+    CommandCodec.Entry entry = CommandCodec.decodeEntry(bytes);
+    for (CommandCodec.Proposed proposed : entry.commands()) {
       entries.add(
           new LogEntry(
               iterator.getIndex(),
               iterator.getTerm(),
               proposed.command(),
               proposed.requestId(),
-              proposer != null));
+              proposer != null,
+              entry.timeNanos()));
     }
     if (proposer != null) {
       awaited.add(new Awaited(proposer, from, entries.size()));

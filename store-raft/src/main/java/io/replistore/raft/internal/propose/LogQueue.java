@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Proposes commands to this member's log, batching concurrent ones into one entry. */
 final class LogQueue {
   private final RaftPort port;
+  private final EntryClock clock;
   private final Batcher<Waiting> batcher;
 
   /** Notified of a command's outcome by exactly one call. */
@@ -44,8 +45,9 @@ final class LogQueue {
   }
 
   /** Proposes to {@code port}, on the threads of callers and of {@code executor}. */
-  LogQueue(RaftPort port, MemberClock timing, Executor executor) {
+  LogQueue(RaftPort port, EntryClock clock, MemberClock timing, Executor executor) {
     this.port = port;
+    this.clock = clock;
     // Each entry costs every member an fsync and two messages. Pipelining only pays off if an entry
     // spends most of its time on the network.
     this.batcher =
@@ -72,9 +74,11 @@ final class LogQueue {
   }
 
   private void propose(List<Waiting> batch, Batcher.InFlightBatch inFlight) {
-    byte[] entry = CommandCodec.join(batch.stream().map(one -> one.command).toList());
+    long term = batch.get(0).term;
+    byte[] entry =
+        CommandCodec.join(batch.stream().map(one -> one.command).toList(), clock.timeNanos(term));
     int callers = (int) batch.stream().filter(one -> one.listener.isForCaller()).count();
-    port.propose(entry, batch.get(0).term, new Entry(batch, callers, inFlight));
+    port.propose(entry, term, new Entry(batch, callers, inFlight));
   }
 
   /**

@@ -62,11 +62,13 @@ public final class RaftProposer implements Proposer {
   public RaftProposer(
       MemberContext context,
       RaftPort port,
+      EntryClock entryClock,
       LongSupplier appliedIndex,
       ReadYourWrites readYourWrites) {
     this(
         context,
         port,
+        entryClock,
         appliedIndex,
         readYourWrites,
         MemoryBudget.ofMember(context.config().memoryBytes()).bytes(Row.PENDING_WRITES));
@@ -76,6 +78,7 @@ public final class RaftProposer implements Proposer {
   RaftProposer(
       MemberContext context,
       RaftPort port,
+      EntryClock entryClock,
       LongSupplier appliedIndex,
       ReadYourWrites readYourWrites,
       long pendingBytesMax) {
@@ -86,7 +89,7 @@ public final class RaftProposer implements Proposer {
     this.clock = context.timing();
     this.pending = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.retries = context.timing().retries();
-    this.log = new LogQueue(port, context.timing(), retries.executor());
+    this.log = new LogQueue(port, entryClock, context.timing(), retries.executor());
     this.forwards = new ForwardQueue(context.calls(), port, context.timing(), retries.executor());
     this.pendingMax = context.config().limits().pendingRequestsMax();
     leadership.addListener(this::onLeadership);

@@ -87,7 +87,9 @@ public record ForwardedWrites(
           LEASE_GRANT,
           LEASE_REVOKE,
           LEASE_EXPIRE,
-          LEASE_CHECKPOINT ->
+          LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK ->
           false;
     };
   }

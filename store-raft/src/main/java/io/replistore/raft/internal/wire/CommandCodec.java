@@ -12,6 +12,7 @@ import io.replistore.core.members.MemberChange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,12 @@ public final class CommandCodec {
   private static final int BOOTSTRAP_FORMAT_4 = 14;
   // Since format 5.
   private static final int BOOTSTRAP_FORMAT_5 = 15;
-  private static final int KIND_MAX = BOOTSTRAP_FORMAT_5;
+  private static final int TIMED = 16;
+  private static final int SESSION_GRANT = 17;
+  private static final int LEASE_RENEW = 18;
+  private static final int LEASE_TICK = 19;
+
+  private static final int KIND_MAX = LEASE_TICK;
 
   /** The length of the format version that precedes each command. */
   private static final int FORMAT_LENGTH = 1;
@@ -56,6 +62,14 @@ public final class CommandCodec {
    *     at most one copy
    */
   public record Proposed(Command command, @Nullable RequestId requestId) {}
+
+  /**
+   * A log entry.
+   *
+   * @param commands in the order in which they are applied
+   * @param timeNanos the replicated clock when the leader appended it
+   */
+  public record Entry(List<Proposed> commands, OptionalLong timeNanos) {}
 
   /**
    * Encodes a command that is proposed at most once, and so needs no origin.
@@ -117,7 +131,8 @@ public final class CommandCodec {
       case COMPACT -> out.putInt(COMPACT).putLong(((Command.Compact) command).revision());
       case LEASE_GRANT -> {
         Command.LeaseGrant grant = (Command.LeaseGrant) command;
-        out.putInt(LEASE_GRANT).putLong(grant.id().value()).putLong(grant.ttlMillis());
+        out.putInt(grant.isOfSession() ? SESSION_GRANT : LEASE_GRANT);
+        out.putLong(grant.id().value()).putLong(grant.ttlMillis());
         yield out.putLong(grant.quotaBytes());
       }
       case LEASE_REVOKE -> {
@@ -137,6 +152,15 @@ public final class CommandCodec {
             checkpoint.entries(), e -> writeGranted(out, e.lease()).putLong(e.remainingMillis()));
         yield out;
       }
+      case LEASE_RENEW -> {
+        Command.LeaseRenew renew = (Command.LeaseRenew) command;
+        out.putInt(LEASE_RENEW).putAll(renew.ids(), id -> out.putLong(id.value()));
+        yield out.putBoolean(renew.mayTrack());
+      }
+      case LEASE_TICK -> {
+        Command.LeaseTick tick = (Command.LeaseTick) command;
+        yield out.putInt(LEASE_TICK).putLong(tick.leasesMax()).putLong(tick.lookaheadMillis());
+      }
       case BEGIN_MEMBER_CHANGE -> writeBegin(out, (Command.BeginMemberChange) command);
       case SETTLE_MEMBER_CHANGE -> {
         Command.SettleMemberChange settle = (Command.SettleMemberChange) command;
@@ -146,18 +170,22 @@ public final class CommandCodec {
   }
 
   /**
-   * Encodes one entry with several commands: their count, then each command without its format
-   * version. Each has an origin, so that none is applied twice if a member stops partway through
-   * the entry.
+   * Encodes one entry: its time if it has one, the count if there are several commands, then each
+   * command without its format version. Each of several has an origin, so that none is applied
+   * twice if a member stops partway through the entry.
    *
-   * @param commands as returned by {@link #encode}; a single command is returned unchanged
+   * @param commands as returned by {@link #encode}
    */
-  public static byte[] join(List<byte[]> commands) {
-    if (commands.size() == 1) {
+  public static byte[] join(List<byte[]> commands, OptionalLong timeNanos) {
+    if (commands.size() == 1 && timeNanos.isEmpty()) {
       return commands.get(0);
     }
-    byte[] head =
-        new HessianWriter(8).putInt(FORMAT).putInt(SEVERAL).putInt(commands.size()).toByteArray();
+    HessianWriter out = new HessianWriter(24).putInt(FORMAT);
+    timeNanos.ifPresent(nanos -> out.putInt(TIMED).putLong(nanos));
+    if (commands.size() != 1) {
+      out.putInt(SEVERAL).putInt(commands.size());
+    }
+    byte[] head = out.toByteArray();
     int length = head.length;
     for (byte[] command : commands) {
       length += command.length - FORMAT_LENGTH;
@@ -209,7 +237,7 @@ public final class CommandCodec {
    * @throws MalformedMessageException if the bytes are malformed
    * @throws UnsupportedFormatException if a newer release has proposed it
    */
-  public static List<Proposed> decodeEntry(byte[] bytes) {
+  public static Entry decodeEntry(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     int version = in.takeInt("command format");
     if (version > FORMAT) {
@@ -217,12 +245,17 @@ public final class CommandCodec {
     }
     HessianReader.requireVersion("command format", version, FORMAT);
     int kind = in.takeInt("command kind");
+    OptionalLong timeNanos = OptionalLong.empty();
+    if (kind == TIMED) {
+      timeNanos = OptionalLong.of(in.takeNonNegative("time"));
+      kind = in.takeInt("command kind");
+    }
     if (kind > KIND_MAX) {
       throw new UnsupportedFormatException("a command in the log", kind, KIND_MAX);
     }
     List<Proposed> commands = kind == SEVERAL ? readSeveral(in) : List.of(read(in, kind));
     in.expectEnd("entry");
-    return commands;
+    return new Entry(commands, timeNanos);
   }
 
   private static List<Proposed> readSeveral(HessianReader in) {
@@ -259,12 +292,22 @@ public final class CommandCodec {
               positive(in, "response size limit"),
               in.takeNonNegative("quota"));
       case COMPACT -> new Command.Compact(in.takeNonNegative("compact revision"));
-      case LEASE_GRANT ->
+      case LEASE_GRANT, SESSION_GRANT ->
           new Command.LeaseGrant(
-              readLease(in), positive(in, "lease TTL"), in.takeNonNegative("quota"));
+              readLease(in),
+              positive(in, "lease TTL"),
+              in.takeNonNegative("quota"),
+              kind == SESSION_GRANT);
       case LEASE_REVOKE -> new Command.LeaseRevoke(readLease(in), OpCodec.readRange(in));
       case LEASE_EXPIRE -> new Command.LeaseExpire(in.takeList("leases", () -> readGranted(in)));
       case LEASE_CHECKPOINT -> new Command.LeaseCheckpoint(readRemaining(in));
+      case LEASE_RENEW ->
+          new Command.LeaseRenew(
+              in.takeList("leases", () -> readLease(in)), in.takeBoolean("tracking"));
+      case LEASE_TICK ->
+          new Command.LeaseTick(
+              (int) Math.min(positive(in, "lease count"), Integer.MAX_VALUE),
+              positive(in, "lookahead"));
       case BEGIN_MEMBER_CHANGE ->
           new Command.BeginMemberChange(in.takeLong("number"), MemberChangeCodec.read(in));
       case SETTLE_MEMBER_CHANGE ->
@@ -290,7 +333,7 @@ public final class CommandCodec {
   private static Command readConditional(HessianReader in) {
     WriteCondition condition = OpCodec.readCondition(in);
     int kind = in.takeInt("command kind");
-    if (kind > LEASE_REVOKE) {
+    if (kind > LEASE_REVOKE && kind != SESSION_GRANT) {
       throw HessianReader.malformed("conditional command");
     }
     return new Command.Conditional(condition, readBody(in, kind));

@@ -33,6 +33,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -241,7 +242,7 @@ class RaftStateMachineTest {
   @Test
   void onApply_severalCommandsInOneEntry_shareItsIndexAndHaveOwnOutcomes() {
     Listener listener = new Listener();
-    byte[] both = CommandCodec.join(List.of(withOrigin(1), withOrigin(2)));
+    byte[] both = CommandCodec.join(List.of(withOrigin(1), withOrigin(2)), OptionalLong.empty());
     List<byte[]> entries = List.of(both, commands(1).get(0), both);
     adapter.onApply(new FakeIterator(5, entries, List.of(listener.closure(both))));
 

@@ -3,9 +3,9 @@ package io.replistore.raft.internal.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.command.Command;
 import io.replistore.raft.internal.context.Failure;
 import io.replistore.raft.internal.propose.ProposerFixture;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LeaseClockSwitchTest {
@@ -18,8 +18,7 @@ class LeaseClockSwitchTest {
     LeaseClockSwitch.TermProposals proposals =
         new LeaseClockSwitch.TermProposals(fixture.proposer, 3, ProposerFixture.TIMEOUT);
 
-    assertThat(Failure.of(proposals.expire(List.of()))).isInstanceOf(UnavailableException.class);
-    assertThat(Failure.of(proposals.checkpoint(List.of())))
+    assertThat(Failure.of(proposals.propose(Command.noOp())))
         .isInstanceOf(UnavailableException.class);
   }
 }

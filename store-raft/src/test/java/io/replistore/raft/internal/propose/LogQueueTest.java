@@ -19,7 +19,8 @@ class LogQueueTest {
 
   private final FakePort port = new FakePort();
   private final LogQueue log =
-      new LogQueue(port, MemberClock.of(new ManualTicker(), Runnable::run), Runnable::run);
+      new LogQueue(
+          port, EntryClock.NONE, MemberClock.of(new ManualTicker(), Runnable::run), Runnable::run);
   private final List<String> reported = new ArrayList<>();
 
   /**

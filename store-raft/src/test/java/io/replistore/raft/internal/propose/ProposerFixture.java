@@ -50,6 +50,7 @@ public final class ProposerFixture {
     return new RaftProposer(
         context.with(config -> config.limits(limits)),
         port,
+        EntryClock.NONE,
         () -> COMMITTED,
         context.readYourWrites());
   }
@@ -59,6 +60,7 @@ public final class ProposerFixture {
     return new RaftProposer(
         context.with(config -> config),
         port,
+        EntryClock.NONE,
         () -> COMMITTED,
         context.readYourWrites(),
         pendingBytesMax);

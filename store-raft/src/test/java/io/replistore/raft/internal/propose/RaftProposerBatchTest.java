@@ -51,7 +51,7 @@ class RaftProposerBatchTest {
     port.proposals.get(0).applied(OUTCOME);
 
     assertThat(port.proposals).hasSize(3);
-    assertThat(CommandCodec.decodeEntry(port.lastProposal().command())).hasSize(2);
+    assertThat(CommandCodec.decodeEntry(port.lastProposal().command()).commands()).hasSize(2);
     Outcome rejected = new Outcome.Rejected(new NoSpaceException(2, 1));
     port.lastProposal().applied(OUTCOME, rejected);
     assertThat(futures.get(0)).isCompletedWithValue(OUTCOME);
@@ -66,10 +66,10 @@ class RaftProposerBatchTest {
     propose(busy);
     IntStream.range(0, 3).forEach(i -> propose(busy));
     port.lastProposal().applied(OUTCOME);
-    assertThat(CommandCodec.decodeEntry(port.lastProposal().command())).hasSize(4);
+    assertThat(CommandCodec.decodeEntry(port.lastProposal().command()).commands()).hasSize(4);
 
     port.lastProposal().applied(OUTCOME, OUTCOME, OUTCOME, OUTCOME);
-    assertThat(CommandCodec.decodeEntry(port.lastProposal().command())).hasSize(4);
+    assertThat(CommandCodec.decodeEntry(port.lastProposal().command()).commands()).hasSize(4);
   }
 
   /** A closed-loop caller. */

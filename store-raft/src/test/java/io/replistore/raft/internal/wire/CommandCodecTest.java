@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,9 +101,11 @@ class CommandCodecTest {
     byte[] first = CommandCodec.encode(proposed(0, new RequestId(1, 2, 3)));
     byte[] second = CommandCodec.encode(proposed(4, new RequestId(5, 6, 7)));
 
-    assertThat(HexFormat.of().formatHex(CommandCodec.join(List.of(first, second))))
+    assertThat(
+            HexFormat.of()
+                .formatHex(CommandCodec.join(List.of(first, second), OptionalLong.empty())))
         .isEqualTo("919b92" + "94e054e1e2e3" + "94e454e5e6e7");
-    assertThat(CommandCodec.join(List.of(first))).isSameAs(first);
+    assertThat(CommandCodec.join(List.of(first), OptionalLong.empty())).isSameAs(first);
   }
 
   private static CommandCodec.Proposed proposed(long revision, RequestId requestId) {
@@ -118,9 +121,13 @@ class CommandCodecTest {
       for (int count = 1 + i % 130; count > 0; count--) {
         commands.add(new CommandCodec.Proposed(values.command(), new RequestId(i, count, seed)));
       }
-      byte[] entry = CommandCodec.join(commands.stream().map(CommandCodec::encode).toList());
+      OptionalLong time =
+          commands.size() % 2 == 0 ? OptionalLong.empty() : OptionalLong.of(seed >>> 1);
+      byte[] entry = CommandCodec.join(commands.stream().map(CommandCodec::encode).toList(), time);
 
-      assertThat(CommandCodec.decodeEntry(entry)).as("seed %d", seed).isEqualTo(commands);
+      assertThat(CommandCodec.decodeEntry(entry))
+          .as("seed %d", seed)
+          .isEqualTo(new CommandCodec.Entry(commands, time));
     }
   }
 

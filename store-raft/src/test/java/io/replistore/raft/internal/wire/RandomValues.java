@@ -85,7 +85,9 @@ public final class RandomValues {
   }
 
   Command command() {
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(14)) {
+      case 12 -> new Command.LeaseRenew(list(5, this::lease), random.nextBoolean());
+      case 13 -> new Command.LeaseTick(1 + random.nextInt(1_000), 1 + nonNegative() / 2);
       case 10 ->
           new Command.Conditional(
               new WriteCondition(
@@ -104,7 +106,9 @@ public final class RandomValues {
       case 1 -> new Command.Delete(delete(), 1 + nonNegative() / 2);
       case 2 -> new Command.Txn(txn(3), 1 + nonNegative() / 2, nonNegative());
       case 3 -> new Command.Compact(nonNegative());
-      case 4 -> new Command.LeaseGrant(lease(), 1 + nonNegative() / 2, nonNegative());
+      case 4 ->
+          new Command.LeaseGrant(
+              lease(), 1 + nonNegative() / 2, nonNegative(), random.nextBoolean());
       case 5 -> new Command.LeaseRevoke(lease(), range());
       case 6 -> new Command.LeaseExpire(list(5, this::granted));
       default ->

@@ -22,6 +22,7 @@ import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.membership.health.FakeHealth;
 import io.replistore.raft.internal.peers.Prober;
+import io.replistore.raft.internal.propose.EntryClock;
 import io.replistore.raft.internal.propose.RaftProposer;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.HealthCodec;
@@ -56,7 +57,8 @@ class MembershipLeaderTest {
   private final MembershipLeader leader =
       new MembershipLeader(
           context.get(),
-          new RaftProposer(context.get(), port, () -> COMMITTED, context.readYourWrites()),
+          new RaftProposer(
+              context.get(), port, EntryClock.NONE, () -> COMMITTED, context.readYourWrites()),
           timeout -> barrier,
           prober,
           new Control());
@@ -272,7 +274,7 @@ class MembershipLeaderTest {
 
   private MemberChange proposed() {
     byte[] entry = port.lastProposal().command();
-    return CommandCodec.decodeEntry(entry).get(0).command()
+    return CommandCodec.decodeEntry(entry).commands().get(0).command()
             instanceof Command.BeginMemberChange begin
         ? begin.change()
         : null;
