@@ -21,17 +21,20 @@ import java.util.OptionalLong;
  * @param autoCompaction the retention policy for automatic compaction
  * @param memoryBytes the memory budget; empty for the default
  * @param sessionTtl the TTL of the default session, and of sessions that set none
+ * @param sessionSafetyMargin the safety margin of the default session, and of sessions that set
+ *     none
  */
 public record InMemoryOptions(
     Optional<Ticker> ticker,
     StoreLimits limits,
     AutoCompaction autoCompaction,
     OptionalLong memoryBytes,
-    Duration sessionTtl) {
+    Duration sessionTtl,
+    Duration sessionSafetyMargin) {
   /**
    * Checks that no component is null.
    *
-   * @since 0.4.0
+   * @since 0.5.0
    */
   public InMemoryOptions {
     Objects.requireNonNull(ticker, "ticker");
@@ -39,6 +42,21 @@ public record InMemoryOptions(
     Objects.requireNonNull(autoCompaction, "autoCompaction");
     Objects.requireNonNull(memoryBytes, "memoryBytes");
     Objects.requireNonNull(sessionTtl, "sessionTtl");
+    Objects.requireNonNull(sessionSafetyMargin, "sessionSafetyMargin");
+  }
+
+  /**
+   * Creates options without a safety margin.
+   *
+   * @since 0.4.0
+   */
+  public InMemoryOptions(
+      Optional<Ticker> ticker,
+      StoreLimits limits,
+      AutoCompaction autoCompaction,
+      OptionalLong memoryBytes,
+      Duration sessionTtl) {
+    this(ticker, limits, autoCompaction, memoryBytes, sessionTtl, Duration.ZERO);
   }
 
   /**
@@ -77,7 +95,7 @@ public record InMemoryOptions(
    */
   public InMemoryOptions ticker(Ticker changed) {
     return new InMemoryOptions(
-        Optional.of(changed), limits, autoCompaction, memoryBytes, sessionTtl);
+        Optional.of(changed), limits, autoCompaction, memoryBytes, sessionTtl, sessionSafetyMargin);
   }
 
   /**
@@ -85,12 +103,14 @@ public record InMemoryOptions(
    * never queued in this store.
    */
   public InMemoryOptions limits(StoreLimits changed) {
-    return new InMemoryOptions(ticker, changed, autoCompaction, memoryBytes, sessionTtl);
+    return new InMemoryOptions(
+        ticker, changed, autoCompaction, memoryBytes, sessionTtl, sessionSafetyMargin);
   }
 
   /** Sets the compaction rule. With a manual clock, scheduled compactions run when it is moved. */
   public InMemoryOptions autoCompaction(AutoCompaction changed) {
-    return new InMemoryOptions(ticker, limits, changed, memoryBytes, sessionTtl);
+    return new InMemoryOptions(
+        ticker, limits, changed, memoryBytes, sessionTtl, sessionSafetyMargin);
   }
 
   /**
@@ -100,7 +120,8 @@ public record InMemoryOptions(
    * @since 0.3.0
    */
   public InMemoryOptions memoryBytes(long bytes) {
-    return new InMemoryOptions(ticker, limits, autoCompaction, OptionalLong.of(bytes), sessionTtl);
+    return new InMemoryOptions(
+        ticker, limits, autoCompaction, OptionalLong.of(bytes), sessionTtl, sessionSafetyMargin);
   }
 
   /**
@@ -110,6 +131,18 @@ public record InMemoryOptions(
    * @since 0.4.0
    */
   public InMemoryOptions sessionTtl(Duration ttl) {
-    return new InMemoryOptions(ticker, limits, autoCompaction, memoryBytes, ttl);
+    return new InMemoryOptions(
+        ticker, limits, autoCompaction, memoryBytes, ttl, sessionSafetyMargin);
+  }
+
+  /**
+   * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
+   * session, and of sessions that set none: how long before its lease can expire a holder gives up.
+   * At most half of the session TTL; the default is zero.
+   *
+   * @since 0.5.0
+   */
+  public InMemoryOptions sessionSafetyMargin(Duration margin) {
+    return new InMemoryOptions(ticker, limits, autoCompaction, memoryBytes, sessionTtl, margin);
   }
 }

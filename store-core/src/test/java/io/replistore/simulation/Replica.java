@@ -4,6 +4,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
@@ -111,7 +112,7 @@ final class Replica {
         Runnable::run,
         Runnable::run,
         Duration.ofSeconds(1),
-        Duration.ofSeconds(15),
+        SessionOptions.DEFAULT,
         state::close,
         () -> false);
   }

@@ -55,6 +55,7 @@ public final class RaftStoreConfig {
   private final StoreLimits limits;
   private final Duration requestTimeout;
   private final Duration sessionTtl;
+  private final Duration sessionSafetyMargin;
   private final Duration electionTimeout;
   private final long snapshotEntries;
   private final long snapshotLogBytes;
@@ -94,6 +95,7 @@ public final class RaftStoreConfig {
     this.limits = ConfigChecks.require("limits", builder.limits);
     this.requestTimeout = builder.requestTimeout;
     this.sessionTtl = builder.sessionTtl;
+    this.sessionSafetyMargin = builder.sessionSafetyMargin;
     this.electionTimeout = builder.electionTimeout;
     this.snapshotEntries = builder.snapshotEntries;
     this.snapshotLogBytes = builder.snapshotLogBytes;
@@ -219,6 +221,15 @@ public final class RaftStoreConfig {
    */
   public Duration sessionTtl() {
     return sessionTtl;
+  }
+
+  /**
+   * The safety margin of the default session.
+   *
+   * @since 0.5.0
+   */
+  public Duration sessionSafetyMargin() {
+    return sessionSafetyMargin;
   }
 
   /**
@@ -422,6 +433,7 @@ public final class RaftStoreConfig {
             "limits=" + limits,
             "requestTimeout=" + requestTimeout,
             "sessionTtl=" + sessionTtl,
+            "sessionSafetyMargin=" + sessionSafetyMargin,
             "electionTimeout=" + electionTimeout,
             "snapshotEntries=" + snapshotEntries,
             "snapshotLogBytes=" + snapshotLogBytes,
@@ -466,6 +478,7 @@ public final class RaftStoreConfig {
     private StoreLimits limits = StoreLimits.DEFAULT;
     private Duration requestTimeout = Duration.ofSeconds(5);
     private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
+    private Duration sessionSafetyMargin = Duration.ZERO;
     private Duration electionTimeout = Duration.ofMillis(400);
     private long snapshotEntries = 100_000;
     private long snapshotLogBytes = 256L << 20;
@@ -768,6 +781,18 @@ public final class RaftStoreConfig {
      */
     public Builder sessionTtl(Duration ttl) {
       sessionTtl = Objects.requireNonNull(ttl, "ttl");
+      return this;
+    }
+
+    /**
+     * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
+     * session, and of sessions that set none: how long before its lease can expire a holder gives
+     * up. At most half of the session TTL; the default is zero.
+     *
+     * @since 0.5.0
+     */
+    public Builder sessionSafetyMargin(Duration margin) {
+      sessionSafetyMargin = Objects.requireNonNull(margin, "margin");
       return this;
     }
 

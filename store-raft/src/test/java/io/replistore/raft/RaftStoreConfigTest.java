@@ -167,6 +167,7 @@ class RaftStoreConfigTest {
     assertRejected("self", o -> o.self("a", ":7400"));
     assertRejected("member name", o -> o.self("a/b", "127.0.0.1:7400"));
     assertRejected("sessionTtl", o -> o.sessionTtl(Duration.ofMillis(1_499)));
+    assertRejected("sessionSafetyMargin", o -> o.sessionSafetyMargin(Duration.ofSeconds(8)));
     assertRejected("electionTimeout", o -> o.electionTimeout(Duration.ofMillis(49)));
     assertRejected("electionTimeout", o -> o.electionTimeout(Duration.ofMinutes(2)));
     assertRejected("requestTimeout", o -> o.requestTimeout(Duration.ZERO));

@@ -9,9 +9,9 @@ public enum LossReason {
   EXPIRED,
 
   /**
-   * By the clock of this process, no renewal was acknowledged within the TTL, or this member was
-   * unable to apply writes for that long. It is not known whether the lease still exists, so the
-   * session counts as permanently lost.
+   * By the clock of this process, no renewal was acknowledged within the TTL minus the safety
+   * margin, or this member was unable to apply writes for that long. It is not known whether the
+   * lease still exists, so the session counts as permanently lost.
    */
   UNCONFIRMED,
 

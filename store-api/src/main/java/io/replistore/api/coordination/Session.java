@@ -14,13 +14,15 @@ import java.util.Optional;
  * have ended, listeners are called exactly once ({@link #onLost}), and the session stays lost.
  * {@link #isAlive} returns false no later than one TTL after the last acknowledged renewal was
  * <em>sent</em>. The leader only starts counting when it receives the renewal, so {@code isAlive}
- * is false before the lease can expire.
+ * is false before the lease can expire. A {@linkplain SessionOptions#safetyMargin(Duration) safety
+ * margin} is subtracted from the TTL for both the renewals and this deadline.
  *
  * <p><b>Limits.</b> A process may be paused directly after {@code isAlive} has returned true, and
  * resume when the session has already ended. Its writes to the store are then rejected if they have
  * a {@link Fenced#guard} as a condition. Writes to other systems are not, unless these systems
  * check a {@link FencingToken}. Guards and tokens also cover a monotonic clock that is slower than
- * the leader's, with which {@code isAlive} turns false late, by that difference over one TTL.
+ * the leader's, with which {@code isAlive} turns false late, by that difference over one TTL,
+ * unless the safety margin covers it.
  *
  * <p>Thread-safe. A session is not garbage collected while it is open: close it, or the store. To
  * simulate the loss of a session in a test, call {@code store.leases().revoke(session.lease())}.

@@ -13,18 +13,49 @@ import java.util.Objects;
  * @param ttl the TTL of the session's lease. What a process holds becomes available to other
  *     processes this long after it has died, or has been paused or partitioned. A TTL below {@link
  *     io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that minimum
+ * @param safetyMargin how long before its lease can expire the session gives up; see {@link
+ *     #safetyMargin(Duration)}
  */
-public record SessionOptions(Duration ttl) {
-  /** A TTL of 15 seconds. A store's option {@code sessionTtl} replaces it. */
+public record SessionOptions(Duration ttl, Duration safetyMargin) {
+  /**
+   * A TTL of 15 seconds and no safety margin. A store's options {@code sessionTtl} and {@code
+   * sessionSafetyMargin} replace them.
+   */
   public static final SessionOptions DEFAULT = new SessionOptions(Duration.ofSeconds(15));
 
-  /** Checks that {@code ttl} is not null. */
+  /**
+   * Checks that no component is null.
+   *
+   * @since 0.5.0
+   */
   public SessionOptions {
     Objects.requireNonNull(ttl, "ttl");
+    Objects.requireNonNull(safetyMargin, "safetyMargin");
+  }
+
+  /** Creates options without a safety margin. */
+  public SessionOptions(Duration ttl) {
+    this(ttl, Duration.ZERO);
   }
 
   /** Sets the TTL: how long the lease lives without a renewal. */
   public SessionOptions ttl(Duration ttl) {
-    return new SessionOptions(ttl);
+    return new SessionOptions(ttl, safetyMargin);
+  }
+
+  /**
+   * Sets how long before its lease can expire a session that cannot renew it is lost, with {@link
+   * LossReason#UNCONFIRMED}. Its locks and other keys remain for that long, so work that cannot be
+   * fenced has time to stop before a successor starts. There is no such time if the lease is
+   * revoked, a key is deleted, or a live session or its store is closed.
+   *
+   * <p>From zero to half of the TTL; otherwise opening the session throws {@link
+   * io.replistore.api.error.InvalidConfigException}. The session survives only outages that are
+   * shorter than the rest of the TTL, so raise the TTL by the margin.
+   *
+   * @since 0.5.0
+   */
+  public SessionOptions safetyMargin(Duration margin) {
+    return new SessionOptions(ttl, margin);
   }
 }

@@ -91,7 +91,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
    *     block
    * @param ownCallbacks runs those of the library itself; must not be the apply thread
    * @param requestTimeout how long a request without its own timeout may take
-   * @param sessionTtl the TTL of the default session, and of sessions that set none
+   * @param sessions the options of the default session, and of sessions that set none
    * @param onClose closes all these parts and the local state; called once
    * @param isWaitedFor whether the calling thread is one that {@code onClose} may wait for
    */
@@ -104,7 +104,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
       Executor callbacks,
       Executor ownCallbacks,
       Duration requestTimeout,
-      Duration sessionTtl,
+      SessionOptions sessions,
       Runnable onClose,
       BooleanSupplier isWaitedFor) {}
 
@@ -170,7 +170,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 () -> state.serving().isSuspended() ? 0 : state.store().revision(),
                 state.serving()::epoch,
                 state.serving()::stalledFor),
-            seams.sessionTtl());
+            seams.sessions());
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);
     this.closing =

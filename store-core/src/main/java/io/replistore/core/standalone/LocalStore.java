@@ -59,7 +59,7 @@ public final class LocalStore {
       Optional<Ticker> given,
       AutoCompaction autoCompaction,
       MemoryBudget memory,
-      Duration sessionTtl) {
+      SessionOptions sessions) {
     ThreadFailures failures = new ThreadFailures();
     try (ThreadFailures.Scope unused = failures.enter()) {
       threads =
@@ -104,7 +104,7 @@ public final class LocalStore {
               autoCompaction, state, log, NO_BARRIER, lessor::isInCharge, REQUEST_TIMEOUT);
       closer.add(quota::close);
       closer.add(() -> threads.ifPresent(StoreThreads::beginClosing));
-      engine = newEngine(quota.writes(), sessionTtl);
+      engine = newEngine(quota.writes(), sessions);
       closer.add(failures::close);
       failures.stopBy(state::stopAfterError);
     } catch (RuntimeException | Error e) {
@@ -130,21 +130,21 @@ public final class LocalStore {
       Optional<Ticker> ticker,
       AutoCompaction autoCompaction,
       MemoryBudget memory) {
-    return open(storage, limits, ticker, autoCompaction, memory, SessionOptions.DEFAULT.ttl());
+    return open(storage, limits, ticker, autoCompaction, memory, SessionOptions.DEFAULT);
   }
 
-  /** The same with another TTL for the default session. */
+  /** The same with other options for the default session. */
   public static ReplicatedStore open(
       OrderedStorage storage,
       StoreLimits limits,
       Optional<Ticker> ticker,
       AutoCompaction autoCompaction,
       MemoryBudget memory,
-      Duration sessionTtl) {
-    return new LocalStore(storage, limits, ticker, autoCompaction, memory, sessionTtl).engine;
+      SessionOptions sessions) {
+    return new LocalStore(storage, limits, ticker, autoCompaction, memory, sessions).engine;
   }
 
-  private StoreEngine newEngine(Proposer writes, Duration sessionTtl) {
+  private StoreEngine newEngine(Proposer writes, SessionOptions sessions) {
     Executor callbacks = threads.<Executor>map(StoreThreads::callbacks).orElse(this::callInline);
     Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
     Executor listeners =
@@ -163,7 +163,7 @@ public final class LocalStore {
             callbacks,
             ownCallbacks,
             REQUEST_TIMEOUT,
-            sessionTtl,
+            sessions,
             closer::run,
             () -> threads.map(StoreThreads::isInside).orElse(false)));
   }

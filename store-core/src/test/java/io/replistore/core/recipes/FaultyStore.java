@@ -48,12 +48,12 @@ public final class FaultyStore {
     REJECTED
   }
 
-  FaultyStore(ReplicatedStore store) {
+  public FaultyStore(ReplicatedStore store) {
     this.store = store;
   }
 
   /** The store with these faults. */
-  ReplicatedStore view() {
+  public ReplicatedStore view() {
     return Proxies.of(
         ReplicatedStore.class,
         store,

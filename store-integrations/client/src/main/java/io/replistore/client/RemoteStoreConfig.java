@@ -8,6 +8,7 @@ import io.replistore.client.internal.Client;
 import io.replistore.client.internal.route.Login;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.session.SafetyMargins;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -67,6 +68,7 @@ public final class RemoteStoreConfig {
     private Optional<Login.User> user = Optional.empty();
     private Duration requestTimeout = Duration.ofSeconds(5);
     private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
+    private Duration sessionSafetyMargin = Duration.ZERO;
     private StoreLimits limits = StoreLimits.DEFAULT;
     private OptionalLong memoryBytes = OptionalLong.empty();
     private boolean isPlaintextAllowed;
@@ -130,6 +132,18 @@ public final class RemoteStoreConfig {
       return this;
     }
 
+    /**
+     * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
+     * session, and of sessions that set none: how long before its lease can expire a holder gives
+     * up. At most half of the session TTL; the default is zero.
+     *
+     * @since 0.5.0
+     */
+    public Builder sessionSafetyMargin(Duration margin) {
+      sessionSafetyMargin = Objects.requireNonNull(margin, "margin");
+      return this;
+    }
+
     /** Sets the limits that requests are checked against. They should be those of the servers. */
     public Builder limits(StoreLimits chosen) {
       limits = Objects.requireNonNull(chosen, "limits");
@@ -172,6 +186,7 @@ public final class RemoteStoreConfig {
         }
       }
       StoreEngine.checkSessionTtl(sessionTtl, limits);
+      SafetyMargins.checkDefault(sessionSafetyMargin, sessionTtl, limits);
       return new RemoteStoreConfig(
           new Client.Settings(
               name.orElseGet(Builder::defaultName),
@@ -181,7 +196,7 @@ public final class RemoteStoreConfig {
                   : Optional.empty(),
               user,
               requestTimeout,
-              sessionTtl,
+              new SessionOptions(sessionTtl, sessionSafetyMargin),
               limits,
               MemoryBudget.onHeap(memoryBytes)));
     }

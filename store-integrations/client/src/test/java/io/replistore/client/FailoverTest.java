@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.NoLeaderException;
@@ -86,6 +87,15 @@ class FailoverTest {
 
     received.awaitRevisions(written);
     assertThat(client.txn().when(lock.guard()).commit().succeeded()).isTrue();
+  }
+
+  @Test
+  void sessionSafetyMargin_appliesToTheSessionsOfAClient() {
+    Coordination recipes =
+        served.client(o -> o.sessionSafetyMargin(Duration.ofSeconds(4))).coordination();
+
+    assertThatThrownBy(() -> recipes.openSession(o -> o.ttl(Duration.ofSeconds(5))))
+        .hasMessageContainingAll("safetyMargin", "PT4S");
   }
 
   @Test

@@ -36,6 +36,7 @@ final class ClientFactory {
             .endpoints(client.endpoints())
             .requestTimeout(properties.requestTimeout())
             .sessionTtl(properties.sessionTtl())
+            .sessionSafetyMargin(properties.sessionSafetyMargin())
             .limits(properties.limits());
     if (properties.member() != null) {
       config.name(properties.member());

@@ -18,7 +18,7 @@ final class ClientProperties {
   private static final Pattern APPLICABLE =
       Pattern.compile(
           "replistore\\.(enabled|mode|cluster|member|request-timeout|session-ttl|quota|memory-bytes"
-              + "|elections|(client|config|registration)\\..+)");
+              + "|session-safety-margin|elections|(client|config|registration)\\..+)");
 
   /** The properties of a member that have a counterpart in {@link #SECTION}. */
   private static final Pattern CONNECTION =

@@ -134,6 +134,7 @@ final class MemberFactory {
         .dataDirectory(required("replistore.data-directory", properties.dataDirectory()))
         .requestTimeout(properties.requestTimeout())
         .sessionTtl(properties.sessionTtl())
+        .sessionSafetyMargin(properties.sessionSafetyMargin())
         .electionTimeout(properties.electionTimeout())
         .corruptionCheckInterval(properties.corruptionCheckInterval())
         .finalizeUpgradeAfter(

@@ -46,6 +46,8 @@ import org.springframework.util.unit.DataSize;
  * @param requestTimeout Timeout for requests to the store.
  * @param sessionTtl How long the leaderships, partitions, locks and registration of a crashed or
  *     partitioned instance last.
+ * @param sessionSafetyMargin How long before another instance can take over a partitioned instance
+ *     gives up its leaderships, partitions and locks. At most half of the session TTL.
  * @param electionTimeout Time without a heartbeat from the leader before an election starts.
  * @param corruptionCheckInterval How often the instances compare hashes of their data. Zero turns
  *     the check off.
@@ -85,6 +87,7 @@ record ReplistoreProperties(
     @DefaultValue("false") boolean plaintextAllowed,
     @DefaultValue("5s") Duration requestTimeout,
     @DefaultValue("15s") Duration sessionTtl,
+    @DefaultValue("0s") Duration sessionSafetyMargin,
     @DefaultValue("400ms") Duration electionTimeout,
     @DefaultValue("1h") Duration corruptionCheckInterval,
     @DefaultValue("7d") String finalizeUpgradeAfter,

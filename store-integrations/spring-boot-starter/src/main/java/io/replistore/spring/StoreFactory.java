@@ -118,7 +118,8 @@ final class StoreFactory {
         defaults
             .limits(limits)
             .autoCompaction(properties.compaction())
-            .sessionTtl(properties.sessionTtl());
+            .sessionTtl(properties.sessionTtl())
+            .sessionSafetyMargin(properties.sessionSafetyMargin());
     DataSize memory = properties.memoryBytes();
     return memory == null ? options : options.memoryBytes(memory.toBytes());
   }

@@ -26,6 +26,7 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
           Map.entry("bindPort", List.of("bind-port")),
           Map.entry("requestTimeout", List.of("request-timeout")),
           Map.entry("sessionTtl", List.of("session-ttl")),
+          Map.entry("sessionSafetyMargin", List.of("session-safety-margin")),
           Map.entry("forceNewCluster", List.of("force-new-cluster")),
           Map.entry("electionTimeout", List.of("election-timeout")),
           Map.entry("corruptionCheckInterval", List.of("corruption-check-interval")),

@@ -175,6 +175,7 @@ class PropertiesTest {
           history          | a day            | such as 500ms
           session-ttl      | 5                | 5 milliseconds
           session-ttl      | 1s               | from PT1.5S
+          session-safety-margin   | 8s               | at most PT7.5S
           request-timeout  | 5                | 5 milliseconds
           force-new-cluster | true            | member:clusterId:lastIndex
           election-timeout | 5m               | must be from

@@ -92,6 +92,20 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
+  void sessionSafetyMargin_appliesToSessionsInBothModes() {
+    for (ApplicationContextRunner runner : List.of(MEMORY, alone(LoopbackPorts.free()))) {
+      runner
+          .withPropertyValues("replistore.session-safety-margin=4s")
+          .run(
+              context -> {
+                Coordination recipes = context.getBean(Coordination.class);
+                assertThatThrownBy(() -> recipes.openSession(o -> o.ttl(Duration.ofSeconds(5))))
+                    .hasMessageContainingAll("safetyMargin", "PT4S");
+              });
+    }
+  }
+
+  @Test
   void enabled_false_createsNoBeans() {
     RUNNER
         .withPropertyValues("replistore.enabled=false")

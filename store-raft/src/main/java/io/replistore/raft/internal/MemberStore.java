@@ -3,6 +3,7 @@ package io.replistore.raft.internal;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -233,7 +234,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
             threads.callbacks(),
             threads.dispatch(),
             config.requestTimeout(),
-            config.sessionTtl(),
+            new SessionOptions(config.sessionTtl(), config.sessionSafetyMargin()),
             onClose,
             () -> threads.isInside() || raftThreads.isInside() || deadline.isInside()));
   }

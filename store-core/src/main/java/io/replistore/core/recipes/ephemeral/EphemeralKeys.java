@@ -6,6 +6,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.error.LeaseNotFoundException;
@@ -35,7 +36,8 @@ public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
     check(key, value, context.recipes().limits());
     Optional<Session> session = Optional.empty();
     try {
-      Session opened = store.coordination().openSession(o -> o.ttl(chosen.ttl()));
+      // Without the store's safety margin, because the key is not a lock.
+      Session opened = store.coordination().openSession(o -> new SessionOptions(chosen.ttl()));
       session = Optional.of(opened);
       TxnResult result = put(key, value, opened, chosen.replaces());
       if (!result.succeeded()) {

@@ -284,7 +284,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   /** Releases it. Returns true if it was held; the caller then has to delete its key. */
   boolean release() {
     loss.forget();
-    return end() == State.HELD;
+    return end() == State.HELD && !session.sessionLease().retainsKeys();
   }
 
   void lose(LossReason reason) {

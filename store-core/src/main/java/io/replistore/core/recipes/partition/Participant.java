@@ -175,6 +175,8 @@ final class Participant implements Participation, SessionLease.Dependent {
     } else {
       current
           .next(group)
+          // A loss during this turn may have ended partitions, which must not be released.
+          .filter(request -> !current.session().sessionLease().retainsKeys())
           .ifPresentOrElse(request -> send(current, request), () -> rejection = null);
     }
   }

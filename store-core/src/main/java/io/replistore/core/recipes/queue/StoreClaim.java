@@ -292,7 +292,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   @Override
   public void release(Duration delay) {
     long dueMillis = storage.dueMillis(delay);
-    if (!state.compareAndSet(State.HELD, State.RELEASED)) {
+    if (session.sessionLease().retainsKeys() || !state.compareAndSet(State.HELD, State.RELEASED)) {
       return;
     }
     loss.forget();

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  *    |---- ttl/3 ----|---- ttl/3 ----|---- ttl after the last that was acknowledged ----|
  * </pre>
  *
+ * <p>A safety margin shortens the TTL in all these times. After the deadline, nothing frees the
+ * keys until the margin has passed, because the application may still be stopping its work.
+ *
  * <p>A member that cannot apply writes can still reach the leader, but cannot use what its sessions
  * hold. Its renewals therefore count as sent when the stall began, so the session is lost, and its
  * lease revoked, once the stall has lasted for a TTL.
@@ -58,6 +61,11 @@ public final class SessionLease {
   private final Supplier<Duration> stall;
   private final LeaseId id;
   private final Duration ttl;
+  private final Duration margin;
+
+  /** How long a renewal keeps the session alive: the TTL minus the margin. */
+  private final Duration validity;
+
   private final long grantSentNanos;
   private final Semaphore revocations;
   private final Consumer<SessionLease> onEnd;
@@ -90,6 +98,7 @@ public final class SessionLease {
    *
    * @param sentNanos when the request for it was sent
    * @param revocations limits how many lost sessions revoke their leases at a time
+   * @param margin how long before the lease can expire it counts as lost
    * @param onEnd called once, when it has ended
    */
   SessionLease(
@@ -98,6 +107,7 @@ public final class SessionLease {
       Lease granted,
       long sentNanos,
       Semaphore revocations,
+      Duration margin,
       Consumer<SessionLease> onEnd) {
     this.part = part;
     this.ticker = context.ticker();
@@ -105,17 +115,19 @@ public final class SessionLease {
     this.stall = context.stall();
     this.id = granted.id();
     this.ttl = granted.ttl();
+    this.margin = margin;
+    this.validity = ttl.minus(margin);
     this.grantSentNanos = sentNanos;
     this.revocations = revocations;
     this.onEnd = onEnd;
     this.loss = new LossSignal(context);
-    this.deadlineNanos = Nanos.plus(sentNanos, Nanos.of(ttl));
+    this.deadlineNanos = Nanos.plus(sentNanos, Nanos.of(validity));
   }
 
   /** Begins to renew. Called once. */
   void start() {
     // Counted from the request like the deadline, or a slow grant would never be renewed in time.
-    renewIn(ttl.dividedBy(RENEWALS_PER_TTL).minusNanos(ticker.nanos() - grantSentNanos));
+    renewIn(validity.dividedBy(RENEWALS_PER_TTL).minusNanos(ticker.nanos() - grantSentNanos));
     watchDeadline();
   }
 
@@ -158,6 +170,14 @@ public final class SessionLease {
     return loss.reason() == null; // A renewal may have moved the deadline in the meantime.
   }
 
+  /**
+   * Whether it was lost with a safety margin, so that only the end of the lease may delete the keys
+   * of holders. This is true before the dependents are notified.
+   */
+  public boolean retainsKeys() {
+    return !margin.isZero() && loss.reason() == LossReason.UNCONFIRMED;
+  }
+
   private boolean isOver() {
     return ticker.nanos() >= deadlineNanos;
   }
@@ -178,14 +198,14 @@ public final class SessionLease {
       return;
     }
     Duration stalled = stall.get();
-    Duration interval = ttl.dividedBy(RENEWALS_PER_TTL);
-    if (stalled.compareTo(ttl.minus(interval)) >= 0) {
+    Duration interval = validity.dividedBy(RENEWALS_PER_TTL);
+    if (stalled.compareTo(validity.minus(interval)) >= 0) {
       // The revocation may fail, and then the lease should not outlast the session by much.
-      renewIn(ttl.dividedBy(RETRIES_PER_TTL));
+      renewIn(validity.dividedBy(RETRIES_PER_TTL));
       return;
     }
     long sentNanos = ticker.nanos() - stalled.toNanos();
-    renewIn(ttl.minus(stalled).dividedBy(RENEWALS_PER_TTL));
+    renewIn(validity.minus(stalled).dividedBy(RENEWALS_PER_TTL));
     CompletableFuture<?> unused =
         part.leases()
             .keepAlive(id)
@@ -200,7 +220,7 @@ public final class SessionLease {
       end(LossReason.EXPIRED);
     } else if (RequestFailures.isRetryable(cause) || cause instanceof NotPermittedException) {
       // A client's role may be corrected before the deadline.
-      renewIn(Backoff.jittered(ttl.dividedBy(RETRIES_PER_TTL)));
+      renewIn(Backoff.jittered(validity.dividedBy(RETRIES_PER_TTL)));
     } else {
       end(LossReason.STORE_CLOSED);
     }
@@ -211,7 +231,7 @@ public final class SessionLease {
       if (loss.reason() != null || isOver()) {
         return; // isAlive may already have returned false. The timer notifies the rest.
       }
-      deadlineNanos = Math.max(deadlineNanos, Nanos.plus(sentNanos, Nanos.of(ttl)));
+      deadlineNanos = Math.max(deadlineNanos, Nanos.plus(sentNanos, Nanos.of(validity)));
     }
     dependents.forEach(Dependent::onLeaseRenewed);
   }
@@ -278,12 +298,22 @@ public final class SessionLease {
         dependent.onLeaseEnd(why);
       }
     }
-    if (why == LossReason.UNCONFIRMED && revocations.tryAcquire()) {
-      // The lease may still exist. Revoke it, so that others need not wait for it. A failure is
-      // expected here, because the renewals have failed too.
-      CompletableFuture<?> unused = revoke().whenComplete((done, failure) -> revocations.release());
+    if (retainsKeys()) {
+      ticker.schedule(margin, this::revokeUnconfirmed);
+    } else if (why == LossReason.UNCONFIRMED) {
+      revokeUnconfirmed();
     }
     loss.report();
+  }
+
+  /**
+   * The lease may still exist, and others need not wait for it. A failure is expected here, because
+   * the renewals have failed too.
+   */
+  private void revokeUnconfirmed() {
+    if (revocations.tryAcquire()) {
+      CompletableFuture<?> unused = revoke().whenComplete((done, failure) -> revocations.release());
+    }
   }
 
   private void cancelTimers() {

@@ -2,6 +2,7 @@ package io.replistore.core.recipes.session;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.IndeterminateException;
@@ -56,17 +57,20 @@ public final class SessionRegistry implements AutoCloseable {
 
   /** The sessions of {@code store}, which is not accessed until one is needed. */
   public SessionRegistry(ReplicatedStore store, RecipeContext context) {
-    this(store, context, SessionOptions.DEFAULT.ttl());
+    this(store, context, SessionOptions.DEFAULT);
   }
 
-  /** The same with another TTL for the default session, and for sessions that set none. */
-  public SessionRegistry(ReplicatedStore store, RecipeContext context, Duration ttl) {
-    Duration longest = context.limits().leaseTtlMax();
-    this.defaults = new SessionOptions(ttl.compareTo(longest) < 0 ? ttl : longest);
+  /** The same with other {@link #defaults}. */
+  public SessionRegistry(ReplicatedStore store, RecipeContext context, SessionOptions defaults) {
+    this.defaults = defaults.ttl(limited(defaults.ttl(), context.limits()));
     this.store = store;
     this.context = context;
     this.gracePeriod = new GracePeriod(store);
     this.pauses = new Pauses(context.ticker());
+  }
+
+  static Duration limited(Duration ttl, StoreLimits limits) {
+    return ttl.compareTo(limits.leaseTtlMax()) < 0 ? ttl : limits.leaseTtlMax();
   }
 
   /** The options of the default session, and those that other sessions start from. */
@@ -134,7 +138,7 @@ public final class SessionRegistry implements AutoCloseable {
     CompletableFuture<?> unused =
         grants
             .grant(reserve.leases(), defaults.ttl())
-            .thenApply(lease -> keep(reserve, lease, sentNanos))
+            .thenApply(lease -> keep(reserve, lease, sentNanos, defaults))
             .whenComplete(
                 (lease, failure) -> {
                   if (failure == null) {
@@ -147,10 +151,11 @@ public final class SessionRegistry implements AutoCloseable {
 
   /** Opens a dedicated session for {@code part}, on the caller's thread. */
   public BoundSession open(ReplicatedStore part, SessionOptions options) {
+    SafetyMargins.check(options);
     long sentNanos = context.ticker().nanos();
     try {
       Lease granted = grants.grant(ReserveAccess.of(part).leases(), options.ttl()).join();
-      return new BoundSession(keep(part.async(), granted, sentNanos), part, this);
+      return new BoundSession(keep(part.async(), granted, sentNanos, options), part, this);
     } catch (CompletionException e) {
       throw notOpened(e);
     }
@@ -158,6 +163,7 @@ public final class SessionRegistry implements AutoCloseable {
 
   /** Opens a dedicated session for {@code part} without blocking. */
   public CompletableFuture<BoundSession> openLater(ReplicatedStore part, SessionOptions options) {
+    SafetyMargins.check(options);
     long sentNanos = context.ticker().nanos();
     return grants
         .grant(part.async().leases(), options.ttl())
@@ -166,7 +172,7 @@ public final class SessionRegistry implements AutoCloseable {
               if (failure != null) {
                 throw notOpened(failure);
               }
-              return new BoundSession(keep(part.async(), lease, sentNanos), part, this);
+              return new BoundSession(keep(part.async(), lease, sentNanos, options), part, this);
             });
   }
 
@@ -178,9 +184,11 @@ public final class SessionRegistry implements AutoCloseable {
         : cause;
   }
 
-  private SessionLease keep(AsyncStore part, Lease granted, long sentNanos) {
+  private SessionLease keep(
+      AsyncStore part, Lease granted, long sentNanos, SessionOptions options) {
     SessionLease lease =
-        new SessionLease(part, context, granted, sentNanos, revocations, kept::remove);
+        new SessionLease(
+            part, context, granted, sentNanos, revocations, options.safetyMargin(), kept::remove);
     kept.add(lease);
     lease.start();
     if (closed) {

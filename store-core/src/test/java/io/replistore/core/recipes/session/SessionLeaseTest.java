@@ -52,7 +52,7 @@ class SessionLeaseTest {
                 AsyncStore.class.getClassLoader(),
                 new Class<?>[] {AsyncStore.class},
                 (proxy, method, args) -> leases);
-    return new SessionLease(store, context, GRANTED, 0, revocations, ended::add);
+    return new SessionLease(store, context, GRANTED, 0, revocations, Duration.ZERO, ended::add);
   }
 
   @BeforeEach

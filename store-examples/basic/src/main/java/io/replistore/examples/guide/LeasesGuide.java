@@ -2,6 +2,7 @@ package io.replistore.examples.guide;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.EphemeralKey;
+import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
@@ -19,6 +20,7 @@ public final class LeasesGuide {
       expire(store, clock);
       renew(store, clock);
       session(store, clock);
+      safetyMargin(store);
       ephemeral(store);
     }
   }
@@ -51,6 +53,17 @@ public final class LeasesGuide {
       clock.advance(Duration.ofMinutes(1));
       System.out.println(store.kv().get("/workers/b").exists()); // true
     } // revokes the lease, which deletes the key
+  }
+
+  private static void safetyMargin(ReplicatedStore store) {
+    Duration ttl = Duration.ofSeconds(20);
+    Duration margin = Duration.ofSeconds(5);
+    try (Session session = store.coordination().openSession(o -> o.ttl(ttl).safetyMargin(margin));
+        HeldLock held = session.lock("export").lock(Duration.ofMinutes(1))) {
+      for (int file = 0; file < 3 && held.isHeld(); file++) {
+        System.out.println("exporting file " + file); // each step must take less than the margin
+      }
+    }
   }
 
   private static void ephemeral(ReplicatedStore store) {

@@ -15,6 +15,7 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.config.ConfigRejection;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.watch.Watches;
 import io.replistore.client.internal.request.KeyValueRequests;
@@ -87,7 +88,7 @@ public final class Client {
       Optional<Supplier<SSLContext>> tls,
       Optional<Login.User> user,
       Duration requestTimeout,
-      Duration sessionTtl,
+      SessionOptions sessions,
       StoreLimits limits,
       MemoryBudget memory) {}
 
@@ -171,7 +172,7 @@ public final class Client {
                 position::revision,
                 position::epoch,
                 () -> Duration.ZERO),
-            settings.sessionTtl());
+            settings.sessions());
     sessions.common(RejectedConfigs.class, () -> rejectedConfigs);
     position.onReset(() -> Tasks.executeOrRun(threads.dispatch(), sessions::loseAll));
     closing = new CloseOnce(this::end, threads::isInside);
