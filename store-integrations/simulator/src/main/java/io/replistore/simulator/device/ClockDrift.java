@@ -9,9 +9,9 @@ import java.util.Random;
  * Draws a clock rate for each machine and an origin for each process. Only the ratio of two rates
  * matters to Replistore, so no clock is fast, and a TTL never ends early in simulated time.
  */
-final class ClockDrift {
+public final class ClockDrift {
   /** {@code leaderLeaseReads} assumes that no clock runs at 3/4 of the rate of another, or less. */
-  private static final double SLOWEST = 0.76;
+  public static final double SLOWEST = 0.76;
 
   private static final long UPTIME_NANOS_MIN = 10_000_000_000L;
 

@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.Internals;
@@ -9,6 +10,8 @@ import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedNetwork;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -120,6 +123,44 @@ final class AimedFaults {
     network.heal();
     // A heal of the cluster would restart it instead.
     operator.inTime(() -> operator.retry(List.of(member), store -> store.kv().get("?")));
+  }
+
+  /**
+   * Isolates the follower with the slowest clock while it holds a lock, until that has a successor.
+   */
+  void atSlowHolder() {
+    SimulatedMember leader = cluster.leader();
+    SimulatedMember slow =
+        Collections.min(
+            operator.othersThan(List.of(leader)),
+            Comparator.comparingLong(this::measureAMillisecond));
+    Holders holders =
+        new Holders(simulation, operator.deployment.plan.tuning()::clocks, "the probe lock", 1);
+    HeldLock first = lockOn(slow);
+    Holders.Holder holder = holders.add(first, 1);
+    injector.execute(() -> network.isolate(slow));
+    HeldLock second = lockOn(leader);
+    leader.call(holders.add(second, 1)::observe);
+    slow.call(holder::observe);
+    operator.attempt(leader, store -> second.close());
+    injector.execute(cluster::heal);
+  }
+
+  private long measureAMillisecond(SimulatedMember member) {
+    long own = member.call(System::nanoTime);
+    Duration start = simulation.elapsed();
+    simulation.sleep(Duration.ofMillis(100));
+    return (member.call(System::nanoTime) - own) / simulation.elapsed().minus(start).toMillis();
+  }
+
+  private HeldLock lockOn(SimulatedMember member) {
+    CompletableFuture<HeldLock> held = new CompletableFuture<>();
+    operator.inTime(
+        () ->
+            operator.retry(
+                List.of(member),
+                store -> held.complete(store.coordination().lock("probe").lock(PROBE_TTL))));
+    return held.join();
   }
 
   /**

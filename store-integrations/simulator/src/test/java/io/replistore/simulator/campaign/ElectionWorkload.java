@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ElectionWorkload extends RecipeWorkload {
   private static final String NAME = "leader";
 
-  private final Holders leaders = new Holders(simulation, "the election", 1);
+  private final Holders leaders = newHolders("the election", 1);
   private final Map<ReplicatedStore, Observer> observers = new IdentityHashMap<>();
   private final List<ReplicatedStore> writers = new ArrayList<>();
 

@@ -26,7 +26,6 @@ import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
-import io.replistore.simulator.device.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -150,7 +149,7 @@ final class HistoryLoad implements Members {
   }
 
   /** {@code isCompacted} is whether anything but the recorded clients may have compacted. */
-  void verify(boolean isCompacted) {
+  void verify(boolean isCompacted, Clocks clocks) {
     isOver = true;
     // A watch may have been opened just as its process ended.
     List<Endpoint> running = names().stream().map(endpoints::get).toList();
@@ -167,7 +166,7 @@ final class HistoryLoad implements Members {
         .conclude("healed", neighbors);
     Report report =
         new HistoryChecker(LEASE_SLACK, neighbors).check(recorder.history().sinceOrigin());
-    if (World.current().hasClockDrift()) {
+    if (clocks.allowOverlap()) {
       // A holder with a slow clock learns late that its session has expired. Tokens still hold.
       report.excuse(Check.O5);
     }

@@ -5,9 +5,9 @@ import io.replistore.api.coordination.Fenced;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.simulator.Simulation;
-import io.replistore.simulator.device.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Checks that a fenced resource is never held beyond its capacity: neither at a revision, judged by
@@ -15,6 +15,7 @@ import java.util.List;
  */
 final class Holders {
   private final Simulation simulation;
+  private final Supplier<Clocks> clocks;
   private final String resource;
   private final int capacity;
   private final List<Span> instants = new ArrayList<>();
@@ -24,7 +25,8 @@ final class Holders {
   /** Both ends are inclusive. */
   private record Span(long token, int weight, long first, long last) {}
 
-  Holders(Simulation simulation, String resource, int capacity) {
+  Holders(Simulation simulation, Supplier<Clocks> clocks, String resource, int capacity) {
+    this.clocks = clocks;
     this.simulation = simulation;
     this.resource = resource;
     this.capacity = capacity;
@@ -50,8 +52,7 @@ final class Holders {
     boolean observe() {
       long now = ++clock;
       boolean isHeld = held.isHeld();
-      // isHeld() assumes that the holder's clock is not slower than the leader's.
-      if (isHeld && !World.current().hasClockDrift()) {
+      if (isHeld && !clocks.get().allowOverlap()) {
         record(instants, new Span(held.token().value(), weight, granted, now), "isHeld");
       }
       return isHeld;

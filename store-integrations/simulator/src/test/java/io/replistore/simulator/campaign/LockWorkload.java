@@ -37,7 +37,7 @@ final class LockWorkload extends RecipeWorkload {
         case READ_WRITE_LOCK -> READERS_MAX;
         case SEMAPHORE -> PERMITS;
       };
-  private final Holders holders = new Holders(simulation, kind.name(), capacity);
+  private final Holders holders = newHolders(kind.name(), capacity);
   private final List<ReplicatedStore> writers = new ArrayList<>();
 
   LockWorkload(Simulation simulation) {

@@ -81,8 +81,7 @@ class MixedCampaignTest {
     simulation.checkInvariants();
     dice = new Dice(simulation);
     plan = Plan.draw(dice);
-    if (dice.oneIn(3)) {
-      simulation.note("the clocks drift");
+    if (plan.tuning().clocks() != Clocks.EXACT) {
       Internals.driftClocks(simulation);
     }
     simulation.note(plan.toString());
@@ -159,6 +158,9 @@ class MixedCampaignTest {
     if (operator.voters().size() >= 3) {
       // These are last, because a restart would hide a recipe that they have left stuck.
       disturb(aimed::atReplication);
+      if (plan.tuning().clocks() == Clocks.DRIFTING_WITH_MARGIN) {
+        disturb(aimed::atSlowHolder);
+      }
       RecipeWorkload target =
           dice.pick(recipes.stream().filter(RecipeWorkload::hasCriticalSteps).toList());
       disturb(() -> aimed.atRecipe(target, mishaps.areSurvivable()));
@@ -171,7 +173,7 @@ class MixedCampaignTest {
     for (FutureTask<?> check : checks) {
       check.get();
     }
-    history.verify(plan.tuning().compactsAutomatically());
+    history.verify(plan.tuning().compactsAutomatically(), plan.tuning().clocks());
     leftovers.closeAndCheck(recipes);
     isLoadOver = true;
   }

@@ -43,7 +43,7 @@ final class PartitionWorkload extends RecipeWorkload {
     super(simulation);
     count = new Dice(simulation).oneOf(1, 2, 7, 7, 12, 40);
     for (int i = 0; i < count; i++) {
-      partitions.add(new Holders(simulation, "partition " + i, 1));
+      partitions.add(newHolders("partition " + i, 1));
     }
   }
 

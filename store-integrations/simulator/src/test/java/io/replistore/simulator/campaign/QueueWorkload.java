@@ -49,7 +49,7 @@ final class QueueWorkload extends RecipeWorkload {
 
   private final class Item {
     final String name = "item-" + items.size();
-    final Holders consumers = new Holders(simulation, name, 1);
+    final Holders consumers = newHolders(name, 1);
     final boolean isPoison = deliveriesMax != QueueOptions.UNLIMITED && oneIn(6);
 
     /** The delivery counts that consumers saw, by fencing token. */

@@ -68,6 +68,9 @@ abstract class RecipeWorkload {
   private final Map<ReplicatedStore, List<AutoCloseable>> opened = new IdentityHashMap<>();
   private boolean isStopping;
 
+  /** Set before the workload starts. */
+  Clocks clocks = Clocks.EXACT;
+
   /** From then on, the workload causes no trouble itself. */
   boolean areFaultsOver;
 
@@ -112,6 +115,7 @@ abstract class RecipeWorkload {
     if (plan.tuning().hasTinyQuota() || dice.oneIn(30)) {
       drawn.add(new BulkWorkload(simulation));
     }
+    drawn.forEach(one -> one.clocks = plan.tuning().clocks());
     simulation.note(
         "recipes: "
             + drawn.stream().map(one -> one.getClass().getSimpleName() + one.namespace).toList());
@@ -255,6 +259,10 @@ abstract class RecipeWorkload {
     eventually("all calls return", () -> threads.stream().noneMatch(Thread::isAlive));
   }
 
+  final Holders newHolders(String resource, int capacity) {
+    return new Holders(simulation, () -> clocks, resource, capacity);
+  }
+
   /** The recipes of one thread. They are the same object until their own session is lost. */
   final Supplier<SessionRecipes> sessions(ReplicatedStore store) {
     if (usesDefaultSession) {
@@ -267,7 +275,13 @@ abstract class RecipeWorkload {
       @Override
       public SessionRecipes get() {
         if (session == null || !session.isAlive()) {
-          session = own(store, store.coordination().openSession(o -> o.ttl(sessionTtl)));
+          session =
+              own(
+                  store,
+                  store
+                      .coordination()
+                      .openSession(
+                          o -> o.ttl(sessionTtl).safetyMargin(clocks.safetyMargin(sessionTtl))));
         }
         return session;
       }

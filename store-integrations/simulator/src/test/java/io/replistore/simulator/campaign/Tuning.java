@@ -22,7 +22,8 @@ record Tuning(
     boolean hasLeastMemory,
     boolean fillsLogMemory,
     AutoCompaction compaction,
-    StoreLimits limits) {
+    StoreLimits limits,
+    Clocks clocks) {
   private static final long LEAST_MEMORY_BYTES = 128L << 20;
 
   /** The live data of an episode fits, and a few seconds of history. */
@@ -53,7 +54,8 @@ record Tuning(
         fillsLogMemory || dice.oneIn(3),
         fillsLogMemory,
         dice.oneIn(5) ? new AutoCompaction.NearQuota(scheduled) : AutoCompaction.nearQuota(),
-        limits.build());
+        limits.build(),
+        Clocks.draw(dice));
   }
 
   private static StoreLimits.Builder drawLimits(Dice dice) {
@@ -80,12 +82,18 @@ record Tuning(
   }
 
   void applyTo(RaftStoreConfig.Builder config) {
+    // Sessions with a short TTL of their own inherit the margin, so it must fit them too.
+    Duration sessionTtl =
+        clocks == Clocks.DRIFTING_WITH_MARGIN
+            ? RecipeWorkload.TTL
+            : Duration.ofSeconds(sessionTtlSeconds);
     config
         .electionTimeout(Duration.ofMillis(electionMillis))
         .snapshotEntries(snapshotEntries)
         .snapshotLogBytes(snapshotLogBytes)
         .corruptionCheckInterval(Duration.ofMillis(corruptionCheckMillis))
-        .sessionTtl(Duration.ofSeconds(sessionTtlSeconds))
+        .sessionTtl(sessionTtl)
+        .sessionSafetyMargin(clocks.safetyMargin(sessionTtl))
         .autoCompaction(compaction)
         .limits(limits);
     cacheBytes.ifPresent(config::cacheBytes);
