@@ -112,9 +112,8 @@ public final class BackupArchive {
    * Writes a backup as of {@code revision} to {@code file}. Throws the exceptions of {@link
    * #assemble(Path)}.
    *
-   * <p>Keys attached to a lease are only included if the lease is in the last file before that
-   * revision, or in the first one after it. So keys whose lease was granted and ended between the
-   * two are missing.
+   * <p>It has every key of that revision. Its leases without keys are those of nearby files, so
+   * some may have ended by then, and others may be missing.
    *
    * @throws FutureRevisionException if that revision has not been archived yet
    * @throws CompactedException if that revision was not archived, or is no longer retained
@@ -154,7 +153,7 @@ public final class BackupArchive {
     ArchiveFiles files = all;
     while (true) {
       List<ArchiveFile> parts = files.partsOf(revision);
-      List<ArchiveFile> around = files.around(revision);
+      List<ArchiveFile> around = files.around(revision, parts.get(0));
       try {
         return BackupFile.write(file, out -> BackupMerger.write(parts, around, revision, out));
       } catch (InvalidBackupException e) {

@@ -68,8 +68,8 @@ public final class InMemoryStore {
       UnaryOperator<InMemoryOptions> options) {
     InMemoryOptions chosen = options.apply(InMemoryOptions.DEFAULT);
     InMemoryStorage storage = new InMemoryStorage();
-    new StateRestorer(restored.apply(RestoreOptions.DEFAULT), chosen.limits())
-        .load(backup.source(), storage, 0, 0);
+    RestoreOptions wanted = restored.apply(RestoreOptions.DEFAULT);
+    new StateRestorer(wanted, chosen.limits()).load(backup.source(), storage, 0, 0);
     return open(storage, chosen);
   }
 

@@ -57,7 +57,7 @@ public final class RaftRecovery {
    *
    * @param config the configuration of the member
    * @param options the restore options
-   * @return a summary of the backup
+   * @return a summary of the backup, with the numbers of keys and leases that were restored
    * @throws InvalidBackupException if the backup is damaged or incomplete
    * @throws InvalidConfigException if the directory has data, or the member is not an initial
    *     member
@@ -67,7 +67,7 @@ public final class RaftRecovery {
    */
   public static BackupSummary restore(
       RaftStoreConfig config, Path backup, UnaryOperator<RestoreOptions> options) {
-    return BackupRestore.restore(config, backup, options.apply(RestoreOptions.DEFAULT));
+    return BackupRestore.restore(config, backup, options.apply(RestoreOptions.DEFAULT)).summary();
   }
 
   /**

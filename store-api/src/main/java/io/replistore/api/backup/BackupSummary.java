@@ -13,7 +13,8 @@ import io.replistore.api.Revision;
  * @param header where and when it was made
  * @param keys the number of keys that exist at its revision
  * @param versions the number of key versions that it holds, including earlier ones and deletes
- * @param leases the number of leases that exist at its revision
+ * @param leases the number of leases that it lists: those that exist at its revision, or in an
+ *     assembled backup, those that the files around that revision list
  * @param bytes the size of the backup itself
  * @param digest the SHA-256 digest at its end, as 64 hexadecimal digits. Two files with the same
  *     digest are copies of one backup

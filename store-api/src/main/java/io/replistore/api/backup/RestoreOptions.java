@@ -28,8 +28,9 @@ public record RestoreOptions(
       new RestoreOptions(Optional.empty(), false, Optional.empty());
 
   /**
-   * Restores the store as it was at {@code revision}, which must be in the history of the backup.
-   * Keys whose leases had expired or been revoked by the time of the backup are not restored.
+   * Restores the store as it was at {@code revision}, which must be in the history of the backup. A
+   * lease that ended later is granted again for its keys. If the backup lacks its TTL, because the
+   * keys were written before storage format 5, the TTL is 1 hour, and a warning is logged.
    */
   public RestoreOptions atRevision(Revision revision) {
     return new RestoreOptions(Optional.of(revision), withHeld, beyond);

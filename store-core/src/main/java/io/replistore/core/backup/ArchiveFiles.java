@@ -195,16 +195,25 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
   }
 
   /**
-   * The files that hold the leases of {@code revision}: the last at or before it and the first at
-   * or after it. Only a lease that was granted and ended between the two is in neither.
+   * The files that list the leases of {@code revision}, oldest first: the last at or before it and
+   * the first at or after it. If those do not list all leases, the last earlier file that does is
+   * needed too, and {@code base}, whose newest versions have no TTL of their own.
+   *
+   * @param base the full backup that the revision is assembled from
    */
-  public List<ArchiveFile> around(Revision revision) {
+  public List<ArchiveFile> around(Revision revision, ArchiveFile base) {
     Comparator<ArchiveFile> order = Comparator.comparing(ArchiveFile::revision);
-    Optional<ArchiveFile> before =
-        files.stream().filter(file -> !file.revision().isAfter(revision)).max(order);
-    Optional<ArchiveFile> after =
-        files.stream().filter(file -> !file.revision().isBefore(revision)).min(order);
-    return Stream.of(before, after).flatMap(Optional::stream).distinct().toList();
+    List<ArchiveFile> earlier =
+        files.stream().filter(file -> !file.revision().isAfter(revision)).toList();
+    return Stream.of(
+            Optional.of(base).filter(file -> file.fileHeader().hasTtls()),
+            earlier.stream().filter(file -> file.fileHeader().listsAllLeases()).max(order),
+            earlier.stream().max(order),
+            files.stream().filter(file -> !file.revision().isBefore(revision)).min(order))
+        .flatMap(Optional::stream)
+        .distinct()
+        .sorted(order)
+        .toList();
   }
 
   private List<ArchiveFile> findParts(Revision revision) {

@@ -41,7 +41,8 @@ public final class BackupDiff implements AutoCloseable {
       if (order != 0) {
         return order < 0 ? difference(one, null) : difference(null, other);
       }
-      if (one != null && !one.equals(other)) {
+      // Whether a version has its TTL depends on the file.
+      if (one != null && other != null && !one.withTtl(0).equals(other.withTtl(0))) {
         return difference(one, other);
       }
     }

@@ -59,7 +59,6 @@ public record BackupLoader(RestoreOptions options, StoreLimits limits, Predicate
   /**
    * Loads the backup in {@code source} as the state after log entry {@code index}.
    *
-   * @return the summary of the backup
    * @throws io.replistore.api.error.InvalidBackupException if the backup is unusable
    * @throws io.replistore.api.error.LimitExceededException if it exceeds the limits
    * @throws io.replistore.api.error.CompactedException if the requested revision is older than its
@@ -68,7 +67,7 @@ public record BackupLoader(RestoreOptions options, StoreLimits limits, Predicate
    *     the backup
    * @throws InvalidArgumentException if {@code storage} is not empty
    */
-  public BackupSummary load(BackupSource source, OrderedStorage storage, long index, long term) {
+  public Restored load(BackupSource source, OrderedStorage storage, long index, long term) {
     checkEmpty(storage);
     try (BackupReader reader = BackupReader.open(source)) {
       BackupHeader header = reader.header();
@@ -79,29 +78,30 @@ public record BackupLoader(RestoreOptions options, StoreLimits limits, Predicate
           StateLoader loader =
               new StateLoader(storage, latest, history, limits, header.liveBytes(), index)) {
         loadLeases(reader, loader);
-        BackupSummary summary = loadKeys(source, reader, revision, loader);
-        if (!options.withHeld()) {
-          loader.dropUnusedLeases();
-        }
+        Read read = loadKeys(source, reader, revision, loader);
+        loader.scheduleLeases(options.withHeld());
         Revision known = options.beyond().orElse(Revision.ZERO);
-        long last = Math.max(summary.revision().value(), known.value());
+        long last = Math.max(header.revision().value(), known.value());
         loader.finish(RevisionJump.after(last), term);
-        return summary;
+        return loader.restored(read.backup(), read.heldKeys());
       }
     }
   }
 
   private static void loadLeases(BackupReader reader, StateLoader loader) {
     for (BackedUpLease lease = reader.nextLease(); lease != null; lease = reader.nextLease()) {
-      loader.addLease(lease);
+      loader.addLease(lease.id(), lease.ttlMillis());
     }
     loader.commit();
   }
 
+  /** A backup that was read to its end, and the number of keys that were skipped. */
+  private record Read(BackupSummary backup, long heldKeys) {}
+
   /** Loads the keys. A separate thread reads them and does part of the writing. */
-  private BackupSummary loadKeys(
+  private Read loadKeys(
       BackupSource source, BackupReader reader, Revision revision, StateLoader loader) {
-    try (BlockPipe<List<KeyVersion>, BackupSummary> handover =
+    try (BlockPipe<List<KeyVersion>, Read> handover =
         new BlockPipe<>(
             "the backup " + source.name(),
             sink -> readKeys(source, reader, revision, loader, sink),
@@ -117,7 +117,7 @@ public record BackupLoader(RestoreOptions options, StoreLimits limits, Predicate
   }
 
   /** Reads the rest of the backup and passes the keys to restore to {@code sink}. */
-  private BackupSummary readKeys(
+  private Read readKeys(
       BackupSource source,
       BackupReader reader,
       Revision revision,
@@ -127,6 +127,7 @@ public record BackupLoader(RestoreOptions options, StoreLimits limits, Predicate
         new RevisionFilter(reader::nextVersion, Bytes.empty(), revision.value(), reader);
     List<KeyVersion> part = new ArrayList<>();
     long bytes = 0;
+    long heldKeys = 0;
     Bytes last = Bytes.empty();
     for (KeyVersion next = present.next(); next != null; next = present.next()) {
       if (next.key().compareTo(last) <= 0) {
@@ -134,10 +135,12 @@ public record BackupLoader(RestoreOptions options, StoreLimits limits, Predicate
             source.name(), Problem.CHANGED, "its keys are out of order");
       }
       last = next.key();
-      if (next.lease() == 0 || (isWanted(next) && loader.hasLease(next.lease()))) {
+      if (next.lease() == 0 || isWanted(next)) {
         loader.addHistory(next);
         part.add(next);
         bytes += next.key().length() + next.value().length();
+      } else {
+        heldKeys++;
       }
       if (bytes >= PART_BYTES) {
         sink.accept(part);
@@ -146,7 +149,7 @@ public record BackupLoader(RestoreOptions options, StoreLimits limits, Predicate
       }
     }
     sink.accept(part);
-    return reader.finish();
+    return new Read(reader.finish(), heldKeys);
   }
 
   private boolean isWanted(KeyVersion onLease) {

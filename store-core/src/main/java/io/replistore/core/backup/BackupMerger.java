@@ -15,26 +15,25 @@ import io.replistore.core.backup.format.KeyVersion;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Merges a full backup and the incremental backups that follow it into one full backup.
  *
- * @param leases sorted by ID
+ * @param around the files that list the leases; a later one overrides an earlier one
  * @param parts the full backup, then the incremental backups in order
  * @param revision the last revision to include; later changes are dropped
  */
-public record BackupMerger(
-    Collection<BackedUpLease> leases, List<BackupReader> parts, long revision)
+public record BackupMerger(List<ArchiveFile> around, List<BackupReader> parts, long revision)
     implements BackupContent {
   private static final Comparator<Head> ORDER =
       Comparator.comparing((Head head) -> head.version().key())
           .thenComparing(Comparator.comparingLong((Head head) -> head.version().mod()).reversed());
+  private static final Comparator<LeaseHead> LEASE_ORDER =
+      Comparator.comparing((LeaseHead head) -> head.lease().id(), Long::compareUnsigned)
+          .thenComparing(Comparator.comparingInt(LeaseHead::file).reversed());
 
   /**
    * Writes the content of {@code files} up to {@code revision} to {@code out} as one backup.
@@ -50,23 +49,43 @@ public record BackupMerger(
     List<BackupReader> parts = new ArrayList<>();
     try {
       files.forEach(file -> parts.add(BackupReader.openAny(file.source())));
-      BackupMerger content = new BackupMerger(leases(around), parts, revision.value());
+      BackupMerger content = new BackupMerger(around, parts, revision.value());
       return BackupWriter.write(FileHeader.of(header), content, () -> {}, out, true);
     } finally {
       parts.forEach(BackupReader::close);
     }
   }
 
-  private static Collection<BackedUpLease> leases(List<ArchiveFile> files) {
-    SortedMap<Long, BackedUpLease> leases = new TreeMap<>(Long::compareUnsigned);
-    for (ArchiveFile file : files) {
-      try (BackupReader reader = BackupReader.openAny(file.source())) {
-        for (BackedUpLease next = reader.nextLease(); next != null; next = reader.nextLease()) {
-          leases.put(next.id(), next);
-        }
+  /** The next lease of the file at position {@code file}. */
+  private record LeaseHead(BackedUpLease lease, int file) {}
+
+  private void addLeases(BlockBuilder blocks) {
+    List<BackupReader> readers = new ArrayList<>();
+    try {
+      PriorityQueue<LeaseHead> heads = new PriorityQueue<>(LEASE_ORDER);
+      for (ArchiveFile file : around) {
+        readers.add(BackupReader.openAny(file.source()));
+        advanceLeases(readers, readers.size() - 1, heads);
       }
+      long added = 0;
+      for (LeaseHead head = heads.poll(); head != null; head = heads.poll()) {
+        if (head.lease().id() != added) {
+          blocks.add(head.lease());
+          added = head.lease().id();
+        }
+        advanceLeases(readers, head.file(), heads);
+      }
+    } finally {
+      readers.forEach(BackupReader::close);
     }
-    return leases.values();
+  }
+
+  private static void advanceLeases(
+      List<BackupReader> readers, int file, PriorityQueue<LeaseHead> heads) {
+    BackedUpLease next = readers.get(file).nextLease();
+    if (next != null) {
+      heads.add(new LeaseHead(next, file));
+    }
   }
 
   /** The next version of a part. */
@@ -74,7 +93,7 @@ public record BackupMerger(
 
   @Override
   public void addTo(BlockBuilder blocks) {
-    leases.forEach(blocks::add);
+    addLeases(blocks);
     PriorityQueue<Head> heads = new PriorityQueue<>(ORDER);
     parts.forEach(part -> advance(part, heads));
     Bytes key = Bytes.empty();

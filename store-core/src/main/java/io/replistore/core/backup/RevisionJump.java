@@ -3,13 +3,17 @@ package io.replistore.core.backup;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.OutcomesCodec;
+import io.replistore.core.codec.ScheduleCodec;
+import io.replistore.core.codec.ScheduleCodec.Clock;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.mvcc.JumpTarget;
+import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
+import java.util.function.BiConsumer;
 
 /**
  * Turns the data of one cluster into the initial state of a new cluster with a fresh log.
@@ -44,11 +48,6 @@ public final class RevisionJump {
     }
   }
 
-  /** Whether a cluster that is restored after revision {@code last} has revisions of 16 digits. */
-  public static boolean isLong(long last) {
-    return JumpTarget.scaleFor(last) == StoreMeta.Jump.LONG;
-  }
-
   private static StoreMeta metaOf(OrderedStorage storage) {
     byte[] stored = storage.get(Table.META, StoreMeta.key());
     return stored == null ? StoreMeta.EMPTY : StoreMeta.decode(stored);
@@ -73,7 +72,15 @@ public final class RevisionJump {
     StoreMeta.Jump scale = old.isJumpPending() ? old.jump() : JumpTarget.scaleFor(old.revision());
     long revision = JumpTarget.at(scale, firstTerm, old.revision());
     try (StorageSnapshot snapshot = storage.snapshot()) {
-      renewLeases(storage, snapshot, index);
+      renewTracked(storage, snapshot, index);
+      renewScheduled(storage, snapshot, index);
+      // They belong to a committed batch, and a store looks for them only at its own revision.
+      rewriteLeases(
+          storage,
+          snapshot,
+          ScheduleCodec.undoKey(0, 0),
+          ScheduleCodec.undoEnd(),
+          (batch, at) -> batch.delete(Table.LEASES, at.key()));
       try (StorageBatch batch = storage.newBatch()) {
         forgetOutcomes(snapshot, batch);
         batch.delete(Table.META, MembersCodec.key());
@@ -94,14 +101,52 @@ public final class RevisionJump {
     }
   }
 
-  private static void renewLeases(OrderedStorage storage, StorageSnapshot snapshot, long index) {
-    try (StorageIterator at =
-        snapshot.iterator(Table.LEASES, LeaseCodec.lowest(), LeaseCodec.end())) {
+  private static void renewTracked(OrderedStorage storage, StorageSnapshot snapshot, long index) {
+    rewriteLeases(
+        storage,
+        snapshot,
+        LeaseCodec.lowest(),
+        LeaseCodec.end(),
+        (batch, at) ->
+            StoredLeases.put(
+                batch, LeaseCodec.id(at.key()), renewed(LeaseCodec.decode(at.value()), index)));
+  }
+
+  private static void renewScheduled(OrderedStorage storage, StorageSnapshot snapshot, long index) {
+    Clock clock = StoredLeases.clock(snapshot);
+    if (clock == null) {
+      return; // Adding one would prevent a rollback to 0.4.0.
+    }
+    rewriteLeases(
+        storage,
+        snapshot,
+        LeaseCodec.scheduledKey(0),
+        LeaseCodec.scheduledEnd(),
+        (batch, at) -> {
+          long id = LeaseCodec.id(at.key());
+          LeaseCodec.Entry old = LeaseCodec.decode(at.value());
+          StoredLeases.delete(batch, id, old);
+          StoredLeases.put(
+              batch, id, renewed(old, index).scheduled(clock.nanos(), old.ttlMillis()));
+        });
+    try (StorageBatch batch = storage.newBatch()) {
+      StoredLeases.putClock(batch, clock.withHead(ScheduleCodec.Due.at(clock.nanos())));
+      storage.commit(batch);
+    }
+  }
+
+  /** Calls {@code step} at each row in a range of the table of leases. */
+  private static void rewriteLeases(
+      OrderedStorage storage,
+      StorageSnapshot snapshot,
+      byte[] from,
+      byte[] to,
+      BiConsumer<StorageBatch, StorageIterator> step) {
+    try (StorageIterator at = snapshot.iterator(Table.LEASES, from, to)) {
       while (at.isValid()) {
         try (StorageBatch batch = storage.newBatch()) {
           for (int i = 0; i < BATCH_LEASES_MAX && at.isValid(); i++, at.next()) {
-            long ttlMillis = LeaseCodec.decode(at.value()).ttlMillis();
-            batch.put(Table.LEASES, at.key(), renewed(ttlMillis, index));
+            step.accept(batch, at);
           }
           storage.commit(batch);
         }
@@ -110,10 +155,11 @@ public final class RevisionJump {
   }
 
   /**
-   * Encodes a lease with its full TTL. The index distinguishes it from leases with the same ID that
-   * later entries grant.
+   * The lease with its full TTL. The index distinguishes it from leases with the same ID that later
+   * entries grant. A tracked lease no longer ends with its key, because the new cluster may start
+   * in a format without such leases.
    */
-  static byte[] renewed(long ttlMillis, long index) {
-    return LeaseCodec.encode(new LeaseCodec.Entry(ttlMillis, 0, index));
+  private static LeaseCodec.Entry renewed(LeaseCodec.Entry old, long index) {
+    return new LeaseCodec.Entry(old.ttlMillis(), 0, index, old.isScheduled() && old.isOfKey());
   }
 }

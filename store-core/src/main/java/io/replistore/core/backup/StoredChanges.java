@@ -2,14 +2,18 @@ package io.replistore.core.backup;
 
 import io.replistore.api.Revision;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.backup.format.BackedUpLease;
 import io.replistore.core.backup.format.BackupContent;
 import io.replistore.core.backup.format.BlockBuilder;
 import io.replistore.core.backup.format.KeyVersion;
+import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.memory.MemoryBudget.Row;
 import io.replistore.core.mvcc.StateCopy;
+import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.util.ArrayList;
@@ -77,7 +81,7 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
           before = versions.size();
           revision = RevisionCodec.main(at);
         }
-        KeyVersion version = version(at, RecordCodec.decode(records.value()));
+        KeyVersion version = withTtl(version(at, RecordCodec.decode(records.value())), copy);
         bytes +=
             version.key().length() + version.value().length() + MemoryBudget.ENTRY_OVERHEAD_BYTES;
         versions.add(version);
@@ -100,13 +104,29 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
         record.create(),
         record.version(),
         record.lease(),
-        record.value());
+        record.value(),
+        record.ttlMillis());
+  }
+
+  /** Adds the TTL to a version from before format 5, if its lease still exists. */
+  private static KeyVersion withTtl(KeyVersion version, StateCopy copy) {
+    if (version.lease() == 0 || version.ttlMillis() != 0) {
+      return version;
+    }
+    LeaseCodec.Entry lease = StoredLeases.find(copy.snapshot(), LeaseId.of(version.lease()));
+    return lease == null ? version : version.withTtl(lease.ttlMillis());
   }
 
   @Override
   public void addTo(BlockBuilder blocks) {
     try (StateCopy open = copy) {
-      StoredState.addLeases(open.snapshot(), blocks);
+      if (blocks.file().listsAllLeases()) {
+        StoredState.addLeases(open.snapshot(), blocks);
+      } else {
+        // There may be millions of the others, and the versions have the TTLs that they need.
+        StoredLeases.forEachTracked(
+            open.snapshot(), (id, lease) -> blocks.add(BackedUpLease.of(id, lease)));
+      }
     }
     versions.forEach(blocks::add);
   }

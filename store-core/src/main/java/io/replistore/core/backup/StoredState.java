@@ -34,9 +34,6 @@ public record StoredState(StateCopy copy, long readableFrom, MemoryBudget memory
   }
 
   static void addLeases(StorageSnapshot snapshot, BlockBuilder blocks) {
-    StoredLeases.forEach(
-        snapshot,
-        (id, lease) ->
-            blocks.add(new BackedUpLease(id.value(), lease.ttlMillis(), lease.remainingMillis())));
+    StoredLeases.forEach(snapshot, (id, lease) -> blocks.add(BackedUpLease.of(id, lease)));
   }
 }

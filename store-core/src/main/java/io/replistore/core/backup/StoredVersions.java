@@ -77,7 +77,10 @@ record StoredVersions(StorageSnapshot snapshot, Runnable check, Consumer<KeyVers
       return KeyVersion.delete(HistoryCodec.decodeKey(at.key()), entry.mod(), entry.sub());
     }
     if (!at.isNewest()) {
-      return KeyVersion.of(HistoryCodec.decodeKey(at.key()), entry, values.next());
+      // Only the lease of an older version can have ended, and be missing from the list.
+      VersionValueFetcher.Value value = values.next();
+      return KeyVersion.of(HistoryCodec.decodeKey(at.key()), entry, value.bytes())
+          .withTtl(value.ttlMillis());
     }
     KeyVersion found = newest.isValid() ? version(newest) : null;
     if (found == null || found.mod() != entry.mod()) {

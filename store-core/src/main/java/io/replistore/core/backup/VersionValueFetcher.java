@@ -26,10 +26,13 @@ final class VersionValueFetcher {
   private final Runnable check;
   private final long bytesMax;
   private final List<Wanted> wanted = new ArrayList<>();
-  private final Queue<Bytes> found = new ArrayDeque<>();
+  private final Queue<Value> found = new ArrayDeque<>();
   private long bytes;
 
   private record Wanted(long mod, int sub, int place) {}
+
+  /** A value, and the TTL of its lease if that was recorded. */
+  record Value(Bytes bytes, long ttlMillis) {}
 
   /**
    * Reads values from {@code snapshot}.
@@ -53,7 +56,7 @@ final class VersionValueFetcher {
   }
 
   void fetch() {
-    Bytes[] values = new Bytes[wanted.size()];
+    Value[] values = new Value[wanted.size()];
     wanted.sort(Comparator.comparingLong(Wanted::mod).thenComparingInt(Wanted::sub));
     try (StorageIterator records =
         snapshot.iterator(Table.REVISIONS, RevisionCodec.lowest(0), null)) {
@@ -64,7 +67,7 @@ final class VersionValueFetcher {
     bytes = 0;
   }
 
-  private Bytes read(StorageIterator records, Wanted one) {
+  private Value read(StorageIterator records, Wanted one) {
     check.run();
     byte[] key = RevisionCodec.encode(one.mod(), one.sub());
     records.seek(key);
@@ -72,11 +75,12 @@ final class VersionValueFetcher {
       throw new CorruptionException(
           "the record of revision " + one.mod() + "." + one.sub() + " is missing");
     }
-    return RecordCodec.value(records.value());
+    RecordCodec.Entry record = RecordCodec.decode(records.value());
+    return new Value(record.value(), record.ttlMillis());
   }
 
   /** The next value, in the order of the calls to {@link #want}. */
-  Bytes next() {
+  Value next() {
     return found.remove();
   }
 }

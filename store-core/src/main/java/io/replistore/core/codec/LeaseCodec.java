@@ -151,6 +151,11 @@ public final class LeaseCodec {
     return id == -1L ? new byte[] {ATTACHMENTS + 1} : prefixed(ATTACHMENTS, id + 1, 0);
   }
 
+  public static long attachedLease(byte[] attachment) {
+    Layout.checkPart(attachment, ATTACHMENTS, ID_END + 1, "an attachment");
+    return BigEndian.getLong(attachment, 1);
+  }
+
   public static Bytes attachedKey(byte[] attachment) {
     Layout.checkPart(attachment, ATTACHMENTS, ID_END + 1, "an attachment");
     return UnsafeBytes.wrap(Arrays.copyOfRange(attachment, ID_END, attachment.length));

@@ -57,9 +57,14 @@ public final class StoredLeases {
 
   /** The lease {@code id} in {@code view}, or null if there is none. */
   public static LeaseCodec.@Nullable Entry find(KeyReader view, LeaseId id) {
-    byte[] lease = view.snapshot().get(Table.LEASES, LeaseCodec.scheduledKey(id.value()));
+    return find(view.snapshot(), id);
+  }
+
+  /** The lease {@code id} in {@code snapshot}, or null if there is none. */
+  public static LeaseCodec.@Nullable Entry find(StorageSnapshot snapshot, LeaseId id) {
+    byte[] lease = snapshot.get(Table.LEASES, LeaseCodec.scheduledKey(id.value()));
     if (lease == null && !id.isNone()) {
-      lease = view.snapshot().get(Table.LEASES, LeaseCodec.key(id.value()));
+      lease = snapshot.get(Table.LEASES, LeaseCodec.key(id.value()));
     }
     return lease == null ? null : LeaseCodec.decode(lease);
   }

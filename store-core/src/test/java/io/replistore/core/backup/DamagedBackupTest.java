@@ -165,14 +165,14 @@ class DamagedBackupTest {
   @Test
   void backup_ofNewerRelease_isRejected() throws Exception {
     String text = new String(good, StandardCharsets.ISO_8859_1);
-    byte[] newer = text.replace("format=1", "format=2").getBytes(StandardCharsets.ISO_8859_1);
+    byte[] newer = text.replace("format=2", "format=3").getBytes(StandardCharsets.ISO_8859_1);
 
     InvalidBackupException rejection = rejection(newer);
 
     assertThat(rejection.problem()).isEqualTo(Problem.NEWER);
     assertThat(rejection)
         .hasMessageEndingWith(
-            "backup was written by a newer release: it has format 2, but this release reads formats up to 1");
+            "backup was written by a newer release: it has format 3, but this release reads formats up to 2");
   }
 
   @Test

@@ -10,11 +10,15 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.lease.Lease;
+import io.replistore.core.codec.LeaseCodec;
+import io.replistore.core.codec.ScheduleCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreMeta.Jump;
 import io.replistore.core.mvcc.JumpTarget;
+import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
@@ -99,6 +103,48 @@ class RevisionJumpTest {
   void at_clockIsBehind_isTheNextMultiple() {
     assertThat(JumpTarget.at(Jump.SHORT, 60, 7)).isEqualTo(JUMP);
     assertThat(JumpTarget.at(Jump.LONG, 1_700_000_000, 102 * JUMP + 7)).isEqualTo(103 * JUMP);
+  }
+
+  @Test
+  void make_stateOfFormat4_getsNoClock() {
+    InMemoryStorage storage = new InMemoryStorage();
+    try (StorageBatch batch = storage.newBatch()) {
+      StoredLeases.put(batch, 7, new LeaseCodec.Entry(10_000, 500, 90));
+      storage.commit(batch);
+    }
+
+    RevisionJump.make(storage, 5, 2, 1);
+
+    assertThat(storage.get(Table.LEASES, ScheduleCodec.clockKey())).isNull();
+    assertThat(LeaseCodec.decode(storage.get(Table.LEASES, LeaseCodec.key(7))))
+        .isEqualTo(new LeaseCodec.Entry(10_000, 0, 5));
+  }
+
+  @Test
+  void make_keyWithAnAgedTtl_restartsItAndDropsUndoRecords() {
+    InMemoryStorage storage = new InMemoryStorage();
+    InMemoryStorage left;
+    try (ReplicatedStore store = open(storage)) {
+      store.kv().put("aged", "1", o -> o.ttl(Duration.ofSeconds(10)));
+      clock.advance(Duration.ofSeconds(9));
+      store.kv().put("stores the time", "1", o -> o.ttl(Duration.ofSeconds(10)));
+      left = storage.copy();
+    }
+    byte[] undo = ScheduleCodec.undoKey(3, 7);
+    try (StorageBatch batch = left.newBatch()) {
+      batch.put(Table.LEASES, undo, LeaseCodec.encode(new LeaseCodec.Entry(1, 0, 1, true, 1)));
+      left.commit(batch);
+    }
+
+    RevisionJump.make(left, 5, 2, 1);
+
+    assertThat(left.get(Table.LEASES, undo)).isNull();
+    try (ReplicatedStore store = open(left)) {
+      clock.advance(Duration.ofMillis(9_900));
+      assertThat(entries(store)).hasSize(2);
+      clock.advance(Duration.ofMillis(200));
+      assertThat(entries(store)).isEmpty();
+    }
   }
 
   @Test

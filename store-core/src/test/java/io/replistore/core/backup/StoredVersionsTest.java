@@ -11,6 +11,7 @@ import io.replistore.core.backup.format.BackupHeaders;
 import io.replistore.core.backup.format.BackupWriter;
 import io.replistore.core.backup.format.FileHeader;
 import io.replistore.core.backup.format.KeyVersion;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StepCounter;
@@ -48,7 +49,9 @@ class StoredVersionsTest {
       StepCounter steps = new StepCounter();
       StateCopy copy = StateCopy.of(steps.counting(storage));
       FileHeader fileHeader =
-          FileHeader.of(BackupHeaders.of(copy, "c", MemberId.of("m"), true, Instant.EPOCH));
+          FileHeader.of(
+              BackupHeaders.of(
+                  copy, ClusterVersion.CURRENT, "c", MemberId.of("m"), true, Instant.EPOCH));
       Runnable check =
           () -> {
             throw new IllegalStateException("it must end");

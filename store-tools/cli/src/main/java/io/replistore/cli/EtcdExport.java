@@ -14,11 +14,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.stream.LongStream;
 
 /**
  * Converts a backup into an etcd snapshot without history. The result depends only on the backup:
@@ -38,23 +36,26 @@ final class EtcdExport {
   private final BoltWriter database;
   private final EtcdUsers users = new EtcdUsers();
   private final List<String> warnings = new ArrayList<>();
-  private final LongStream.Builder leaseIds = LongStream.builder();
+  private final LeaseJoin join;
+  private long leases;
   private long keys;
-  private long keysWithoutLease;
+  private long keysWithAssumedTtl;
   private long protectedNamespaces;
   private long reservedKeys;
   private long roundedLeases;
 
-  private EtcdExport(BackupReader backup, BoltWriter database) {
+  private EtcdExport(BackupReader backup, BoltWriter database, LeaseJoin join) {
     this.backup = backup;
     this.database = database;
+    this.join = join;
   }
 
   /** Replaces {@code snapshot} atomically, after all of {@code backup} was verified. */
   static EtcdContents write(Path backup, Path snapshot, boolean disablesAuth) {
     try (BackupReader reader = BackupReader.open(BackupSource.file(backup));
-        BoltWriter database = new BoltWriter()) {
-      EtcdContents contents = new EtcdExport(reader, database).convert(disablesAuth);
+        BoltWriter database = new BoltWriter();
+        LeaseJoin join = new LeaseJoin()) {
+      EtcdContents contents = new EtcdExport(reader, database, join).convert(disablesAuth);
       return BackupFile.write(
           snapshot,
           out -> {
@@ -67,7 +68,9 @@ final class EtcdExport {
   }
 
   private EtcdContents convert(boolean disablesAuth) {
-    database.bucket(EtcdSchema.LEASES, this::addLeases);
+    for (BackedUpLease lease = backup.nextLease(); lease != null; lease = backup.nextLease()) {
+      join.addLease(lease.id(), lease.ttlMillis());
+    }
     long revision = backup.header().revision().value() + REVISION_BUMP;
     Bytes at = EtcdSchema.revision(revision, 0);
     database.bucket(
@@ -77,25 +80,20 @@ final class EtcdExport {
           // etcdutl takes the revision from the last record, for its status and for a further bump.
           bucket.accept(at, Bytes.empty());
         });
+    database.bucket(EtcdSchema.LEASES, this::addLeases);
     BackupSummary summary = backup.finish();
     addUsers(disablesAuth);
     database.bucket(EtcdSchema.META, Map.of(EtcdSchema.COMPACTED, at, EtcdSchema.COMPACTING, at));
     EtcdSchema.CLUSTER_BUCKETS.forEach(name -> database.bucket(name, Map.of()));
     warn(summary.versions() - summary.keys(), "older versions and deletes are not exported");
     warn(reservedKeys, "reserved keys, which begin with 32 bytes of 0xff, are not exported");
-    warn(keysWithoutLease, "keys whose lease has expired or was revoked are not exported");
+    warn(keysWithAssumedTtl, RestoreCommand.ASSUMED_TTL_WARNING);
     warn(
         protectedNamespaces,
         "namespaces have their own users, which etcd does not enforce; their keys and password hashes are exported as ordinary keys");
     warn(roundedLeases, "lease TTLs are rounded up to whole seconds");
     return new EtcdContents(
-        revision,
-        keys,
-        summary.leases(),
-        users.users(),
-        users.roles(),
-        users.isEnabled(),
-        warnings);
+        revision, keys, leases, users.users(), users.roles(), users.isEnabled(), warnings);
   }
 
   private void warn(long count, String what) {
@@ -105,29 +103,28 @@ final class EtcdExport {
   }
 
   private void addLeases(BiConsumer<Bytes, Bytes> bucket) {
-    for (BackedUpLease lease = backup.nextLease(); lease != null; lease = backup.nextLease()) {
-      leaseIds.add(lease.id());
-      roundedLeases += lease.ttlMillis() % 1000 == 0 ? 0 : 1;
-      bucket.accept(EtcdSchema.bigEndian(lease.id()), EtcdSchema.encode(lease));
-    }
+    join.forEach(
+        lease -> {
+          leases++;
+          roundedLeases += lease.ttlMillis() % 1000 == 0 ? 0 : 1;
+          bucket.accept(EtcdSchema.bigEndian(lease.id()), EtcdSchema.encode(lease));
+        },
+        (key, id) -> keysWithAssumedTtl++);
   }
 
   private void addKeys(BiConsumer<Bytes, Bytes> bucket) {
     long revision = backup.header().revision().value();
-    long[] leases = leaseIds.build().sorted().toArray();
     RevisionFilter present =
         new RevisionFilter(backup::nextVersion, Bytes.empty(), revision, backup);
     try (RandomFile records = RandomFile.temporary();
         DiskSorter sorter = new DiskSorter()) {
       for (KeyVersion next = present.next(); next != null; next = present.next()) {
-        if (next.lease() != 0 && Arrays.binarySearch(leases, next.lease()) < 0) {
-          // An assembled backup can have such keys. In etcd they would never expire.
-          keysWithoutLease++;
-        } else if (next.key().compareTo(EtcdUsers.RESERVED) < 0) {
+        if (next.key().compareTo(EtcdUsers.RESERVED) < 0) {
           Bytes record = EtcdSchema.encode(next);
           ByteBuffer place = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
           place.putLong(records.append(record.asReadOnlyBuffer())).putInt(record.length());
           sorter.add(EtcdSchema.revision(next.mod(), next.sub()), Bytes.of(place.array()));
+          join.addKey(next);
           keys++;
           protectedNamespaces += EtcdUsers.protectsNamespace(next.key(), next.value()) ? 1 : 0;
         } else if (!users.addKey(next.key(), next.value()) && !next.key().startsWith(MEMBERS)) {

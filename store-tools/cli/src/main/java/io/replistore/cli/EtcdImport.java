@@ -23,12 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 
 /**
  * Converts an etcd snapshot, or a copy of {@code member/snap/db}, into a backup without history.
@@ -54,6 +52,7 @@ final class EtcdImport {
   private int nextSub;
   private long versions;
   private long keys;
+  private long leases;
   private long bytes;
 
   private EtcdImport(BoltReader database, DiskSorter sorter, StoreLimits limits) {
@@ -95,8 +94,7 @@ final class EtcdImport {
     database.forEach(EtcdSchema.KEYS, this::sort);
     // The last revision has no version if it was a bump, or a delete that compaction has removed.
     revision = Math.max(revision, compacted);
-    long[] leases = checkLeases();
-    forEachKey(key -> checkKey(key, leases));
+    checkKeysAndLeases();
     EtcdUsers users = EtcdUsers.read(database);
     Map<Bytes, Bytes> reserved = users.toKeys(this::reject, warnings::add);
     reserved.forEach((key, value) -> bytes += StoreSize.ofVersion(key.length(), value.length()));
@@ -110,7 +108,7 @@ final class EtcdImport {
     addWarnings();
     backup.ifPresent(path -> write(path, reserved));
     return new EtcdContents(
-        revision, keys, leases.length, users.users(), users.roles(), users.isEnabled(), warnings);
+        revision, keys, leases, users.users(), users.roles(), users.isEnabled(), warnings);
   }
 
   private void reject(String reason) {
@@ -177,23 +175,29 @@ final class EtcdImport {
         (id, value) -> action.accept(EtcdSchema.lease(id, database.read(value))));
   }
 
-  /** Returns their sorted IDs. */
-  private long[] checkLeases() {
-    LongStream.Builder ids = LongStream.builder();
-    forEachLease(
-        lease -> {
-          ids.add(lease.id());
-          bytes += StoreSize.LEASE_BYTES;
-          long max = limits.leaseTtlMax().toMillis();
-          if (lease.ttlMillis() > max) {
-            rejectOver(
-                "lease " + Long.toHexString(lease.id()), "leaseTtlMax", lease.ttlMillis(), max);
-          }
-        });
-    return ids.build().sorted().toArray();
+  private void checkKeysAndLeases() {
+    try (LeaseJoin join = new LeaseJoin()) {
+      forEachLease(lease -> checkLease(lease, join));
+      forEachKey(key -> checkKey(key, join));
+      join.forEach(
+          lease -> {},
+          (key, id) ->
+              reject(
+                  "key %s has the unknown lease %x; delete it or put it again".formatted(key, id)));
+    }
   }
 
-  private void checkKey(EtcdRecord record, long[] leases) {
+  private void checkLease(BackedUpLease lease, LeaseJoin join) {
+    join.addLease(lease.id(), lease.ttlMillis());
+    leases++;
+    bytes += StoreSize.LEASE_BYTES;
+    long max = limits.leaseTtlMax().toMillis();
+    if (lease.ttlMillis() > max) {
+      rejectOver("lease " + Long.toHexString(lease.id()), "leaseTtlMax", lease.ttlMillis(), max);
+    }
+  }
+
+  private void checkKey(EtcdRecord record, LeaseJoin join) {
     KeyVersion version = record.version();
     Bytes key = version.key();
     int valueBytes = (int) Math.min(record.value().length(), Integer.MAX_VALUE);
@@ -205,9 +209,8 @@ final class EtcdImport {
       rejectOver("key " + key, "keyBytesMax", key.length(), limits.keyBytesMax());
     } else if (valueBytes > limits.valueBytesMax()) {
       rejectOver("key " + key, "valueBytesMax", valueBytes, limits.valueBytesMax());
-    } else if (version.lease() != 0 && Arrays.binarySearch(leases, version.lease()) < 0) {
-      String lease = Long.toHexString(version.lease());
-      reject("key " + key + " has the unknown lease " + lease + "; delete it or put it again");
+    } else {
+      join.addKey(version);
     }
   }
 

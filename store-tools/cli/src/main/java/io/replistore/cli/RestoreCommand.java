@@ -5,8 +5,11 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.core.Backup;
+import io.replistore.core.backup.Restored;
+import io.replistore.core.backup.format.BackedUpLease;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.recovery.BackupRestore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -28,6 +31,11 @@ import picocli.CommandLine.Parameters;
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class RestoreCommand implements Callable<Integer> {
+  static final String ASSUMED_TTL_WARNING =
+      "keys whose TTL is not in the backup expire after "
+          + BackedUpLease.ASSUMED_TTL.toMinutes()
+          + " minutes";
+
   @Parameters(index = "0", paramLabel = "FILE", description = "The backup or etcd snapshot.")
   private Path file;
 
@@ -92,7 +100,10 @@ final class RestoreCommand implements Callable<Integer> {
     EtcdDirectory.requireOutside(directory);
     if (!SnapshotFile.isSnapshot(file)) {
       String name = clusterName(file);
-      print(RaftRecovery.restore(config(name), file, this::options).keys(), name);
+      Restored restored =
+          BackupRestore.restore(config(name), file, options(RestoreOptions.DEFAULT));
+      print(restored.summary().keys(), name);
+      printDeviations(restored);
       return Replistore.DONE;
     }
     EtcdDirectory.requireNoMember(directory);
@@ -118,6 +129,16 @@ final class RestoreCommand implements Callable<Integer> {
         "initial members: "
             + String.join(", ", peers.keySet())
             + "; the member will not start if its configuration lists others");
+  }
+
+  private void printDeviations(Restored restored) {
+    if (restored.heldKeysDropped() > 0) {
+      out.line(
+          "dropped " + restored.heldKeysDropped() + " keys of locks, claims and registrations");
+    }
+    if (restored.keysWithAssumedTtl() > 0) {
+      out.line("warning: " + restored.keysWithAssumedTtl() + " " + ASSUMED_TTL_WARNING);
+    }
   }
 
   private RaftStoreConfig config(String name) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.core.Backup;
+import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
@@ -45,6 +48,55 @@ class BackupCommandsTest {
   }
 
   @Test
+  void restore_countsTheKeysThatItRestored() {
+    Path file = directory.resolve("held");
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      store.kv().put("token", "1", o -> o.ttl(Duration.ofDays(1)));
+      assertThat(store.coordination().lock("l").tryLock()).isPresent();
+      store.kv().put("later", "1");
+      store.maintenance().backup(file);
+    }
+
+    CommandRun run =
+        CommandRun.of(
+            "restore",
+            file,
+            directory.resolve("data"),
+            "--revision=3",
+            "--self=a",
+            "--peers=a=127.0.0.1:1");
+
+    assertThat(run.out()).contains("restored 1 keys", "dropped 1 keys").doesNotContain("warning");
+    assertThat(directory.resolve("data/IDENTITY")).content().contains("format=5");
+  }
+
+  @Test
+  void export_leaseEndedAfterTheRevision_keepsTheKeyAndItsTtl() {
+    BackupFolder folder = new BackupFolder(directory.resolve("kept"));
+    ManualTicker clock = new ManualTicker();
+    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
+      store.maintenance().scheduleBackups(folder, o -> o.incrementalEvery(Duration.ofMinutes(1)));
+      clock.advance(Duration.ZERO);
+      store.kv().put("token", "1", o -> o.ttl(Duration.ofDays(1)));
+      store.kv().delete("token");
+      clock.advance(Duration.ofMinutes(1));
+    }
+    Path file = directory.resolve("assembled");
+    Path snapshot = directory.resolve("snapshot");
+    new BackupArchive(folder, "local").assemble(file, Revision.of(2));
+
+    assertThat(CommandRun.of("export", file, snapshot).out())
+        .contains("1 keys at", "1 leases")
+        .doesNotContain("warning");
+
+    EtcdImport.forReading(snapshot, file);
+    try (ReplicatedStore store = InMemoryStore.restore(Backup.open(file))) {
+      assertThat(store.leases().timeToLive(store.kv().get("token").keyValue().lease()).granted())
+          .hasDays(1);
+    }
+  }
+
+  @Test
   void verify_validBackups_countsTheirKeys() {
     CommandRun run = CommandRun.of("verify", monday, tuesday);
 
@@ -57,7 +109,7 @@ class BackupCommandsTest {
     assertThat(run.status()).isZero();
     String escaped = monday.toString().replace("\\", "\\\\");
     assertThat(CommandRun.of("verify", "--json", monday).out())
-        .startsWith("{\"file\":\"" + escaped + "\",\"summary\":{\"header\":{\"format\":1,")
+        .startsWith("{\"file\":\"" + escaped + "\",\"summary\":{\"header\":{\"format\":2,")
         .contains("\"keys\":4,");
   }
 

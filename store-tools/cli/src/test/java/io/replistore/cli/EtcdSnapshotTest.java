@@ -153,7 +153,7 @@ class EtcdSnapshotTest {
   }
 
   @Test
-  void export_omitsKeysWhoseLeaseIsGone() throws IOException {
+  void exportAndRestore_ttlIsUnknown_keepTheKeyAndWarn() throws IOException {
     Path backup = root.resolve("backup");
     Path file = root.resolve("exported.db");
     List<KeyVersion> versions =
@@ -162,9 +162,12 @@ class EtcdSnapshotTest {
             put(Bytes.utf8("/lock"), 3, 0xab, Bytes.empty()));
     EtcdImport.forReading(snapshot(versions, Map.of()), backup);
 
-    assertThat(CommandRun.of("export", backup, file).out()).contains("1 keys whose lease");
+    String warning = "1 keys whose TTL is not in the backup expire after 60 minutes";
+    assertThat(CommandRun.of("export", backup, file).out()).contains(warning, "1 leases");
+    assertThat(restore(backup).out()).contains(warning, "restored 2 keys");
 
-    assertThat(CommandRun.of("inspect", file, "--all", "--keys-only").out()).isEqualTo("/data\n");
+    assertThat(CommandRun.of("inspect", file, "--all", "--keys-only").out())
+        .isEqualTo("/data\n/lock\n");
   }
 
   @Test

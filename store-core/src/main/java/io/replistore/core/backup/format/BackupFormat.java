@@ -2,8 +2,11 @@ package io.replistore.core.backup.format;
 
 /** The constants of the format. Changing one of them needs a new version. */
 final class BackupFormat {
-  /** The version that this release writes, and the newest that it reads. */
-  static final int VERSION = 1;
+  /** The newest version that this release reads and writes. */
+  static final int VERSION = 2;
+
+  /** The version without TTLs in key versions, which releases up to 0.4.0 read. */
+  static final int VERSION_WITHOUT_TTLS = 1;
 
   /** The size at which a block is written. A single large entry can exceed it. */
   static final int BLOCK_BYTES = 128 << 10;

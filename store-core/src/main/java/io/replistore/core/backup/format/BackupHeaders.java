@@ -4,7 +4,9 @@ import io.replistore.api.Revision;
 import io.replistore.api.backup.BackupHeader;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.mvcc.StateCopy;
+import io.replistore.core.mvcc.StoredLeases;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,11 +20,16 @@ public final class BackupHeaders {
 
   /** The header of a backup of {@code state} taken by {@code member}. */
   public static BackupHeader of(
-      StateCopy state, String cluster, MemberId member, boolean withHistory, Instant now) {
+      StateCopy state,
+      ClusterVersion version,
+      String cluster,
+      MemberId member,
+      boolean withHistory,
+      Instant now) {
     StoreMeta meta = state.meta();
     Revision revision = Revision.of(meta.revision());
     return new BackupHeader(
-        BackupFormat.VERSION,
+        formatFor(state, version),
         cluster,
         clusterId(state.members().clusterId()),
         member,
@@ -31,6 +38,14 @@ public final class BackupHeaders {
         meta.size().latestBytes(),
         now,
         RELEASE);
+  }
+
+  /** While a store can be rolled back to 0.4.0, that release must be able to read its backups. */
+  private static int formatFor(StateCopy state, ClusterVersion version) {
+    boolean hasClock =
+        version.supports(ClusterVersion.Feature.LEASE_CLOCK)
+            || StoredLeases.clock(state.snapshot()) != null;
+    return hasClock ? BackupFormat.VERSION : BackupFormat.VERSION_WITHOUT_TTLS;
   }
 
   /** Formats a cluster ID for a backup header; 0 means none. */

@@ -93,7 +93,7 @@ public final class BackupWriter implements AutoCloseable {
   }
 
   private BackupCounts read(BackupContent content, Runnable check, Consumer<Block> sink) {
-    BlockBuilder blocks = new BlockBuilder(fileHeader.header().revision().value(), check, sink);
+    BlockBuilder blocks = new BlockBuilder(fileHeader, check, sink);
     content.addTo(blocks);
     return blocks.end();
   }

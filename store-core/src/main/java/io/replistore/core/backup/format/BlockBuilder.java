@@ -12,6 +12,7 @@ public final class BlockBuilder {
   private final Runnable check;
   private final Consumer<Block> sink;
   private final VersionCodec codec;
+  private final FileHeader file;
   private ByteWriter content = newContent();
   private @Nullable Bytes firstKey;
   private Bytes lastKey = Bytes.empty();
@@ -21,14 +22,20 @@ public final class BlockBuilder {
   private long leases;
 
   /**
-   * Passes the blocks of a backup at {@code revision} to {@code sink}.
+   * Passes the blocks of {@code file} to {@code sink}.
    *
    * @param check throws to abort reading
    */
-  BlockBuilder(long revision, Runnable check, Consumer<Block> sink) {
+  BlockBuilder(FileHeader file, Runnable check, Consumer<Block> sink) {
     this.check = check;
     this.sink = sink;
-    this.codec = new VersionCodec(revision);
+    this.codec = new VersionCodec(file.header().revision().value());
+    this.file = file;
+  }
+
+  /** The header of the file that is being built. */
+  public FileHeader file() {
+    return file;
   }
 
   private static ByteWriter newContent() {
@@ -60,7 +67,7 @@ public final class BlockBuilder {
       codec.beginBlock();
       firstKey = version.key();
     }
-    codec.write(content, version);
+    codec.write(content, file.hasTtls() ? version : version.withTtl(0));
     versions++;
     if (!version.key().equals(lastKey)) {
       lastKey = version.key();

@@ -15,4 +15,14 @@ public record FileHeader(BackupHeader header, Optional<Revision> after) {
   public static FileHeader of(BackupHeader header) {
     return new FileHeader(header, Optional.empty());
   }
+
+  /** Whether key versions may have the TTL of their lease. */
+  public boolean hasTtls() {
+    return header.format() > BackupFormat.VERSION_WITHOUT_TTLS;
+  }
+
+  /** Whether the file lists all leases that existed when it was written. */
+  public boolean listsAllLeases() {
+    return after.isEmpty() || !hasTtls();
+  }
 }

@@ -25,7 +25,7 @@ import java.util.Optional;
  *
  * <pre>
  * replistore-backup
- * format=1
+ * format=2
  * cluster=orders
  * founding=7c0e51d29a4b8f63
  * member=node-a
@@ -33,7 +33,7 @@ import java.util.Optional;
  * compact=100000
  * bytes=51200000
  * created=2026-12-21T13:10:52.120Z
- * release=0.1.0
+ * release=0.5.0
  * checksum=5a1c90de
  * </pre>
  *

@@ -17,6 +17,7 @@ import io.replistore.core.codec.IndexEntry;
  * @param version the number of puts since the creation
  * @param lease the lease, or zero
  * @param value what was put
+ * @param ttlMillis the TTL of the lease; zero if it is unknown, or only in the list of leases
  */
 public record KeyVersion(
     Bytes key,
@@ -26,7 +27,19 @@ public record KeyVersion(
     long create,
     long version,
     long lease,
-    Bytes value) {
+    Bytes value,
+    long ttlMillis) {
+  public KeyVersion(
+      Bytes key,
+      long mod,
+      int sub,
+      boolean deleted,
+      long create,
+      long version,
+      long lease,
+      Bytes value) {
+    this(key, mod, sub, deleted, create, version, lease, value, 0);
+  }
 
   public static KeyVersion delete(Bytes key, long mod, int sub) {
     return new KeyVersion(key, mod, sub, true, 0, 0, 0, Bytes.empty());
@@ -42,6 +55,12 @@ public record KeyVersion(
         entry.version(),
         entry.lease(),
         value);
+  }
+
+  public KeyVersion withTtl(long millis) {
+    return millis == ttlMillis
+        ? this
+        : new KeyVersion(key, mod, sub, deleted, create, version, lease, value, millis);
   }
 
   public KeyValue toKeyValue() {

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * The versions of keys in a block, in the order of the keys, the newest version first.
  *
  * <pre>
- * flags(1) shared rest mod sub [create version] [lease(8)] [value]
+ * flags(1) shared rest mod sub [create version] [lease(8)] [ttlMillis] [value]
  * </pre>
  *
  * <p>A key is written as the number of bytes that it shares with the one before it in the block,
@@ -22,6 +22,9 @@ final class VersionCodec {
   private static final int FIRST = 2;
 
   private static final int ON_LEASE = 4;
+
+  /** Since format 2. */
+  private static final int WITH_TTL = 8;
 
   private final long revision;
   private Bytes previous = Bytes.empty();
@@ -38,8 +41,12 @@ final class VersionCodec {
   void write(ByteWriter out, KeyVersion version) {
     boolean isFirst = version.version() == 1 && version.create() == version.mod();
     boolean onLease = version.lease() != 0;
+    boolean hasTtl = version.ttlMillis() != 0;
     out.putByte(
-        (version.deleted() ? DELETED : 0) | (isFirst ? FIRST : 0) | (onLease ? ON_LEASE : 0));
+        (version.deleted() ? DELETED : 0)
+            | (isFirst ? FIRST : 0)
+            | (onLease ? ON_LEASE : 0)
+            | (hasTtl ? WITH_TTL : 0));
     int shared = shared(previous, version.key());
     out.putNumber(shared);
     out.putBytes(version.key(), shared);
@@ -55,6 +62,9 @@ final class VersionCodec {
     }
     if (onLease) {
       out.putLong(version.lease());
+    }
+    if (hasTtl) {
+      out.putNumber(version.ttlMillis());
     }
     out.putBytes(version.value(), 0);
   }
@@ -80,7 +90,8 @@ final class VersionCodec {
     long create = isFirst ? mod : mod - in.getNumber();
     long version = isFirst ? 1 : in.getNumber();
     long lease = (flags & ON_LEASE) != 0 ? in.getLong() : 0;
+    long ttlMillis = (flags & WITH_TTL) != 0 ? in.getNumber() : 0;
     Bytes value = in.getBytes(Bytes.empty(), 0);
-    return new KeyVersion(key, mod, sub, false, create, version, lease, value);
+    return new KeyVersion(key, mod, sub, false, create, version, lease, value, ttlMillis);
   }
 }

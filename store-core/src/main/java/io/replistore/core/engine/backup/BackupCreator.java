@@ -128,7 +128,8 @@ public final class BackupCreator {
   }
 
   private BackupHeader header(StateCopy copy, boolean withHistory) {
-    return BackupHeaders.of(copy, cluster.name(), state.self(), withHistory, now());
+    return BackupHeaders.of(
+        copy, cluster.version(), cluster.name(), state.self(), withHistory, now());
   }
 
   private BackupSummary write(

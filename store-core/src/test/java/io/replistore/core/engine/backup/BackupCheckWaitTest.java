@@ -13,6 +13,7 @@ import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.health.DataCheck;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
@@ -64,7 +65,16 @@ class BackupCheckWaitTest {
   }
 
   private void schedule(BackupFolder folder) {
-    Map<String, Object> values = Map.of("role", Role.LEADER, "name", "orders", "term", new Term(1));
+    Map<String, Object> values =
+        Map.of(
+            "role",
+            Role.LEADER,
+            "name",
+            "orders",
+            "term",
+            new Term(1),
+            "version",
+            ClusterVersion.CURRENT);
     ClusterState leader =
         Proxies.of(ClusterState.class, null, (method, args) -> values.get(method.getName()));
     LocalReader reader =

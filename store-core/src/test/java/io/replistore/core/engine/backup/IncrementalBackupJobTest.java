@@ -18,6 +18,7 @@ import io.replistore.core.engine.TestState;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.recipes.Proxies;
@@ -47,7 +48,16 @@ class IncrementalBackupJobTest {
   }
 
   private void schedule(BackupFolder folder) {
-    Map<String, Object> values = Map.of("role", Role.LEADER, "name", "orders", "term", new Term(1));
+    Map<String, Object> values =
+        Map.of(
+            "role",
+            Role.LEADER,
+            "name",
+            "orders",
+            "term",
+            new Term(1),
+            "version",
+            ClusterVersion.CURRENT);
     ClusterState leader =
         Proxies.of(ClusterState.class, null, (method, args) -> values.get(method.getName()));
     LocalReader reader =

@@ -7,6 +7,7 @@ import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.backup.Restored;
 import io.replistore.core.backup.RevisionJump;
 import io.replistore.core.backup.format.BackupSource;
 import io.replistore.core.engine.state.StateRestorer;
@@ -31,7 +32,7 @@ public final class BackupRestore {
   private BackupRestore() {}
 
   /** See {@code RaftRecovery.restore}. */
-  public static BackupSummary restore(RaftStoreConfig config, Path backup, RestoreOptions options) {
+  public static Restored restore(RaftStoreConfig config, Path backup, RestoreOptions options) {
     Path directory = config.dataDirectory();
     return DirectoryDisk.hasStartedEmpty(directory)
         ? ForceNewCluster.replaceIfNeverWritten(
@@ -39,7 +40,7 @@ public final class BackupRestore {
         : restore(config, directory, backup, options);
   }
 
-  static BackupSummary restore(
+  static Restored restore(
       RaftStoreConfig config, Path directory, Path backup, RestoreOptions options) {
     if (config.peers().isEmpty()) {
       throw new InvalidConfigException(
@@ -53,20 +54,20 @@ public final class BackupRestore {
         config,
         directory,
         (state, index, term) -> {
-          BackupSummary summary =
+          Restored restored =
               new StateRestorer(options, config.limits())
                   .load(BackupSource.file(backup), state, index, term);
-          RevisionJump.defer(state, lastIssued(summary, options));
-          return summary;
+          RevisionJump.defer(state, lastIssued(restored.summary(), options));
+          return restored;
         },
-        summary ->
+        restored ->
             new DirectorySeed.Beginning(
                 members,
                 ClusterId.NONE,
                 0,
-                baseOf(summary, options),
+                baseOf(restored.summary(), options),
                 DirectorySeed.termByClock(),
-                ClusterVersion.V0_3));
+                ClusterVersion.V0_5));
   }
 
   /**
@@ -92,12 +93,15 @@ public final class BackupRestore {
 
   /**
    * Identifies the restored content; it must be the same on all initial members. The prefix keeps
-   * them apart from members that an earlier release restored, if their revision jumps differently.
+   * them apart from members that an earlier release restored, which stores leases differently.
    */
   private static long baseOf(BackupSummary summary, RestoreOptions options) {
-    String prefix = RevisionJump.isLong(lastIssued(summary, options)) ? "clock" : "short clock";
     String all =
-        prefix + summary.digest() + options.atRevision() + options.withHeld() + options.beyond();
+        "lease clock"
+            + summary.digest()
+            + options.atRevision()
+            + options.withHeld()
+            + options.beyond();
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(UTF_8));
       return ByteBuffer.wrap(digest).getLong() | 1;

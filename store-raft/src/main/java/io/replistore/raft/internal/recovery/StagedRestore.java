@@ -142,7 +142,7 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
       Path file = directory.resolve("assembled.backup");
       BackupSummary unused = archive.assemble(file);
       BackupSummary summary =
-          BackupRestore.restore(config, directory, file, RestoreOptions.DEFAULT);
+          BackupRestore.restore(config, directory, file, RestoreOptions.DEFAULT).summary();
       FileRetries.SYSTEM.delete(file);
       long base = BaseIds.automatic(DirectoryDisk.baseOf(directory));
       keep(new Staged(directory, summary, base));

@@ -111,7 +111,8 @@ public class BackupBenchmark {
     Path target = directory.path().resolve("restored" + restored++);
     try (OrderedStorage storage = RocksDbStorage.open(target, RocksDbOptions.DEFAULT)) {
       return new StateRestorer(RestoreOptions.DEFAULT, LIMITS)
-          .load(BackupSource.file(file), storage, 1, 1);
+          .load(BackupSource.file(file), storage, 1, 1)
+          .summary();
     }
   }
 }
