@@ -77,9 +77,11 @@ public final class Authenticator implements AutoCloseable {
     this.store = store;
     this.direct = store.async(Runnable::run);
     this.certificatesNameUsers = certificatesNameUsers;
-    this.tokens = new Tokens(options.tokenLifetime(), InstantSource.system());
+    AuthLimits limits = AuthLimits.of(store);
+    this.tokens =
+        new Tokens(options.tokenLifetime(), limits.cacheEntriesMax(), InstantSource.system());
     this.passwords = new Passwords(options.passwordRounds(), hashing);
-    this.users = new UserStore(store, executor);
+    this.users = new UserStore(store, limits, executor);
     this.current = new CurrentUsers(users, direct, store.async(executor), timeout, timer);
     this.known = new StartupGate(() -> users.view().ready(), timeout, timer);
     this.timer = timer;

@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,7 @@ final class Tokens {
   private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
 
   private final Duration lifetime;
+  private final long usesMax;
   private final InstantSource clock;
 
   /** Each token's claim, and when it was last used on this gateway. */
@@ -43,9 +45,15 @@ final class Tokens {
     }
   }
 
-  private record Use(Claim claim, Bytes secret, long lastMillis) {}
+  private record Use(Claim claim, Bytes secret, long lastMillis) {
+    /** How much earlier the token expires if this use is forgotten. */
+    long extensionMillis() {
+      return lastMillis - claim.issuedMillis();
+    }
+  }
 
-  Tokens(Duration lifetime, InstantSource clock) {
+  Tokens(Duration lifetime, long usesMax, InstantSource clock) {
+    this.usesMax = usesMax;
     this.lifetime = lifetime;
     this.clock = clock;
   }
@@ -68,16 +76,38 @@ final class Tokens {
       return Optional.empty();
     }
     uses.put(token, new Use(claim.get(), secret, now));
-    clean(now);
+    if (needsCleaning(now)) {
+      clean(now);
+    }
     return claim;
   }
 
-  /** Periodically removes expired tokens. */
-  private void clean(long now) {
-    if (now - cleanedMillis >= lifetime.toMillis()) {
-      cleanedMillis = now;
-      uses.values().removeIf(use -> now - use.lastMillis() >= lifetime.toMillis());
+  private boolean needsCleaning(long now) {
+    return now - cleanedMillis >= lifetime.toMillis() || uses.size() > usesMax;
+  }
+
+  /**
+   * Removes expired tokens, and if needed those that lose the least by it. A forgotten token is
+   * valid for its lifetime from the login, so clients that log in for each request lose nothing.
+   */
+  private synchronized void clean(long now) {
+    if (!needsCleaning(now)) {
+      return;
     }
+    cleanedMillis = now;
+    uses.values().removeIf(use -> now - use.lastMillis() >= lifetime.toMillis());
+    long excess = uses.size() - usesMax / 4 * 3;
+    if (excess > 0) {
+      uses.entrySet().stream()
+          .sorted(Comparator.comparingLong(entry -> entry.getValue().extensionMillis()))
+          .limit(excess)
+          .forEach(entry -> uses.remove(entry.getKey(), entry.getValue()));
+    }
+  }
+
+  /** The number of remembered tokens. */
+  int size() {
+    return uses.size();
   }
 
   private static Optional<Claim> verified(String token, Bytes secret) {

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 public final class UserStore implements AutoCloseable {
   private final Watches watches;
   private final AsyncStore store;
+  private final AuthLimits limits;
   private volatile LiveView view;
   private volatile boolean isClosed;
   private volatile Users newest;
@@ -51,11 +52,12 @@ public final class UserStore implements AutoCloseable {
    */
   record Change(AuthState state, List<Op> ops) {}
 
-  UserStore(ReplicatedStore store, Executor executor) {
+  UserStore(ReplicatedStore store, AuthLimits limits, Executor executor) {
+    this.limits = limits;
     this.watches = store.watch();
     this.store = store.async(executor);
     this.view = watches.view(Users.RANGE);
-    this.newest = new Users(view.snapshot());
+    this.newest = new Users(view.snapshot(), new AccessCache(limits.cacheEntriesMax()));
   }
 
   LiveView view() {
@@ -111,6 +113,7 @@ public final class UserStore implements AutoCloseable {
     if (isSame && !before.isLost()) {
       return store.kv().get(Users.STATE, o -> o).thenApply(GetResult::header);
     }
+    limits.requireSpace(before.entries(), change.ops());
     return store
         .txn(request(change, before))
         .thenCompose(result -> result.succeeded() ? applied(result) : change(edit));

@@ -11,9 +11,7 @@ import io.replistore.gateway.shaded.etcd.PermissionPb.Permission;
 import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.ReservedKeys;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** All users and roles as they were at one revision of the store. Immutable. */
 public final class Users {
@@ -30,11 +28,10 @@ public final class Users {
   /** Increases when a repair of the member has replaced the history that {@link #asOf} is from. */
   private final long epoch;
 
-  /** Caches earlier lookups. */
-  private final Map<String, Access> access = new ConcurrentHashMap<>();
+  private final AccessCache access;
 
-  Users(ViewSnapshot entries) {
-    this(entries, AuthState.NEW, 0);
+  Users(ViewSnapshot entries, AccessCache access) {
+    this(entries, AuthState.NEW, 0, access);
   }
 
   /**
@@ -43,7 +40,8 @@ public final class Users {
    * @param before the previous state. It is kept if authentication was enabled: no gateway ever
    *     deletes it, so the keys were deleted externally, which must not disable authentication.
    */
-  private Users(ViewSnapshot entries, AuthState before, long epoch) {
+  private Users(ViewSnapshot entries, AuthState before, long epoch, AccessCache access) {
+    this.access = access;
     this.epoch = epoch;
     this.entries = entries;
     this.state =
@@ -58,6 +56,7 @@ public final class Users {
   private Users(Users base, AuthState state, long stateRevision, Revision asOf) {
     this.entries = base.entries;
     this.epoch = base.epoch;
+    this.access = base.access;
     this.state = state;
     this.stateRevision = stateRevision;
     this.asOf = asOf;
@@ -69,7 +68,7 @@ public final class Users {
         snapshot.revision().isBefore(asOf)
             || (snapshot.revision().equals(asOf)
                 && !snapshot.stream().toList().equals(entries.stream().toList()));
-    return new Users(snapshot, state, isReplaced ? epoch + 1 : epoch);
+    return new Users(snapshot, state, isReplaced ? epoch + 1 : epoch, access.emptyCopy());
   }
 
   /** Whether these were read before {@code other}. */
@@ -117,6 +116,10 @@ public final class Users {
   boolean isAsNewAs(ViewSnapshot snapshot) {
     // Not by revision: a repair can lower it, or change the content at the same one.
     return entries.equals(snapshot) || snapshot.revision().equals(Revision.ZERO);
+  }
+
+  ViewSnapshot entries() {
+    return entries;
   }
 
   AuthState state() {
@@ -174,9 +177,16 @@ public final class Users {
     if (known != null) {
       return known;
     }
-    Optional<Access> found = user(name).map(user -> Access.of(name, user, permissions(user)));
-    found.ifPresent(made -> access.put(name, made));
-    return found.orElseGet(() -> Access.ofUnknownUser(name));
+    return user(name)
+        .map(user -> cacheAccess(name, user))
+        .orElseGet(() -> Access.ofUnknownUser(name));
+  }
+
+  private Access cacheAccess(String name, User user) {
+    List<Permission> permissions = permissions(user);
+    Access made = Access.of(name, user, permissions);
+    access.put(name, made, 1 + user.roles().size() + permissions.size());
+    return made;
   }
 
   private List<Permission> permissions(User user) {

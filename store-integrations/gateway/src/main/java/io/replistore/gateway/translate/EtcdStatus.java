@@ -49,6 +49,11 @@ public enum EtcdStatus {
   /** A response is too large; etcd has no such limit. */
   RESPONSE_TOO_LARGE(
       Status.RESOURCE_EXHAUSTED, "the response is too large; set a limit and paginate"),
+  LEASE_LIST_TOO_LARGE(
+      Status.RESOURCE_EXHAUSTED, "the response is too large; there are too many leases to list"),
+  TOO_MANY_USERS(
+      Status.RESOURCE_EXHAUSTED,
+      "users and roles have reached their size limit; delete users, roles or permissions"),
   NO_LEADER(Status.UNAVAILABLE, "etcdserver: no leader"),
   /** The request timed out. A write may have been committed. */
   TIMED_OUT(Status.UNAVAILABLE, "etcdserver: request timed out"),

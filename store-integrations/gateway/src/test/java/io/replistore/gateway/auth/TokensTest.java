@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.Bytes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,7 @@ class TokensTest {
   private final Tokens tokens = tokens();
 
   private Tokens tokens() {
-    return new Tokens(Duration.ofSeconds(300), () -> Instant.ofEpochMilli(now));
+    return new Tokens(Duration.ofSeconds(300), 100, () -> Instant.ofEpochMilli(now));
   }
 
   @Test
@@ -41,5 +43,21 @@ class TokensTest {
     assertThat(tokens.read(token, Bytes.utf8("other"))).isEmpty();
     assertThat(tokens.read("", SECRET)).isEmpty();
     assertThat(tokens.read(token.replace(".7.", ".8."), SECRET)).isEmpty();
+  }
+
+  @Test
+  void loginForEachRequest_staysWithinTheLimit_andInvalidatesNoToken() {
+    String old = tokens.issue("a", USER, SECRET);
+    now += 299_000;
+    assertThat(tokens.read(old, SECRET)).isPresent();
+    List<String> all = new ArrayList<>(List.of(old));
+    for (int i = 0; i < 500; i++) {
+      String token = tokens.issue("a", USER, SECRET);
+      all.add(token);
+      now += 10;
+      assertThat(tokens.read(token, SECRET)).isPresent();
+      assertThat(tokens.size()).isLessThanOrEqualTo(100);
+    }
+    assertThat(all).allMatch(token -> tokens.read(token, SECRET).isPresent());
   }
 }
