@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.core.BackupFolder;
 import io.replistore.gateway.Chromium.Screen;
 import io.replistore.gateway.console.RequestMetrics;
@@ -182,6 +183,21 @@ class ConsoleBrowserTest {
         .until(() -> (Boolean) browser.driver().executeScript("return starts.length > 2"));
     assertThat(browser.driver().executeScript("return starts.slice(1, 3).join()"))
         .isEqualTo("11,11");
+  }
+
+  @Test
+  void leases_tooManyToList_showsTheLinkedOrEnteredOne() {
+    served.close();
+    served = Served.open(o -> o.console().viewFor((store, shown) -> TooManyLeases.in(store)));
+    for (long id : List.of(10L, 255L)) {
+      Lease lease = served.store().leases().grant(LeaseId.of(id), Duration.ofMinutes(5));
+      served.store().kv().put("live/" + id, "", o -> o.lease(lease.id()));
+    }
+    go("#/leases/000000000000000a");
+    awaitText(".leases table", "live/10");
+    awaitText(".leases", "too many leases to list");
+    browser.driver().findElement(By.cssSelector(".leases input")).sendKeys("FF\n");
+    awaitText(".leases table", "live/255");
   }
 
   @Test

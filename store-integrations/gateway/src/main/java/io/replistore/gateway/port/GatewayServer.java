@@ -28,6 +28,7 @@ import io.replistore.gateway.service.CallerFactory;
 import io.replistore.gateway.service.CurrentTerm;
 import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.LeaderAbsence;
+import io.replistore.gateway.service.LeaseLists;
 import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.service.flow.DelayedExecutor;
 import io.replistore.gateway.service.flow.SendBudget;
@@ -140,6 +141,8 @@ public final class GatewayServer implements AutoCloseable {
             metadata,
             new PendingMembers(metadata, delayed),
             authenticator,
+            new LeaseLists(
+                () -> store.monitoring().leases(), limits.responseBytesMax(), threads.blocking()),
             new AtomicReference<>());
     CallerFactory callers =
         new CallerFactory(

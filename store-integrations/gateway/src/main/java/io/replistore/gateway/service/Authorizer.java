@@ -145,13 +145,14 @@ public final class Authorizer {
       return each(leases.written(), caller, access.unwritable());
     }
     return request instanceof LeaseLeasesRequest
-        ? CancellableFuture.of(context.blocking(() -> all(caller)))
-            .then(all -> each(all, caller, access.unreadable()))
+        ? context
+            .leaseLists()
+            .use(
+                caller.store(),
+                all ->
+                    CancellableFuture.each(
+                        all.leases(), id -> check(id.value(), caller, access.unreadable())))
         : each(leases.read(), caller, access.unreadable());
-  }
-
-  private static List<Long> all(Caller caller) {
-    return caller.store().leases().list().leases().stream().map(LeaseId::value).toList();
   }
 
   private static CompletableFuture<Boolean> each(

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param metadata member metadata shared between gateways
  * @param pendingMembers announced members that have not joined yet
  * @param authenticator authenticates users
+ * @param leaseLists lists all leases
  * @param lastSnapshot when a client last downloaded a complete snapshot; null before the first one
  */
 public record GatewayContext(
@@ -45,6 +46,7 @@ public record GatewayContext(
     MemberMetadata metadata,
     PendingMembers pendingMembers,
     Authenticator authenticator,
+    LeaseLists leaseLists,
     AtomicReference<@Nullable Instant> lastSnapshot) {
   private static final Bytes ANY_KEY = Bytes.of((byte) 0);
 

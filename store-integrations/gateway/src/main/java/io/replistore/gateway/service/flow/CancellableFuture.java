@@ -1,6 +1,7 @@
 package io.replistore.gateway.service.flow;
 
 import io.replistore.gateway.translate.Outcomes;
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,15 +22,35 @@ public final class CancellableFuture<T> extends CompletableFuture<T> {
   public static <T> CancellableFuture<Boolean> each(
       Iterable<T> all, Function<? super T, CompletableFuture<Boolean>> action) {
     CancellableFuture<Boolean> whole = new CancellableFuture<>();
-    CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
-    for (T one : all) {
-      last =
-          last.thenCompose(
-              done ->
-                  whole.isDone() ? CompletableFuture.completedFuture(false) : action.apply(one));
-    }
-    whole.follow(last);
+    advance(all.iterator(), action, whole);
     return whole;
+  }
+
+  /** Holds one step at a time, and loops over completed ones so that the stack does not grow. */
+  private static <T> void advance(
+      Iterator<T> left,
+      Function<? super T, CompletableFuture<Boolean>> action,
+      CompletableFuture<Boolean> whole) {
+    try {
+      while (!whole.isDone() && left.hasNext()) {
+        CompletableFuture<Boolean> step = action.apply(left.next());
+        if (!step.isDone() || step.isCompletedExceptionally()) {
+          Outcomes.of(
+              step,
+              (done, failure) -> {
+                if (failure == null) {
+                  advance(left, action, whole);
+                } else {
+                  whole.completeExceptionally(failure);
+                }
+              });
+          return;
+        }
+      }
+      whole.complete(true);
+    } catch (RuntimeException | Error e) {
+      whole.completeExceptionally(e);
+    }
   }
 
   /**

@@ -3,7 +3,6 @@ package io.replistore.gateway.service.lease;
 import io.replistore.api.KeyRange;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.api.lease.LeaseList;
 import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
@@ -152,14 +151,16 @@ public final class LeaseCalls {
   }
 
   private CompletableFuture<LeaseLeasesResponse> list(LeaseLeasesRequest request, Caller caller) {
-    return context.blocking(
-        () -> {
-          LeaseList list = caller.store().leases().list();
-          LeaseLeasesResponse.Builder response =
-              LeaseLeasesResponse.newBuilder().setHeader(context.header(list.header()));
-          list.leases()
-              .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id.value())));
-          return response.build();
-        });
+    return context
+        .leaseLists()
+        .use(
+            caller.store(),
+            list -> {
+              LeaseLeasesResponse.Builder response =
+                  LeaseLeasesResponse.newBuilder().setHeader(context.header(list.header()));
+              list.leases()
+                  .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id.value())));
+              return CompletableFuture.completedFuture(response.build());
+            });
   }
 }

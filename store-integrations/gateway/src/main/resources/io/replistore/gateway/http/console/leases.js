@@ -33,6 +33,12 @@ function row({ ID: id, TTL: left = 0, grantedTTL: granted, keys = [] }, isChosen
   );
 }
 
+/** The decimal form of a hexadecimal lease ID; undefined if `text` is not one. */
+const parseId = text => (/^[0-9a-f]{1,16}$/i.test(text) ? String(BigInt.asIntN(64, BigInt(`0x${text}`))) : undefined);
+
+const explain = failure =>
+  failure.isDenied ? "Permission denied: you cannot read all keys attached to leases." : failure.message;
+
 export function leases() {
   const title = el("h1", {}, "Leases");
   const note = el("p", { class: "note", role: "status" });
@@ -44,9 +50,16 @@ export function leases() {
     body,
   );
   const more = el("button", { type: "button", class: "quiet", hidden: true, onclick: showMore }, "Show more");
-  const element = el("div", { class: "leases" }, title, note, table, more);
+  const lookup = el("input", {
+    type: "search",
+    hidden: true,
+    placeholder: "Lease ID (hexadecimal)",
+    "aria-label": "Lease ID",
+    onchange: () => (location.hash = link("leases", lookup.value.trim())),
+  });
+  const element = el("div", { class: "leases" }, title, note, lookup, table, more);
   let limit = AT_ONCE;
-  let chosen = "";
+  let chosen;
   let ids; // Those of all leases.
   let timer;
 
@@ -55,25 +68,40 @@ export function leases() {
     read();
   }
 
-  async function read() {
+  /** Updates the list, or shows why there is none. */
+  async function list() {
     try {
       if (!ids || ids.length <= LISTED_AGAIN_MAX) {
         ids = ((await call("lease/leases")).leases ?? []).map(lease => lease.ID);
       }
-      // The linked lease comes first.
-      ids.sort((a, b) => (leaseId(b) === chosen) - (leaseId(a) === chosen));
-      const shown = ids.slice(0, limit);
-      const details = await Promise.all(shown.map(ID => call("lease/timetolive", { ID, keys: true })));
-      // Some may have expired meanwhile.
-      const alive = details.filter(lease => lease.TTL !== "-1");
-      body.replaceChildren(...alive.map(lease => row(lease, leaseId(lease.ID) === chosen)));
-      table.hidden = alive.length === 0;
-      more.hidden = ids.length <= limit;
       title.textContent = ids.length === 0 ? "No leases" : plural(ids.length, "lease");
       note.textContent = ids.length === 0 ? "Keys attached to a lease are deleted when it expires." : "";
     } catch (failure) {
+      ids = undefined;
+      title.textContent = "Leases";
+      note.textContent = explain(failure);
+    }
+    lookup.hidden = ids !== undefined;
+    more.hidden = !ids || ids.length <= limit;
+  }
+
+  async function read() {
+    await list();
+    try {
+      // The linked lease comes first.
+      const others = (ids ?? []).slice(0, limit).filter(id => id !== chosen);
+      const shown = chosen ? [chosen, ...others] : others;
+      const details = await Promise.all(shown.map(ID => call("lease/timetolive", { ID, keys: true })));
+      // Some may have expired meanwhile.
+      const alive = details.filter(lease => lease.TTL !== "-1");
+      body.replaceChildren(...alive.map(lease => row(lease, lease.ID === chosen)));
+      table.hidden = alive.length === 0;
+      if (!ids && chosen && table.hidden) {
+        note.textContent += ` (lease ${leaseId(chosen)} does not exist)`;
+      }
+    } catch (failure) {
       table.hidden ||= failure.isDenied;
-      note.textContent = failure.isDenied ? "Permission denied: you cannot read all keys attached to leases." : failure.message;
+      note.textContent = explain(failure);
     }
   }
 
@@ -92,7 +120,7 @@ export function leases() {
     hide,
     show(key) {
       hide();
-      chosen = key;
+      chosen = parseId(key);
       ids = undefined;
       timer = true;
       follow();

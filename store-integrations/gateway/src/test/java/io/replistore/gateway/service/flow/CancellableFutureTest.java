@@ -3,6 +3,8 @@ package io.replistore.gateway.service.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -23,5 +25,16 @@ class CancellableFutureTest {
     whole.cancel(false);
     second.complete(true);
     assertThat(begun).containsExactly(1, 2);
+  }
+
+  @Test
+  void each_takesAnItemOnlyAfterThePreviousStep() {
+    Iterator<Integer> items = Collections.nCopies(100_000, 1).iterator();
+    CompletableFuture<Boolean> step = new CompletableFuture<>();
+    CompletableFuture<Boolean> whole = CancellableFuture.each(() -> items, one -> step);
+    assertThat(items).hasNext();
+    step.complete(true);
+    assertThat(items).isExhausted();
+    assertThat(whole).isCompletedWithValue(true);
   }
 }

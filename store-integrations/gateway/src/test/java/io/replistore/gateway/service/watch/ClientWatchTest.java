@@ -46,6 +46,7 @@ class ClientWatchTest {
           null,
           null,
           null,
+          null,
           null);
 
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
