@@ -12,12 +12,14 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.FutureRevisionException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StoreHasher;
 import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.mvcc.read.ResponseSize;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +74,12 @@ final class Invariants {
         .isEqualTo(expected.compactRevision());
     assertThat(replica.state().store().meta().size()).as("size").isEqualTo(expected.size());
     assertThat(replica.leases()).as("leases").isEqualTo(expected.leases());
+    assertThat(replica.state().leases().size())
+        .as("lease count")
+        .isEqualTo(expected.leases().size());
+    assertThat(replica.state().leases().clock().nanos())
+        .as("clock")
+        .isEqualTo(expected.clockNanos());
     checkEntries(replica, expected);
     try (ReadView view = replica.state().store().read()) {
       checkAttachments(view, expected);
@@ -123,18 +131,28 @@ final class Invariants {
         .isEqualTo(hashes.computeIfAbsent(at, a -> hash));
   }
 
-  /** A new leader gives each lease its checkpointed remaining TTL plus the extension. */
+  /**
+   * A new leader continues the stored clock, and gives each tracked lease its checkpointed
+   * remaining TTL plus the extension.
+   */
   void checkPromoted(Replica replica) {
-    truth
-        .stateAt(replica.appliedIndex())
+    Truth.State state = truth.stateAt(replica.appliedIndex());
+    state
         .leases()
         .forEach(
-            (id, lease) -> {
-              long left = lease.remainingMillis() > 0 ? lease.remainingMillis() : lease.ttlMillis();
-              assertThat(replica.lessor().remainingMillis(id))
-                  .as("remaining TTL of lease %s", id)
-                  .hasValue(left + Replica.EXTENSION.toMillis());
-            });
+            (id, lease) ->
+                assertThat(replica.remaining(id))
+                    .as("remaining TTL of lease %s", id)
+                    .isEqualTo(inheritedTtl(lease, state.clockNanos())));
+  }
+
+  private static Duration inheritedTtl(LeaseCodec.Entry lease, long clockNanos) {
+    if (lease.isScheduled()) {
+      return Duration.ofMillis(
+          (long) Math.ceil(Math.max(0, lease.deadlineNanos() - clockNanos) / 1e6));
+    }
+    return Replica.EXTENSION.plusMillis(
+        lease.remainingMillis() > 0 ? lease.remainingMillis() : lease.ttlMillis());
   }
 
   /** A historical read matches the model, or is rejected for the correct reason. */

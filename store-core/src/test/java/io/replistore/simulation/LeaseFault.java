@@ -2,6 +2,7 @@ package io.replistore.simulation;
 
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.codec.ScheduleCodec;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.Table;
@@ -62,6 +63,16 @@ final class LeaseFault {
           @Override
           public void onGranted(GrantedLease lease, long ttlMillis) {
             listener.onGranted(lease, ttlMillis);
+          }
+
+          @Override
+          public void onUnscheduled(GrantedLease lease, long ttlMillis) {
+            listener.onUnscheduled(lease, ttlMillis);
+          }
+
+          @Override
+          public void onSchedule(ScheduleCodec.Clock clock, int added) {
+            listener.onSchedule(clock, added);
           }
 
           @Override

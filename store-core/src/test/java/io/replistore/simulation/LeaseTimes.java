@@ -1,13 +1,11 @@
 package io.replistore.simulation;
 
 import io.replistore.core.codec.LeaseCodec;
-import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The earliest time at which each lease may expire, under any leader: one full TTL after the
@@ -15,7 +13,7 @@ import java.util.Set;
  */
 final class LeaseTimes {
   private final Map<GrantedLease, Duration> notBefore = new HashMap<>();
-  private final Set<GrantedLease> expired = new HashSet<>();
+  private final Map<GrantedLease, Duration> expiredAt = new HashMap<>();
 
   /** A lease is granted by a request made at {@code call}. */
   void granted(GrantedLease lease, long ttlMillis, Duration call) {
@@ -24,20 +22,22 @@ final class LeaseTimes {
 
   /** A renewal requested at {@code call} was acknowledged. */
   void renewed(GrantedLease lease, long ttlMillis, Duration call) {
-    if (expired.contains(lease)) {
-      throw new AssertionError(lease + " was renewed after its end was committed");
+    // A renewal that is a write can be acknowledged after its own TTL has passed.
+    Duration end = expiredAt.get(lease);
+    if (end != null && end.compareTo(call.plusMillis(ttlMillis)) < 0) {
+      throw new AssertionError(lease + " was renewed at " + call + ", but ended at " + end);
     }
     notBefore.merge(lease, call.plusMillis(ttlMillis), (a, b) -> a.compareTo(b) > 0 ? a : b);
   }
 
-  /** A lessor's {@code command} is appended to the log. */
-  void appended(Command.LeaseExpire command, Duration now) {
-    for (GrantedLease lease : command.leases()) {
+  /** An entry that expires {@code leases} is appended to the log. */
+  void expired(List<GrantedLease> leases, Duration now) {
+    for (GrantedLease lease : leases) {
       Duration earliest = notBefore.getOrDefault(lease, Duration.ZERO);
       if (now.compareTo(earliest) < 0) {
         throw new AssertionError(lease + " ends at " + now + ", not before " + earliest);
       }
-      expired.add(lease);
+      expiredAt.putIfAbsent(lease, now);
     }
   }
 
@@ -47,7 +47,7 @@ final class LeaseTimes {
         (lease, earliest) -> {
           LeaseCodec.Entry entry = replica.lease(lease.id());
           if (entry != null && entry.grantedIndex() == lease.grantedIndex()) {
-            long left = replica.lessor().remainingMillis(lease.id()).orElse(0);
+            long left = replica.remaining(lease.id()).toMillis();
             if (replica.now().plusMillis(left).compareTo(earliest) < 0) {
               throw new AssertionError(
                   lease + " has " + left + " left, must not end before " + earliest);

@@ -4,6 +4,7 @@ import io.replistore.core.command.Command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The committed log. The first entry has index 1. */
@@ -19,8 +20,8 @@ final class Log {
    */
   record Snapshot(Slot last, Path directory) {}
 
-  Slot append(long term, @Nullable Command command) {
-    Slot slot = new Slot(slots.size() + 1, term, command);
+  Slot append(long term, @Nullable Command command, OptionalLong timeNanos) {
+    Slot slot = new Slot(slots.size() + 1, term, command, timeNanos);
     slots.add(slot);
     return slot;
   }

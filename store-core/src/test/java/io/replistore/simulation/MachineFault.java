@@ -86,8 +86,11 @@ class MachineFault implements StateMachine {
         ? new LogEntry(
             entry.index(),
             entry.term(),
-            new Command.LeaseGrant(grant.id(), grant.ttlMillis() + entry.index() % 2, 0),
-            entry.awaited())
+            new Command.LeaseGrant(
+                grant.id(), grant.ttlMillis() + entry.index() % 2, 0, grant.isOfSession()),
+            entry.requestId(),
+            entry.awaited(),
+            entry.timeNanos())
         : entry;
   }
 

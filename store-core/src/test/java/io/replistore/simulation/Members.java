@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ final class Members implements Group {
   private final List<AssertionError> failures = new ArrayList<>();
   private int snapshotCount;
   private long term;
+  private boolean hasClock;
   private @Nullable Replica leader;
   private Duration now = Duration.ZERO;
 
@@ -64,16 +66,16 @@ final class Members implements Group {
     trace.note(now, what);
   }
 
-  private Slot append(@Nullable Command command) {
-    Slot slot = log.append(term, command);
-    truth.append(slot.index(), command);
+  private Slot append(@Nullable Command command, OptionalLong timeNanos) {
+    Slot slot = log.append(term, command, timeNanos);
+    truth.append(slot);
     note("append " + slot);
     return slot;
   }
 
   /** An application sends a request. Whether it receives the response does not matter. */
   void request(Command command) {
-    Slot slot = append(command);
+    Slot slot = append(command, leader.lessor().timeNanos(term));
     if (command instanceof Command.LeaseGrant grant) {
       GrantedLease lease = new GrantedLease(grant.id(), slot.index());
       if (truth.exists(lease)) {
@@ -92,10 +94,18 @@ final class Members implements Group {
     if (random.nextInt(LOSS) == 0) {
       return new CompletableFuture<>(); // the proposal is lost
     }
-    Slot slot = append(command);
-    if (command instanceof Command.LeaseExpire expire) {
-      checkLater(() -> leaseTimes.appended(expire, from.now()));
-      coverage.count("lease expired");
+    List<GrantedLease> before = truth.leases();
+    Slot slot = append(command, from.lessor().timeNanos(in));
+    List<GrantedLease> expired =
+        command instanceof Command.LeaseExpire expire
+            ? expire.leases()
+            : before.stream().filter(lease -> !truth.exists(lease)).toList();
+    if (!expired.isEmpty()) {
+      checkLater(() -> leaseTimes.expired(expired, from.now()));
+      coverage.count(
+          command instanceof Command.LeaseTick ? "lease expired by a tick" : "lease expired");
+    } else if (command instanceof Command.LeaseRenew renew) {
+      coverage.count(renew.mayTrack() ? "lease unscheduled" : "lease rescheduled");
     } else if (command instanceof Command.LeaseCheckpoint checkpoint) {
       boolean reset = checkpoint.entries().stream().anyMatch(e -> e.remainingMillis() == 0);
       coverage.count(reset ? "lease checkpoint taken back" : "lease checkpoint");
@@ -151,7 +161,7 @@ final class Members implements Group {
     term++;
     leader = replica;
     note(replica + " leads in term " + term);
-    append(null);
+    append(null, OptionalLong.empty());
   }
 
   /** The leader applies the whole log, and so learns that it is the leader. */
@@ -161,10 +171,23 @@ final class Members implements Group {
     }
   }
 
+  /** The cluster switches to format 5, so its leaders run the replicated clock from now on. */
+  void startClock() {
+    note("the clock starts");
+    hasClock = true;
+    if (leader != null && leader.promotedTerm() == term) {
+      leader.startClock();
+      coverage.count("clock started within a term");
+    }
+  }
+
   /** A member has reached the first entry of a term. */
   private void learnOfTerm(Replica replica, long begun) {
     if (replica == leader && begun == term) {
       replica.promote(term);
+      if (hasClock) {
+        replica.startClock();
+      }
       coverage.count("promoted");
       invariants.checkPromoted(replica);
       leaseTimes.checkPromoted(replica);

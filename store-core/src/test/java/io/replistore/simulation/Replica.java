@@ -42,10 +42,12 @@ final class Replica {
   /** The extension that each lease gets after a leader change. */
   static final Duration EXTENSION = Duration.ofSeconds(1);
 
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final long CACHE_BYTES_MAX = 1 << 20;
 
   private final MemberId self;
   private final StoreLimits limits;
+  private final LessorOptions lessorOptions;
   private final Group group;
   private final Sabotage sabotage;
 
@@ -68,9 +70,16 @@ final class Replica {
   private long promotedTerm;
   private final TreeMap<Long, CompletableFuture<Outcome>> proposed = new TreeMap<>();
 
-  Replica(String name, StoreLimits limits, Disk disk, Group group, Sabotage sabotage) {
+  Replica(
+      String name,
+      StoreLimits limits,
+      LessorOptions lessorOptions,
+      Disk disk,
+      Group group,
+      Sabotage sabotage) {
     this.self = MemberId.of(name);
     this.limits = limits;
+    this.lessorOptions = lessorOptions;
     this.disk = disk;
     this.group = group;
     this.sabotage = sabotage;
@@ -83,8 +92,7 @@ final class Replica {
     dispatcher = new Tasks();
     background = new Tasks();
     lessor =
-        new Lessor(
-            sabotage.leaseTicker(ticker), new TermProposals(this, group, 0), LessorOptions.DEFAULT);
+        new Lessor(sabotage.leaseTicker(ticker), new TermProposals(this, group, 0), lessorOptions);
     state =
         new LocalState(
             self,
@@ -106,7 +114,7 @@ final class Replica {
     return new StoreEngine.Seams(
         (command, timeout) -> CompletableFuture.failedFuture(new UnavailableException("unused")),
         timeout -> CompletableFuture.completedFuture(null),
-        () -> new LessorAuthority(state, lessor, () -> new Term(promotedTerm), Runnable::run),
+        this::authority,
         new SimulatedMember(self),
         () -> new LocalMetrics(state, () -> 0),
         Runnable::run,
@@ -115,6 +123,10 @@ final class Replica {
         SessionOptions.DEFAULT,
         state::close,
         () -> false);
+  }
+
+  private LessorAuthority authority() {
+    return new LessorAuthority(state, lessor, () -> new Term(promotedTerm), Runnable::run);
   }
 
   boolean isUp() {
@@ -212,6 +224,15 @@ final class Replica {
         new TermProposals(this, group, term));
   }
 
+  void startClock() {
+    lessor.startClock(promotedTerm, LessorListener.schedule(state));
+  }
+
+  /** The remaining TTL that it reports as the leader. */
+  Duration remaining(LeaseId id) {
+    return authority().timeToLive(id, TIMEOUT).join().remaining();
+  }
+
   /** Demotes its lessor. */
   void demote() {
     promotedTerm = 0;
@@ -231,10 +252,10 @@ final class Replica {
   void renew(LeaseId id, boolean isReceived) {
     Duration call = now();
     LeaseCodec.Entry requested = lease(id);
-    lessor
-        .renew(id)
+    authority()
+        .keepAlive(id, TIMEOUT)
         .whenComplete(
-            (ttl, failure) -> {
+            (response, failure) -> {
               if (failure == null) {
                 renewed(id, requested, call, isReceived);
               }
@@ -244,7 +265,10 @@ final class Replica {
   private void renewed(
       LeaseId id, LeaseCodec.@Nullable Entry requested, Duration call, boolean isReceived) {
     LeaseCodec.Entry entry = lease(id);
-    if (requested == null || entry == null || entry.grantedIndex() != requested.grantedIndex()) {
+    // A renewal that is a write applies to whichever lease has the ID by then.
+    if (requested == null
+        || entry == null
+        || (entry.grantedIndex() != requested.grantedIndex() && !state.leases().hasClock())) {
       group.fail(new AssertionError(id + " was renewed when it was gone"));
     } else if (isReceived) {
       group.renewed(new GrantedLease(id, entry.grantedIndex()), entry.ttlMillis(), call);

@@ -73,7 +73,7 @@ final class SimulatedRequests {
     } else if (dice < 77) {
       return txn();
     } else if (dice < 95 || truth.leases().size() < LEASES_MANY) {
-      return new Command.LeaseGrant(requests.lease(), ttl().toMillis(), 0);
+      return new Command.LeaseGrant(requests.lease(), ttl().toMillis(), 0, random.nextInt(3) == 0);
     }
     return new Command.LeaseRevoke(requests.lease());
   }

@@ -1,6 +1,7 @@
 package io.replistore.simulation;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.core.lease.LessorOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,10 +58,20 @@ final class Simulation {
     for (int i = 0; i < count; i++) {
       String name = "member-" + i;
       Disk disk = disks.apply(directory.resolve(name));
-      members.add(new Replica(name, LIMITS, disk, members, i == 0 ? sabotage : new Sabotage()));
+      members.add(
+          new Replica(
+              name, LIMITS, lessorOptions(), disk, members, i == 0 ? sabotage : new Sabotage()));
     }
     briefPasses = 2 + random.nextInt(20);
     makeChoices();
+  }
+
+  /** Some leaders have no memory for renewed leases, and some need several ticks for a backlog. */
+  private LessorOptions lessorOptions() {
+    LessorOptions usual = LessorOptions.DEFAULT;
+    return usual
+        .withExpireIdsMax(random.nextInt(4) == 0 ? 2 : usual.expireIdsMax())
+        .withClock(usual.clockInterval(), random.nextInt(3) == 0 ? 1 : usual.trackedMax());
   }
 
   /** Each run has its own step frequencies. */
@@ -105,8 +116,13 @@ final class Simulation {
 
   /** Runs {@code count} steps, then lets all members recover and checks that they converge. */
   void run(int count) {
+    // One run in five stays in format 4.
+    int clockStart = random.nextInt(5) == 0 ? count : random.nextInt(count / 2);
     try {
       for (int i = 0; i < count; i++) {
+        if (i == clockStart) {
+          members.startClock();
+        }
         anyStep().run();
         members.throwIfFailed();
         watches.forEach(SimulatedWatch::throwIfFailed);

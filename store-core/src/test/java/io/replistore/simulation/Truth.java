@@ -16,14 +16,12 @@ import io.replistore.core.codec.StoreSize;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.command.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The expected state of every member: a simple model that executes each command as soon as it is
@@ -35,7 +33,7 @@ final class Truth {
   private final TreeMap<Long, List<Event>> events = new TreeMap<>();
   private final TreeMap<Long, State> byIndex = new TreeMap<>();
   private final Map<Long, Outcome> outcomes = new HashMap<>();
-  private final TreeMap<LeaseId, LeaseCodec.Entry> leases = new TreeMap<>();
+  private final ModelLeases leases;
   private long compactRevision = -1;
 
   /**
@@ -50,13 +48,15 @@ final class Truth {
       long compactRevision,
       StoreSize size,
       NavigableMap<Bytes, KeyValue> entries,
-      Map<LeaseId, LeaseCodec.Entry> leases) {}
+      Map<LeaseId, LeaseCodec.Entry> leases,
+      long clockNanos) {}
 
   /** What was superseded up to each revision. */
   private final List<Long> superseded = new ArrayList<>(List.of(0L, 0L));
 
   Truth(StoreLimits limits) {
     model = new ModelStore(limits);
+    leases = new ModelLeases(model);
     model.watch(
         KeyRange.all(),
         WatchOptions.DEFAULT.withPrevious(),
@@ -69,12 +69,12 @@ final class Truth {
     return events.computeIfAbsent(revision, r -> new ArrayList<>());
   }
 
-  /** Executes the command at {@code index}; the command is null for an internal log entry. */
-  void append(long index, @Nullable Command command) {
-    if (command != null) {
-      outcomes.put(index, outcome(index, command));
+  /** Executes the command of {@code slot}, if it has one. */
+  void append(Slot slot) {
+    if (slot.isCommand()) {
+      outcomes.put(slot.index(), attempt(slot));
     }
-    remember(index);
+    remember(slot.index());
   }
 
   private void remember(long index) {
@@ -87,14 +87,15 @@ final class Truth {
     }
     NavigableMap<Bytes, KeyValue> entries = states.get((int) revision);
     State state =
-        new State(revision, compactRevision, size(entries), entries, new TreeMap<>(leases));
+        new State(
+            revision, compactRevision, size(entries), entries, leases.table(), leases.clockNanos());
     byIndex.put(index, state);
   }
 
   private StoreSize size(NavigableMap<Bytes, KeyValue> entries) {
     long latest = entries.values().stream().mapToLong(Truth::bytes).sum();
     return new StoreSize(
-        latest + 64L * leases.size(),
+        latest + 64L * leases.table().size(),
         superseded.get((int) revision()),
         superseded.get((int) Math.max(0, compactRevision)));
   }
@@ -112,15 +113,16 @@ final class Truth {
     return 256L + entry.key().length() + entry.value().length();
   }
 
-  private Outcome outcome(long index, Command command) {
+  private Outcome attempt(Slot slot) {
     try {
-      return new Outcome.Done(execute(index, command));
+      return new Outcome.Done(execute(slot));
     } catch (StoreException e) {
       return new Outcome.Rejected(e);
     }
   }
 
-  private Result execute(long index, Command command) {
+  private Result execute(Slot slot) {
+    Command command = slot.command();
     if (command instanceof Command.Put put) {
       return model.put(put.op().key(), put.op().value(), put.op().options());
     } else if (command instanceof Command.Delete delete) {
@@ -131,53 +133,18 @@ final class Truth {
       Result result = model.compact(Revision.of(compact.revision()));
       compactRevision = compact.revision();
       return result;
-    } else if (command instanceof Command.LeaseGrant grant) {
-      Result result = model.grant(grant.id(), Duration.ofMillis(grant.ttlMillis()));
-      leases.put(grant.id(), new LeaseCodec.Entry(grant.ttlMillis(), 0, index));
-      return result;
-    } else if (command instanceof Command.LeaseRevoke revoke) {
-      Result result = model.revoke(revoke.id());
-      leases.remove(revoke.id());
-      return result;
-    } else if (command instanceof Command.LeaseExpire expire) {
-      expire.leases().forEach(this::expire);
-      return acknowledged();
-    } else if (command instanceof Command.LeaseCheckpoint checkpoint) {
-      checkpoint.entries().forEach(this::checkpoint);
-      return acknowledged();
     }
-    throw new IllegalArgumentException("unknown command: " + command);
-  }
-
-  private Outcome.Acknowledged acknowledged() {
-    return new Outcome.Acknowledged(model.leases().header());
-  }
-
-  private void expire(GrantedLease lease) {
-    if (exists(lease)) {
-      model.revoke(lease.id());
-      leases.remove(lease.id());
-    }
-  }
-
-  private void checkpoint(Command.Remaining remaining) {
-    GrantedLease lease = remaining.lease();
-    if (exists(lease)) {
-      long ttl = leases.get(lease.id()).ttlMillis();
-      leases.put(
-          lease.id(), new LeaseCodec.Entry(ttl, remaining.remainingMillis(), lease.grantedIndex()));
-    }
+    return leases.execute(slot);
   }
 
   /** Whether {@code lease} exists, rather than another lease with the same ID. */
   boolean exists(GrantedLease lease) {
-    LeaseCodec.Entry entry = leases.get(lease.id());
-    return entry != null && entry.grantedIndex() == lease.grantedIndex();
+    return leases.exists(lease);
   }
 
   /** All existing leases. */
   List<GrantedLease> leases() {
-    return leases.entrySet().stream()
+    return leases.table().entrySet().stream()
         .map(lease -> new GrantedLease(lease.getKey(), lease.getValue().grantedIndex()))
         .toList();
   }
