@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.kv.Op;
-import io.replistore.core.command.Outcome;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** A key with a TTL never expires early, expires in the end, and leaves no lease when it goes. */
+/**
+ * A key with a TTL never expires early, expires in the end, and leaves no lease when it goes. Its
+ * lease works like any other.
+ */
 final class KeyTtlWorkload extends RecipeWorkload {
   private static final Duration NEVER = Duration.ofDays(1);
 
@@ -39,11 +44,59 @@ final class KeyTtlWorkload extends RecipeWorkload {
 
   private void outlive(ReplicatedStore store) {
     String key = "/expiring/" + expiring++;
-    Duration earliest = simulation.elapsed().plus(TTL);
+    Duration sent = simulation.elapsed();
     store.kv().put(key, "1", o -> o.ttl(TTL));
+    KeyValue found = readLater(store, key, sent);
+    if (found != null) {
+      try {
+        useLease(store, key, found.lease(), sent);
+      } catch (LeaseNotFoundException e) {
+        checkExpired(key, sent);
+      }
+    }
+  }
+
+  private void useLease(ReplicatedStore store, String key, LeaseId lease, Duration granted) {
+    switch (random.nextInt(6)) {
+      case 0, 1 -> renew(store, key, lease);
+      case 2 -> {
+        store.leases().revoke(lease);
+        check(!store.kv().get(key).exists(), key + " has outlived its revoked lease");
+      }
+      case 3 -> {
+        String second = key + "/second";
+        store.kv().put(second, "1", o -> o.lease(lease));
+        if (oneIn(2)) {
+          store.kv().delete(key);
+        }
+        readLater(store, second, granted);
+      }
+      default -> checkAge(store, lease, granted);
+    }
+  }
+
+  private void renew(ReplicatedStore store, String key, LeaseId lease) {
+    Duration sent = simulation.elapsed();
+    store.leases().keepAlive(lease);
     rest((int) TTL.toMillis());
-    boolean exists = store.kv().get(key).exists();
-    check(exists || simulation.elapsed().compareTo(earliest) >= 0, key + " expired early");
+    try {
+      checkAge(store, lease, sent);
+    } catch (LeaseNotFoundException e) {
+      checkExpired(key, sent);
+    }
+  }
+
+  private @Nullable KeyValue readLater(ReplicatedStore store, String key, Duration granted) {
+    rest((int) TTL.toMillis());
+    KeyValue found = store.kv().get(key).keyValue();
+    if (found == null) {
+      checkExpired(key, granted);
+    }
+    return found;
+  }
+
+  private void checkExpired(String key, Duration renewed) {
+    check(simulation.elapsed().compareTo(renewed.plus(TTL)) >= 0, key + " expired early");
   }
 
   @Override

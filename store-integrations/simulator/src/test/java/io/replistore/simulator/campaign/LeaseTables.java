@@ -2,7 +2,6 @@ package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.storage.StorageIterator;
@@ -13,36 +12,44 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Compares the leases of all members, on the heap and on disk. The hash of the keys omits them. */
+/**
+ * Checks that all members have the same lease table, and that it is consistent. The hash of the
+ * keys omits it.
+ */
 final class LeaseTables {
-  /** A write in flight explains a difference once, but not after several read barriers. */
+  /**
+   * A tick or another write in flight explains a difference once, but not after several read
+   * barriers.
+   */
   private static final int ROUNDS = 5;
 
   private LeaseTables() {}
 
   static void compare(ClusterOperator operator) {
-    Set<String> lasting = differences(operator);
+    Set<String> lasting = defects(operator);
     for (int round = 1; round < ROUNDS && !lasting.isEmpty(); round++) {
-      lasting.retainAll(differences(operator));
+      lasting.retainAll(defects(operator));
     }
-    assertThat(lasting).as("rows of the lease table that only some members have").isEmpty();
+    assertThat(lasting).as("defects of the lease tables").isEmpty();
   }
 
-  private static Set<String> differences(ClusterOperator operator) {
+  private static Set<String> defects(ClusterOperator operator) {
     List<Set<String>> tables = new ArrayList<>();
-    operator.inTime(() -> operator.onEach(store -> tables.add(rows(store))));
-    Set<String> different = new TreeSet<>();
-    tables.forEach(different::addAll);
-    different.removeIf(row -> tables.stream().allMatch(table -> table.contains(row)));
-    return different;
-  }
-
-  private static Set<String> rows(ReplicatedStore store) {
-    var barrier = store.kv().get("?");
-    LocalState state = StoreInternals.state(store);
-    Set<String> rows = state.read(LeaseTables::storedRows);
-    rows.add(state.leases().size() + " leases");
-    return rows;
+    Set<String> defects = new TreeSet<>();
+    operator.inTime(
+        () ->
+            operator.onEach(
+                store -> {
+                  var barrier = store.kv().get("?");
+                  LocalState state = StoreInternals.state(store);
+                  tables.add(state.read(LeaseTables::storedRows));
+                  defects.addAll(state.read(view -> LeaseTableAudit.defects(view, state.leases())));
+                }));
+    tables.stream()
+        .flatMap(Set::stream)
+        .filter(row -> !tables.stream().allMatch(table -> table.contains(row)))
+        .forEach(row -> defects.add("only some members have " + row));
+    return defects;
   }
 
   private static Set<String> storedRows(ReadView view) {

@@ -91,9 +91,11 @@ final class LeaseWorkload extends RecipeWorkload {
     Duration granted = simulation.elapsed();
     Hold hold = new Hold(store, store.leases().grant(TTL).id());
     hold.onRenewed(granted);
+    int promptRenewals = oneIn(3) ? random.nextInt(15) : 0;
     while (hold.endSeenAt == null && !isStopping()) {
-      // Many renewals follow a checkpoint of the remaining TTL, and some race with the expiry.
-      rest((int) TTL.toMillis() + 400);
+      // A prompt renewal precedes the checkpoint of the remaining TTL. Many others follow it, and
+      // some race with the expiry.
+      rest((int) (promptRenewals-- > 0 ? TTL.toMillis() / 2 : TTL.toMillis() + 400));
       attempt(() -> renew(store, hold));
     }
   }
@@ -102,7 +104,7 @@ final class LeaseWorkload extends RecipeWorkload {
     Duration sent = simulation.elapsed();
     try {
       if (oneIn(5)) {
-        Duration remaining = store.leases().timeToLive(hold.lease).remaining();
+        Duration remaining = checkAge(store, hold.lease, hold.promisedUntil.minus(TTL));
         check(
             remaining.compareTo(TTL.multipliedBy(2)) < 0, hold.key + " has " + remaining + " left");
       }

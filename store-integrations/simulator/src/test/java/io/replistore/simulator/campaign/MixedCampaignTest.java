@@ -44,6 +44,7 @@ class MixedCampaignTest {
   private Disasters disasters;
   private AimedFaults aimed;
   private Leftovers leftovers;
+  private Upgrade upgrade;
   private boolean isLoadOver;
 
   @Simulated(seeds = 1, minutesMax = 30)
@@ -101,6 +102,7 @@ class MixedCampaignTest {
     operator = new ClusterOperator(simulation, deployment, injector);
     aimed = new AimedFaults(operator, injector);
     leftovers = new Leftovers(operator);
+    upgrade = new Upgrade(operator);
     changes = new MemberChanges(operator);
     mishaps = new Mishaps(operator, changes);
     disasters = new Disasters(operator, changes, ledger);
@@ -127,6 +129,9 @@ class MixedCampaignTest {
 
   private void bootstrap() {
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
+    if (dice.oneIn(4)) {
+      upgrade.prepareFounders();
+    }
     Runnable start =
         () -> {
           for (SimulatedMember member : cluster.members()) {
@@ -152,6 +157,7 @@ class MixedCampaignTest {
     operator.inTime(() -> operator.onEach(ledger::read));
     loadBegins.complete(true);
     history.startClients();
+    upgrade.finalizeLater();
     for (int i = 0; i < plan.episodes(); i++) {
       disturb(dice.below(5) < 2 ? operator::deployRolling : this::incident);
     }
@@ -166,6 +172,7 @@ class MixedCampaignTest {
       disturb(() -> aimed.atRecipe(target, mishaps.areSurvivable()));
     }
     simulation.note("the incidents have ended");
+    operator.inTime(upgrade::finalizeNow);
     recipes.forEach(recipe -> recipe.areFaultsOver = true);
     List<FutureTask<?>> checks = new ArrayList<>();
     recipes.forEach(recipe -> checks.add(operator.start(() -> recipe.verify(cluster))));

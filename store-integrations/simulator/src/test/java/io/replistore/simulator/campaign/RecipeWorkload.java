@@ -12,6 +12,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.lease.Leases;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
@@ -106,6 +107,7 @@ abstract class RecipeWorkload {
             List.of(
                 reads,
                 new LeaseWorkload(simulation),
+                new LongLeaseWorkload(simulation),
                 new LockWorkload(simulation),
                 new KeyTtlWorkload(simulation)));
     dice.some(common, 2).forEach(kind -> drawn.add(kind.apply(simulation)));
@@ -316,6 +318,23 @@ abstract class RecipeWorkload {
       }
     }
     return found;
+  }
+
+  /**
+   * Checks that {@code timeToLive} does not overstate the age of a lease, which would then expire
+   * early.
+   *
+   * @param renewed when its last acknowledged grant or renewal was sent
+   * @return the remaining TTL
+   */
+  final Duration checkAge(ReplicatedStore store, LeaseId lease, Duration renewed) {
+    LeaseStatus status = store.leases().timeToLive(lease);
+    Duration age = simulation.elapsed().minus(renewed);
+    check(
+        status.granted().minus(status.remaining()).compareTo(age) <= 0,
+        "lease %s has %s of %s left after only %s"
+            .formatted(lease, status.remaining(), status.granted(), age));
+    return status.remaining();
   }
 
   final void eventually(String goal, BooleanSupplier isReached) {

@@ -1,0 +1,63 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.core.PreviousRelease;
+import io.replistore.simulator.SimulatedMember;
+
+/**
+ * Lets a cluster bootstrap in format 4, and finalizes its upgrade among the faults. So leases run
+ * without the replicated clock at first, and then move to it.
+ */
+final class Upgrade {
+  /** About as long as the incidents of most seeds. */
+  private static final int WINDOW_MILLIS_MAX = 16_000;
+
+  private final ClusterOperator operator;
+  private boolean isPending;
+
+  Upgrade(ClusterOperator operator) {
+    this.operator = operator;
+  }
+
+  /** To be called before the founders start. */
+  void prepareFounders() {
+    operator.simulation.note("the cluster starts in format 4");
+    isPending = true;
+    for (SimulatedMember member : operator.cluster.members()) {
+      operator.deployment.beforeOpen(
+          member, config -> PreviousRelease.create(config.dataDirectory(), member.name()));
+    }
+  }
+
+  /** Returns at once. */
+  void finalizeLater() {
+    if (isPending) {
+      var unused =
+          operator.start(
+              () -> {
+                operator.dice.sleepUpTo(WINDOW_MILLIS_MAX);
+                finalizeNow();
+              });
+    }
+  }
+
+  /** Retries until all members are reachable. */
+  void finalizeNow() {
+    while (isPending) {
+      if (attempt(operator.dice.pick(operator.cluster.members()))) {
+        operator.simulation.note("operator: has finalized the upgrade");
+        isPending = false;
+      } else {
+        operator.dice.sleepUpTo(600);
+      }
+    }
+  }
+
+  private boolean attempt(SimulatedMember member) {
+    try {
+      return operator.attempt(member, store -> store.cluster().finalizeUpgrade());
+    } catch (MemberRemovedException e) {
+      return false; // Membership changes run concurrently.
+    }
+  }
+}
