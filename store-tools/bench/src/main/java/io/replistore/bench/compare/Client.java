@@ -15,6 +15,11 @@ interface Client extends AutoCloseable {
 
   CompletableFuture<?> putAsync(byte[] key, byte[] value);
 
+  /** Writes one key that expires after an hour. */
+  default void putWithTtl(byte[] key, byte[] value) throws Exception {
+    throw new UnsupportedOperationException("putWithTtl");
+  }
+
   /** Writes all keys in one transaction. */
   void putAll(List<byte[]> keys, byte[] value) throws Exception;
 

@@ -17,9 +17,10 @@ import java.util.stream.Collectors;
  * }</pre>
  *
  * <p>The tables are those of {@link Table}, {@code DEPLOYMENT}, {@code DELAYED_DEPLOYMENT}, {@code
- * FOOTPRINT}, {@code OPEN_LOOP} and {@code REMOTE_STORE}; {@code ALL} stands for all of them.
- * {@code DOCS} writes the latest results into the documentation: {@code -Dcompare="ALL DOCS"}
- * regenerates everything.
+ * FOOTPRINT}, {@code OPEN_LOOP}, {@code REMOTE_STORE}, {@code TTL_KEYS} and {@code TTL_PUTS};
+ * {@code ALL} stands for all of them. {@code TTL_UPGRADE} needs 0.4.0 as the baseline. {@code DOCS}
+ * writes the latest results into the documentation: {@code -Dcompare="ALL DOCS"} regenerates
+ * everything.
  *
  * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
  * turns, which repeat until throughput stops rising, at most {@code turns=24} times; then {@code
@@ -29,8 +30,9 @@ import java.util.stream.Collectors;
  *
  * <p>The other tables take only options with their prefix: {@code DEPLOYMENT.settle=6} and {@code
  * DEPLOYMENT.turns=9}, both in turns, {@code DEPLOYMENT.time=1000}, and {@code
- * DEPLOYMENT.systems=}, a list of {@link Deployment.Kind}s; the same for {@code
- * DELAYED_DEPLOYMENT}; {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000}; {@code
+ * DEPLOYMENT.systems=}, a list of {@link Deployment.Kind}s; the same for {@code DELAYED_DEPLOYMENT}
+ * and {@code TTL_PUTS}; {@code TTL_KEYS.keys=3000000}, {@code TTL_KEYS.rounds=5} and {@code
+ * TTL_UPGRADE.keys=200000}; {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000}; {@code
  * OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000}, {@code
  * REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
  *
@@ -75,6 +77,8 @@ public final class Compare {
         }
         run(DeploymentTable.NAME);
         run(DeploymentTable.DELAYED);
+        run(DeploymentTable.TTL);
+        run(TtlKeysTable.NAME);
         run(FootprintTable.NAME);
         run(OpenLoopTable.NAME);
         if (Target.ETCD.available()) {
@@ -96,7 +100,12 @@ public final class Compare {
                 own(word, "settle", 3_000), own(word, "time", 1_000), own(word, "rounds", 5));
         save(word, table.measure(Math.toIntExact(own(word, "members", 1))));
       }
-      case DeploymentTable.NAME -> deploy(word, Duration.ZERO);
+      case TtlKeysTable.NAME -> {
+        comparison.select(List.of());
+        save(word, TtlKeysTable.measure(own(word, "keys", 3_000_000), own(word, "rounds", 5)));
+      }
+      case TtlUpgrade.NAME -> save(word, TtlUpgrade.measure(own(word, "keys", 200_000)));
+      case DeploymentTable.NAME, DeploymentTable.TTL -> deploy(word, Duration.ZERO);
       case DeploymentTable.DELAYED -> deploy(word, Duration.ofMillis(1));
       default -> measure(Table.valueOf(word));
     }
@@ -114,6 +123,7 @@ public final class Compare {
     save(
         table,
         new DeploymentTable(
+                table.equals(DeploymentTable.TTL) ? DeploymentTable.TTL_ROWS : DeploymentTable.ROWS,
                 roundTrip,
                 own(table, "settle", 6),
                 own(table, "turns", 9),

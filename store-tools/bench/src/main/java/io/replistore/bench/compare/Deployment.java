@@ -33,6 +33,14 @@ final class Deployment implements AutoCloseable {
       this.title = title;
     }
 
+    /** Changes a Java command so that it runs this release. */
+    List<String> withClassPath(List<String> command) {
+      if (this == BASELINE) {
+        command.set(command.indexOf("-cp") + 1, baselineClassPath());
+      }
+      return command;
+    }
+
     boolean isAvailable() {
       return switch (this) {
         case BASELINE -> !System.getProperty(Deployment.BASELINE, "").isEmpty();
@@ -77,10 +85,7 @@ final class Deployment implements AutoCloseable {
               Integer.toString(i),
               servers.addresses.get(i));
       List<String> command = ChildProcess.javaCommand(List.of(), Instance.class, args);
-      if (kind == Kind.BASELINE) {
-        command.set(command.indexOf("-cp") + 1, baselineClassPath());
-      }
-      instances.add(ChildProcess.interactive(command));
+      instances.add(ChildProcess.interactive(kind.withClassPath(command)));
     }
     for (ChildProcess instance : instances) {
       instance.query(Instance.LEADS);

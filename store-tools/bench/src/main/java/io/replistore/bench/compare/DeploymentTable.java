@@ -22,23 +22,33 @@ import java.util.stream.IntStream;
  * Compares {@link Deployment}s, with callers on one follower and on all instances at once. All
  * systems stay up, and take turns at each row in an order that rotates.
  *
+ * @param rows what is measured
  * @param roundTrip the added network latency
  * @param settleTurns how many turns warm up the JVMs
  * @param turns how many are measured
  * @param millis the length of each run
  */
-record DeploymentTable(Duration roundTrip, long settleTurns, long turns, long millis) {
+record DeploymentTable(
+    List<Row> rows, Duration roundTrip, long settleTurns, long turns, long millis) {
   static final String NAME = "DEPLOYMENT";
   static final String DELAYED = "DELAYED_DEPLOYMENT";
+  static final String TTL = "TTL_PUTS";
 
   /** {@code callers} counts those of one instance. */
-  private record Row(Workload workload, int callers, boolean isEverywhere) {
+  record Row(Workload workload, int callers, boolean isEverywhere) {
     String title() {
       return workload.title() + ", " + (isEverywhere ? "3 x " : "") + callers;
     }
   }
 
-  private static final List<Row> ROWS =
+  static final List<Row> TTL_ROWS =
+      List.of(
+          new Row(Workload.CREATE, 64, false),
+          new Row(Workload.CREATE_TTL, 64, false),
+          new Row(Workload.PUT, 64, false),
+          new Row(Workload.PUT_TTL, 64, false));
+
+  static final List<Row> ROWS =
       List.of(
           new Row(Workload.PUT, 1, false),
           new Row(Workload.PUT, 64, false),
@@ -64,7 +74,7 @@ record DeploymentTable(Duration roundTrip, long settleTurns, long turns, long mi
       List<Kind> order = new ArrayList<>(kinds);
       for (long turn = -settleTurns; turn < turns; turn++) {
         Collections.rotate(order, 1);
-        for (Row row : ROWS) {
+        for (Row row : rows) {
           for (Kind kind : order) {
             Optional<Sample> sample = run(Objects.requireNonNull(running.get(kind)), row);
             System.out.printf("turn %d: %s, %s: %s%n", turn, kind, row.title(), sample);
@@ -90,7 +100,7 @@ record DeploymentTable(Duration roundTrip, long settleTurns, long turns, long mi
   }
 
   /** The samples of each row and system, in the order of the turns. */
-  private static final class Samples {
+  private final class Samples {
     private final List<Kind> kinds;
     private final Map<Row, Map<Kind, List<Sample>>> all = new HashMap<>();
 
@@ -161,7 +171,7 @@ record DeploymentTable(Duration roundTrip, long settleTurns, long turns, long mi
       StringBuilder text = new StringBuilder("| " + title);
       columns.forEach(kind -> text.append(" | ").append(kind.title));
       text.append(" |\n|---|").append("--:|".repeat(columns.size())).append('\n');
-      for (Row row : ROWS) {
+      for (Row row : rows) {
         text.append("| ").append(row.title());
         columns.forEach(
             kind ->

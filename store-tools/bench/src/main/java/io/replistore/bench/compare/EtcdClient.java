@@ -98,6 +98,11 @@ final class EtcdClient implements Client {
   }
 
   @Override
+  public void putWithTtl(byte[] key, byte[] value) throws Exception {
+    await(kv.put(bytes(key), bytes(value), PutOption.builder().withLeaseId(grant()).build()));
+  }
+
+  @Override
   public void putAll(List<byte[]> keys, byte[] value) throws Exception {
     ByteSequence shared = bytes(value);
     await(

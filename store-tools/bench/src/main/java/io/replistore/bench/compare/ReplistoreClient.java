@@ -75,6 +75,11 @@ final class ReplistoreClient implements Client {
   }
 
   @Override
+  public void putWithTtl(byte[] key, byte[] value) {
+    store.kv().put(Bytes.of(key), Bytes.of(value), o -> o.ttl(LEASE_TTL));
+  }
+
+  @Override
   public void putAll(List<byte[]> keys, byte[] value) {
     Bytes shared = Bytes.of(value);
     store

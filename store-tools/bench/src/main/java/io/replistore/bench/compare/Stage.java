@@ -1,6 +1,7 @@
 package io.replistore.bench.compare;
 
 import static io.replistore.api.kv.ReadConsistency.LINEARIZABLE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.replistore.bench.engine.Dataset;
@@ -88,6 +89,16 @@ final class Stage implements AutoCloseable {
   /** Any existing key. */
   byte[] anyKey() {
     return Dataset.keyBytes(ThreadLocalRandom.current().nextInt(shape.keys()));
+  }
+
+  /** A random key that does not exist. */
+  byte[] newKey() {
+    return ("/new/" + Long.toHexString(ThreadLocalRandom.current().nextLong())).getBytes(UTF_8);
+  }
+
+  /** One of as many keys as there are, but apart from those that plain puts write. */
+  byte[] anyTtlKey() {
+    return Dataset.keyBytes(shape.keys() + ThreadLocalRandom.current().nextInt(shape.keys()));
   }
 
   /** Some existing, adjacent keys. */

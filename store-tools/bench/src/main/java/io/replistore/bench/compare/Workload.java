@@ -9,6 +9,12 @@ import java.util.concurrent.CompletableFuture;
 /** The operation that clients repeat. */
 enum Workload {
   PUT("put", (on, caller) -> () -> on.client().put(on.anyKey(), on.value())),
+  PUT_TTL(
+      "put with a TTL", (on, caller) -> () -> on.client().putWithTtl(on.anyTtlKey(), on.value())),
+  CREATE("put of a new key", (on, caller) -> () -> on.client().put(on.newKey(), on.value())),
+  CREATE_TTL(
+      "put of a new key with a TTL",
+      (on, caller) -> () -> on.client().putWithTtl(on.newKey(), on.value())),
   GET("get, linearizable", (on, caller) -> () -> on.client().get(on.anyKey(), LINEARIZABLE)),
   LOCAL_GET("get, serializable", (on, caller) -> () -> on.client().get(on.anyKey(), SERIALIZABLE)),
   RANGE(
