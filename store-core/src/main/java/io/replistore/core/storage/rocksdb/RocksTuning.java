@@ -127,7 +127,12 @@ final class RocksTuning {
   ColumnFamilyOptions merged() {
     List<CompressionType> levels = new ArrayList<>(Collections.nCopies(LEVELS, compression));
     levels.set(0, CompressionType.NO_COMPRESSION);
-    return ordered().setCompressionPerLevel(levels);
+    return ordered()
+        .setCompressionPerLevel(levels)
+        // RocksDB's defaults suit a write buffer of 64 MiB. With a small one, each few MiB of new
+        // keys would rewrite 256 MiB.
+        .setMaxBytesForLevelBase(4 * options.writeBufferBytes())
+        .setTargetFileSizeBase(options.writeBufferBytes());
   }
 
   /** This option has no Java setter, and old RocksDB versions do not support it. */
@@ -160,6 +165,9 @@ final class RocksTuning {
         // Long keys make the index large. Unpartitioned, it may not fit in the cache and would be
         // read and decompressed again on every lookup.
         .setIndexType(IndexType.kTwoLevelIndexSearch)
+
+        // The same holds for the filter of a file with millions of small entries.
+        .setPartitionFilters(true)
         .setMetadataBlockSize(INDEX_PART_BYTES)
         .setPinTopLevelIndexAndFilter(true)
         .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL);
