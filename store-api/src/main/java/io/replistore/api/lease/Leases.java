@@ -19,18 +19,17 @@ import java.util.List;
  * Grants, renews and revokes leases. A key that is attached to a lease is deleted when the lease
  * expires or is revoked.
  *
- * <p>A lease never expires early: after each acknowledged grant or keep-alive it lives at least for
- * its TTL (time to live). It expires a little later than that, because the cluster first has to
- * commit the expiry. Only the leader counts the time. When the leader changes, a lease may live
- * longer than otherwise, but never shorter. The semantics are those of etcd v3, but with
- * milliseconds instead of seconds.
+ * <p>A lease never expires early: it lives at least for its TTL (time to live) after the leader has
+ * received a grant or keep-alive that it acknowledges. It expires a little later than that, because
+ * the cluster first has to commit the expiry. Only the leader counts the time. When the leader
+ * changes, a lease may live longer than otherwise, but never shorter. The semantics are those of
+ * etcd v3, but with milliseconds instead of seconds.
  *
  * <p><b>How late a lease can expire.</b> The leader proposes an expiration within 100 ms of the
- * deadline. A leader change moves the deadline to the lease's last recorded remaining time (at most
- * its TTL) plus two election timeouts, counted from the election; the number of leases does not
- * affect it. Leases that reach this deadline without a renewal expire at up to 5,000 per second, so
- * if 30,000 are due together, the last is proposed 6 seconds late. A cluster that cannot commit
- * expirations as fast as they become due adds its backlog to these bounds.
+ * deadline. Time without a leader does not count, and a leader change adds up to 1.5 s. A lease
+ * that is being renewed instead starts again with its TTL plus two election timeouts, counted from
+ * the election. A cluster that cannot commit expirations as fast as they become due adds its
+ * backlog to these bounds.
  *
  * <p>The store does not renew leases by itself: call {@link #keepAlive} about three times per TTL,
  * or use a {@link io.replistore.api.coordination.Session}, which does this.
@@ -91,9 +90,10 @@ public interface Leases {
    * Renews a lease, so that it has its full TTL again from now on. After an {@link
    * UnavailableException}, the lease may or may not have been renewed; it is safe to retry.
    *
-   * <p>A renewal does not wait until the store has caught up with a burst of writes. So a lease
-   * that is revoked at such a moment may be renewed once more; the next call reports that it is
-   * gone.
+   * <p>The first renewal of a lease is a write, and so is one that comes late, or is for the lease
+   * of a key with a TTL. Any other does not wait until the store has caught up with a burst of
+   * writes. So a lease that is revoked at such a moment may be renewed once more; the next call
+   * reports that it is gone.
    *
    * @throws LeaseNotFoundException if there is no such lease, or if it has expired and is about to
    *     be revoked
@@ -123,6 +123,8 @@ public interface Leases {
   /**
    * The leases that this member knows. Does not block, and needs no quorum; recent changes may be
    * missing.
+   *
+   * @throws ResponseTooLargeException if the list would take more than an eighth of the heap
    */
   LeaseList list();
 

@@ -137,6 +137,7 @@ class GuideTest {
     assertThat(CapturedOutput.ofMain(LeasesGuide::main))
         .containsExactly(
             "false",
+            "true",
             "PT10S",
             "false",
             "true",

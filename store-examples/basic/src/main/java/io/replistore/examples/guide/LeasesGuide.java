@@ -1,13 +1,16 @@
 package io.replistore.examples.guide;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.kv.GetResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.time.Instant;
 
 /** The snippets of docs/guide/leases.md. */
 public final class LeasesGuide {
@@ -18,6 +21,8 @@ public final class LeasesGuide {
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
       expire(store, clock);
+      refresh(store);
+      hardDeadline(store);
       renew(store, clock);
       session(store, clock);
       safetyMargin(store);
@@ -30,6 +35,20 @@ public final class LeasesGuide {
 
     clock.advance(Duration.ofSeconds(11));
     System.out.println(store.kv().get("/tokens/ann").exists()); // false
+  }
+
+  private static void refresh(ReplicatedStore store) {
+    store.kv().put("/carts/ann", "2 items", o -> o.ttl(Duration.ofMinutes(30)));
+    store.kv().touch(Bytes.utf8("/carts/ann"), o -> o.ttl(Duration.ofMinutes(30)));
+  }
+
+  private static void hardDeadline(ReplicatedStore store) {
+    Duration lifetime = Duration.ofMinutes(15);
+    store.kv().put("/resets/7f3a", Instant.now().plus(lifetime).toString(), o -> o.ttl(lifetime));
+
+    GetResult token = store.kv().get("/resets/7f3a");
+    boolean valid = token.exists() && Instant.now().isBefore(Instant.parse(token.utf8()));
+    System.out.println(valid); // true
   }
 
   private static void renew(ReplicatedStore store, ManualTicker clock) {
