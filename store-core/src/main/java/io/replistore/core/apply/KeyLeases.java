@@ -39,6 +39,9 @@ final class KeyLeases implements RequestApplier.Leases {
     // Ascending IDs keep the rows together that are written, and later expire, together.
     LeaseId id =
         LeaseId.of(leases.hasClock() ? writer.numberOfNextChange() : writer.hashOfNextChange());
+    if (leases.hasClock()) {
+      table.expectGrantsFrom(writer, id);
+    }
     while (leases.get(id) != null) {
       id = LeaseId.of(id.value() % Long.MAX_VALUE + 1);
     }
@@ -73,6 +76,9 @@ final class KeyLeases implements RequestApplier.Leases {
 
   /** Ends the leases that have lost their key, unless a later put has taken them over. */
   void endOrphans() {
+    if (orphans.size() >= LISTED_MAX) {
+      leases.endUnlisted();
+    }
     for (LeaseId id : orphans) {
       if (isOfKey(id)) {
         leases.remove(id);

@@ -62,16 +62,17 @@ final class LeaseApplier {
 
   private void add(LeaseId id, LeaseCodec.Entry lease, boolean isOfSession) {
     if (hasClock() && !isOfSession) {
-      schedule(id, lease, lease.ttlMillis());
+      schedule(id, lease);
     } else {
       leases.put(writer, id, lease);
       reports.granted(id, lease);
     }
   }
 
-  private void schedule(LeaseId id, LeaseCodec.Entry lease, long remainingMillis) {
-    leases.put(writer, id, lease.scheduled(now(), remainingMillis));
-    reports.scheduled();
+  private void schedule(LeaseId id, LeaseCodec.Entry lease) {
+    long now = now();
+    leases.put(writer, id, lease.scheduled(now, lease.ttlMillis()));
+    reports.scheduled(now, lease.ttlMillis());
   }
 
   private void track(LeaseId id, LeaseCodec.Entry lease, long remainingMillis) {
@@ -87,12 +88,12 @@ final class LeaseApplier {
       if (lease == null || !lease.isScheduled()) {
         continue;
       }
-      if (lease.deadlineNanos() <= now()) {
+      if (lease.deadlineNanos() <= Math.min(now(), renew.dueNanos())) {
         expire(id);
       } else if (renew.mayTrack() && !lease.isOfKey()) {
         track(id, lease, 0);
       } else {
-        schedule(id, lease, lease.ttlMillis());
+        schedule(id, lease);
       }
     }
   }
@@ -106,7 +107,7 @@ final class LeaseApplier {
       LeaseId id = remaining.lease().id();
       long millis = remaining.remainingMillis();
       if (millis > 0 && hasClock()) {
-        schedule(id, lease, millis);
+        leases.put(writer, id, lease.scheduled(now(), millis));
       } else {
         track(id, lease, millis);
       }
@@ -132,8 +133,10 @@ final class LeaseApplier {
 
   void tick(Command.LeaseTick tick) {
     if (hasClock()) {
-      long unused = now();
-      leases.takeDue(writer, tick.leasesMax(), tick.lookaheadMillis()).forEach(this::expire);
+      long dueNanos = Math.min(now(), tick.dueNanos());
+      leases
+          .takeDue(writer, dueNanos, tick.leasesMax(), tick.lookaheadMillis())
+          .forEach(this::expire);
     }
   }
 
@@ -175,6 +178,11 @@ final class LeaseApplier {
     reports.ended(id);
   }
 
+  /** See {@link LeaseTable#endUnlisted}. */
+  void endUnlisted() {
+    reports.endedAll(leases.endUnlisted(writer));
+  }
+
   /** Whether a committed key of the lease lies in one of {@code ranges}. */
   boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
     return ranges.stream().anyMatch(range -> StoredLeases.hasKeyIn(writer, id, range));
@@ -187,7 +195,7 @@ final class LeaseApplier {
       return found;
     }
     if (hasClock() && (found == null || found.isScheduled())) {
-      // The leader may not know, because a large delete does not report the leases that it ends.
+      // The leader may not know, because a large delete does not report its scheduled leases.
       reports.ended(lease.id());
     }
     return null;

@@ -24,10 +24,9 @@ public interface LeaseListener {
   /** The remaining TTL of a lease was checkpointed; zero means the full TTL. */
   default void onCheckpointed(LeaseId id, long remainingMillis) {}
 
-  /**
-   * The replicated clock or its deadlines have changed.
-   *
-   * @param added how many deadlines were set since the last call
-   */
-  default void onSchedule(ScheduleCodec.Clock clock, int added) {}
+  /** Grants or renewals gave {@code count} leases the same deadline on the replicated clock. */
+  default void onScheduled(long startNanos, long ttlMillis, int count) {}
+
+  /** The replicated clock or its deadlines have changed. */
+  default void onSchedule(ScheduleCodec.Clock clock) {}
 }

@@ -6,6 +6,8 @@ import io.replistore.core.codec.ScheduleCodec;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.mvcc.LeaseTable;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,7 +21,9 @@ final class LeaseReports {
   private final Map<LeaseId, Runnable> grants = new TreeMap<>();
 
   private ScheduleCodec.Clock reportedClock = ScheduleCodec.Clock.ZERO;
-  private int scheduled;
+  private final Map<Start, Integer> scheduled = new LinkedHashMap<>();
+
+  private record Start(long nanos, long ttlMillis) {}
 
   LeaseReports(LeaseTable leases, LeaseListener listener) {
     this.leases = leases;
@@ -33,8 +37,8 @@ final class LeaseReports {
     grants.put(id, report);
   }
 
-  void scheduled() {
-    scheduled++;
+  void scheduled(long startNanos, long ttlMillis) {
+    scheduled.merge(new Start(startNanos, ttlMillis), 1, Integer::sum);
   }
 
   void unscheduled(LeaseId id, LeaseCodec.Entry lease) {
@@ -57,6 +61,11 @@ final class LeaseReports {
     }
   }
 
+  /** For the leases of keys, whose IDs are not granted again. */
+  void endedAll(long[] ids) {
+    reports.add(() -> Arrays.stream(ids).mapToObj(LeaseId::of).forEach(listener::onEnded));
+  }
+
   /** Notifies the listener of the committed changes. */
   void publish() {
     reports.forEach(Runnable::run);
@@ -64,10 +73,12 @@ final class LeaseReports {
     reports.trimToSize();
     grants.clear();
     leases.onReported();
+    scheduled.forEach(
+        (start, count) -> listener.onScheduled(start.nanos(), start.ttlMillis(), count));
+    scheduled.clear();
     if (!leases.clock().equals(reportedClock)) {
       reportedClock = leases.clock();
-      listener.onSchedule(reportedClock, scheduled);
-      scheduled = 0;
+      listener.onSchedule(reportedClock);
     }
   }
 }

@@ -108,6 +108,9 @@ public final class MvccStateMachine implements StateMachine {
         if ((isFull || readsCommitted(entry, writer)) && commitChanges(writer)) {
           writer.close();
           writer = store.newWriter();
+          if (i > 0 && entries.get(i - 1).index() < entry.index()) {
+            leaseReports.publish(); // A batch of ticks can end very many leases.
+          }
         }
         CommandApplier applier =
             new CommandApplier(self, writer, leases, leaseReports, members, entry);

@@ -269,9 +269,10 @@ public sealed interface Command {
    * due. Other leases are skipped. Since format 5.
    *
    * @param ids the leases
+   * @param dueNanos the latest deadline that is due
    * @param mayTrack whether the leader has the memory to track them, which spares further writes
    */
-  record LeaseRenew(List<LeaseId> ids, boolean mayTrack) implements Command {
+  record LeaseRenew(List<LeaseId> ids, long dueNanos, boolean mayTrack) implements Command {
     public LeaseRenew {
       ids = List.copyOf(ids);
       require(!ids.contains(LeaseId.NONE), "the lease ID must not be NONE");
@@ -287,10 +288,11 @@ public sealed interface Command {
    * Advances the replicated clock to the time of its log entry, and expires leases that are due.
    * Since format 5.
    *
+   * @param dueNanos the latest deadline that is due
    * @param leasesMax how many leases it expires at most; positive
    * @param lookaheadMillis how far to search for the next deadline; positive
    */
-  record LeaseTick(int leasesMax, long lookaheadMillis) implements Command {
+  record LeaseTick(long dueNanos, int leasesMax, long lookaheadMillis) implements Command {
     public LeaseTick {
       require(leasesMax > 0 && lookaheadMillis > 0, "the bounds of a tick must be positive");
     }

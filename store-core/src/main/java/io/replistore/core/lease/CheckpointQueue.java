@@ -17,6 +17,7 @@ final class CheckpointQueue {
   private final ArrayDeque<LeaseEntry> resets = new ArrayDeque<>();
   private final ArrayDeque<LeaseEntry> due = new ArrayDeque<>();
   private boolean isInFlight;
+  private long resetsSinceNanos;
 
   CheckpointQueue(int entriesMax) {
     this.entriesMax = entriesMax;
@@ -26,8 +27,16 @@ final class CheckpointQueue {
   void addReset(LeaseEntry entry) {
     if (!entry.resetPending) {
       entry.resetPending = true;
+      if (resets.isEmpty()) {
+        resetsSinceNanos = entry.quietSinceNanos;
+      }
       resets.add(entry);
     }
+  }
+
+  /** Since when resets have been waiting to be proposed. */
+  long waitingNanos() {
+    return resets.isEmpty() ? TimerWheel.NEVER : resetsSinceNanos;
   }
 
   /** Adds a lease whose remaining time has to be recorded. */

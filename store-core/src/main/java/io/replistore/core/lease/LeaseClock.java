@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class LeaseClock {
   private final LessorOptions options;
   private final LeaseProposals proposals;
   private final long tickNanos;
+  private final long extensionNanos;
   private final Map<LeaseId, LeaseEntry> leases = new HashMap<>();
   private final TimerWheel wheel;
   private final ExpiryQueue expiries;
@@ -45,7 +48,8 @@ final class LeaseClock {
   // order and get here in the other.
   private long nowNanos;
 
-  LeaseClock(LessorOptions options, LeaseProposals proposals, long nowNanos) {
+  LeaseClock(LessorOptions options, LeaseProposals proposals, Duration extension, long nowNanos) {
+    this.extensionNanos = Nanos.of(extension);
     this.options = options;
     this.proposals = proposals;
     this.nowNanos = nowNanos;
@@ -65,16 +69,21 @@ final class LeaseClock {
     nowNanos = Math.max(nowNanos, nanos);
   }
 
-  /** Starts tracking an existing lease, with its remaining TTL plus {@code extension}. */
-  void inherit(LeaseState state, Duration extension) {
+  /** Starts tracking an existing lease, with its remaining TTL plus the extension. */
+  void inherit(LeaseState state) {
     // Checkpoint soon, so that even a short leadership counts against the TTL.
-    add(entry(state, Nanos.of(extension)), 0);
+    add(entry(state), 0);
   }
 
   /** Starts using the replicated clock. The leases that were granted without it move there soon. */
   void startTicks(long offsetNanos, Schedule schedule) {
     if (ticks == null) {
-      ticks = new TickPlanner(options, offsetNanos, schedule);
+      ticks =
+          new TickPlanner(
+              options,
+              offsetNanos,
+              schedule,
+              nowNanos + Math.min(extensionNanos, Nanos.of(options.retryDelay())));
       for (LeaseEntry entry : leases.values()) {
         if (!entry.isOver(nowNanos)) {
           planCheckpoint(entry, 0);
@@ -84,22 +93,29 @@ final class LeaseClock {
     }
   }
 
-  void onSchedule(Schedule schedule, int added) {
-    if (ticks != null) {
-      ticks.update(schedule, added);
-    }
+  /** The planner of the ticks; empty while the cluster has no replicated clock. */
+  Optional<TickPlanner> ticks() {
+    return Optional.ofNullable(ticks);
   }
 
-  boolean tracks(LeaseId id) {
-    return leases.containsKey(id);
+  /** See {@link Lessor#onUnscheduled}. */
+  void unscheduled(GrantedLease lease, long ttlMillis) {
+    boolean isNew = !leases.containsKey(lease.id());
+    if (isNew) {
+      grant(lease, ttlMillis);
+    }
+    LeaseEntry entry = Objects.requireNonNull(leases.get(lease.id()));
+    entry.isOnClock = false;
+    // Unless this leadership asked for it, an older checkpoint may follow in the log.
+    entry.shortened |= isNew && !renewals.isInFlight(lease.id());
   }
 
   /** See {@link Lessor#renewScheduled}. */
   CompletableFuture<Void> renewScheduled(LeaseId id) {
-    return renewals.add(id);
+    return renewals.add(id, nowNanos);
   }
 
-  private LeaseEntry entry(LeaseState state, long extensionNanos) {
+  private LeaseEntry entry(LeaseState state) {
     boolean shortened = state.remainingMillis() > 0;
     long lengthMillis = shortened ? state.remainingMillis() : state.ttlMillis();
     long endNanos = Nanos.plus(nowNanos, Nanos.ofMillis(lengthMillis));
@@ -150,6 +166,7 @@ final class LeaseClock {
     LeaseEntry entry = leases.get(id);
     if (entry != null && remainingMillis > 0) {
       entry.shortened = true;
+      entry.isOnClock = ticks != null;
     }
   }
 
@@ -220,18 +237,26 @@ final class LeaseClock {
   @Nullable Proposal nextProposal() {
     Proposal next = checkpoints.next(nowNanos, ticks != null);
     if (next == null) {
-      next = renewals.next(leases.size() < options.trackedMax());
+      next = renewals.next(leases.size() < options.trackedMax(), this::dueNanos);
     }
     if (next == null) {
       next = expiries.next(nowNanos);
     }
     if (next == null && ticks != null) {
-      next = ticks.next(nowNanos);
+      next = ticks.next(nowNanos, waitingNanos());
     }
     if (next != null) {
       scheduleAfter(next, options.proposalTimeout());
     }
     return next;
+  }
+
+  private long dueNanos() {
+    return ticks == null ? 0 : ticks.dueNanos(nowNanos, waitingNanos());
+  }
+
+  private long waitingNanos() {
+    return Math.min(renewals.waitingNanos(), checkpoints.waitingNanos());
   }
 
   /** Records the outcome of a proposal. Returns the actions that complete waiting renewals. */
@@ -262,7 +287,7 @@ final class LeaseClock {
 
   /** Leaves a lease to the replicated clock, unless it was renewed on its way there. */
   private void release(LeaseEntry entry) {
-    if (entry.ended || entry.resetPending) {
+    if (entry.ended || entry.resetPending || !entry.isOnClock) {
       return;
     }
     entry.checkpointNanos = TimerWheel.NEVER;

@@ -42,6 +42,9 @@ final class LeaseEntry extends TimerWheel.Node {
    */
   boolean shortened;
 
+  /** Whether a checkpoint was applied, and no renewal has taken it off the clock since. */
+  boolean isOnClock;
+
   /** Whether that reset is in progress. */
   boolean resetPending;
 

@@ -86,8 +86,8 @@ public final class Lessor implements AutoCloseable {
     if (extension.isNegative()) {
       throw new IllegalArgumentException("extension must not be negative");
     }
-    LeaseClock promoted = new LeaseClock(options, proposals, timer.nanos());
-    leases.accept(lease -> promoted.inherit(lease, extension));
+    LeaseClock promoted = new LeaseClock(options, proposals, extension, timer.nanos());
+    leases.accept(promoted::inherit);
     replaceClock(promoted);
   }
 
@@ -105,21 +105,28 @@ public final class Lessor implements AutoCloseable {
     return termClock.nanos(term);
   }
 
+  /** The stored clock has changed. Ignored if not in charge. */
+  public void onSchedule(Schedule stored) {
+    change(current -> current.ticks().ifPresent(ticks -> ticks.update(stored)));
+  }
+
   /**
-   * The stored clock has changed, and {@code added} deadlines were set. Ignored if not in charge.
+   * {@code count} leases got the deadline {@code ttlMillis} after the replicated time {@code
+   * startNanos}. Called when that was applied, before {@link #onSchedule}; ignored if not in
+   * charge.
    */
-  public void onSchedule(Schedule stored, int added) {
-    change(current -> current.onSchedule(stored, added));
+  public void onScheduled(long startNanos, long ttlMillis, int count) {
+    long now = timer.nanos();
+    change(
+        current ->
+            current
+                .ticks()
+                .ifPresent(ticks -> ticks.onScheduled(startNanos, ttlMillis, count, now)));
   }
 
   /** A renewal has taken a lease off the replicated clock. Ignored if not in charge. */
   public void onUnscheduled(GrantedLease lease, long ttlMillis) {
-    change(
-        current -> {
-          if (!current.tracks(lease.id())) {
-            current.grant(lease, ttlMillis);
-          }
-        });
+    change(current -> current.unscheduled(lease, ttlMillis));
   }
 
   private void change(Consumer<LeaseClock> change) {

@@ -5,8 +5,11 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,19 +24,20 @@ final class RenewalQueue {
   private final int batchMax;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private List<Waiting> inFlight = List.of();
+  private final Set<LeaseId> idsInFlight = new LinkedHashSet<>();
 
-  private record Waiting(LeaseId id, CompletableFuture<Void> applied) {}
+  private record Waiting(LeaseId id, long sinceNanos, CompletableFuture<Void> applied) {}
 
   RenewalQueue(int batchMax) {
     this.batchMax = batchMax;
   }
 
-  CompletableFuture<Void> add(LeaseId id) {
+  CompletableFuture<Void> add(LeaseId id, long nowNanos) {
     if (waiting.size() >= WAITING_MAX) {
       return CompletableFuture.failedFuture(
           new OverloadedException("the limit of renewals that wait for a commit", WAITING_MAX));
     }
-    Waiting renewal = new Waiting(id, new CompletableFuture<>());
+    Waiting renewal = new Waiting(id, nowNanos, new CompletableFuture<>());
     waiting.add(renewal);
     return renewal.applied();
   }
@@ -42,16 +46,23 @@ final class RenewalQueue {
    * The next batch to propose; null if there is none or one is in flight.
    *
    * @param mayTrack whether the leader has the memory for more leases
+   * @param dueNanos supplies the latest deadline that is too late for a renewal
    */
-  @Nullable Renewals next(boolean mayTrack) {
+  @Nullable Renewals next(boolean mayTrack, LongSupplier dueNanos) {
     if (!inFlight.isEmpty() || waiting.isEmpty()) {
       return null;
     }
+    long due = dueNanos.getAsLong();
     inFlight = new ArrayList<>();
     while (inFlight.size() < batchMax && !waiting.isEmpty()) {
       inFlight.add(waiting.remove());
     }
-    return new Renewals(inFlight.stream().map(Waiting::id).distinct().toList(), mayTrack);
+    inFlight.forEach(renewal -> idsInFlight.add(renewal.id()));
+    return new Renewals(new Command.LeaseRenew(List.copyOf(idsInFlight), due, mayTrack));
+  }
+
+  boolean isInFlight(LeaseId id) {
+    return idsInFlight.contains(id);
   }
 
   /** The batch in flight has finished. Returns the actions that complete its renewals. */
@@ -65,7 +76,13 @@ final class RenewalQueue {
               : () -> applied.completeExceptionally(failure));
     }
     inFlight = List.of();
+    idsInFlight.clear();
     return responses;
+  }
+
+  /** When the oldest renewal arrived that is not proposed yet. */
+  long waitingNanos() {
+    return waiting.isEmpty() ? TimerWheel.NEVER : waiting.element().sinceNanos();
   }
 
   /** The renewals that have not completed. */
@@ -77,8 +94,8 @@ final class RenewalQueue {
   static final class Renewals extends Proposal {
     private final Command command;
 
-    private Renewals(List<LeaseId> ids, boolean mayTrack) {
-      command = new Command.LeaseRenew(ids, mayTrack);
+    private Renewals(Command command) {
+      this.command = command;
     }
 
     @Override

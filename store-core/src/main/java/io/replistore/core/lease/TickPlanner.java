@@ -16,10 +16,17 @@ import org.jspecify.annotations.Nullable;
 final class TickPlanner {
   private final LessorOptions options;
 
-  /** The replicated time minus the local one. All fields hold local times. */
+  private final ExpiryDelays delays = new ExpiryDelays();
+
+  /** The replicated time minus the local one, which this class takes and returns unless noted. */
   private final long offsetNanos;
 
-  private long dueNanos;
+  private Schedule schedule;
+
+  /** The deadline up to which the last round was to expire leases. */
+  private long roundDueNanos = -1;
+
+  private long nextRoundNanos;
   private long pausedUntilNanos;
   private long roundStartNanos;
   private int unsent;
@@ -28,23 +35,50 @@ final class TickPlanner {
   /** The deadlines that were set since the last round began. */
   private long added;
 
-  TickPlanner(LessorOptions options, long offsetNanos, Schedule schedule) {
+  /** Until {@code graceEndNanos}, renewals that have waited for a leader are still in time. */
+  TickPlanner(LessorOptions options, long offsetNanos, Schedule schedule, long graceEndNanos) {
     this.options = options;
     this.offsetNanos = offsetNanos;
-    update(schedule, 0);
+    this.schedule = schedule;
+    delays.add(schedule.nanos(), 1, graceEndNanos - local(schedule.nanos()) - 1);
+    update(schedule);
   }
 
-  void update(Schedule schedule, int newDeadlines) {
-    added += newDeadlines;
+  /** See {@link Lessor#onScheduled}. */
+  void onScheduled(long startNanos, long ttlMillis, int count, long nowNanos) {
+    added += count;
+    delays.add(startNanos, Nanos.ofMillis(ttlMillis), nowNanos - local(startNanos));
+  }
+
+  void update(Schedule changed) {
+    schedule = changed;
     if (schedule.leases() == 0) {
-      dueNanos = TimerWheel.NEVER;
-    } else if (schedule.nextNanos() <= schedule.nanos()
-        && roundStartNanos >= local(schedule.nextNanos())) {
-      dueNanos = 0; // The last round has left some.
+      nextRoundNanos = TimerWheel.NEVER;
+    } else if (hasBacklog()) {
+      nextRoundNanos = 0;
     } else {
-      long periodic = Nanos.plus(local(schedule.nanos()), Nanos.of(options.clockInterval()));
-      dueNanos = Math.min(periodic, roundedUp(local(schedule.nextNanos())));
+      long release = delays.releaseOf(Math.min(schedule.nextNanos(), intervalEnd()));
+      nextRoundNanos = Math.min(local(intervalEnd()), roundedUp(local(release)));
     }
+  }
+
+  private boolean hasBacklog() {
+    return schedule.nextNanos() <= roundDueNanos;
+  }
+
+  private long intervalEnd() {
+    return Nanos.plus(schedule.nanos(), Nanos.of(options.clockInterval()));
+  }
+
+  /**
+   * The latest deadline that may expire now. It stays close to the stored time, because the delays
+   * of entries that are not applied yet are unknown.
+   *
+   * @param waitingNanos when the oldest renewal arrived that is not in the log yet
+   */
+  long dueNanos(long nowNanos, long waitingNanos) {
+    long due = Math.min(delays.dueAt(nowNanos + offsetNanos), intervalEnd());
+    return Math.max(0, Math.min(due, Math.min(nowNanos, waitingNanos) + offsetNanos));
   }
 
   private long local(long replicatedNanos) {
@@ -58,14 +92,15 @@ final class TickPlanner {
 
   /** When the next round begins; {@link TimerWheel#NEVER} if none is needed or one is running. */
   long wakeNanos() {
-    return inFlight > 0 ? TimerWheel.NEVER : Math.max(dueNanos, pausedUntilNanos);
+    return inFlight > 0 ? TimerWheel.NEVER : Math.max(nextRoundNanos, pausedUntilNanos);
   }
 
   /** The next tick to propose; null if there is none now. */
-  @Nullable Tick next(long nowNanos) {
+  @Nullable Tick next(long nowNanos, long waitingNanos) {
     if (unsent == 0 && nowNanos >= wakeNanos()) {
-      unsent = dueNanos == 0 ? (int) Math.min(1 + extraTicks(), options.expireInFlightMax()) : 1;
+      unsent = hasBacklog() ? (int) Math.min(1 + extraTicks(), options.expireInFlightMax()) : 1;
       roundStartNanos = nowNanos;
+      roundDueNanos = dueNanos(nowNanos, waitingNanos);
       added = 0;
     }
     if (unsent == 0) {
@@ -73,7 +108,9 @@ final class TickPlanner {
     }
     unsent--;
     inFlight++;
-    return new Tick();
+    return new Tick(
+        new Command.LeaseTick(
+            roundDueNanos, options.expireIdsMax(), options.clockInterval().toMillis()));
   }
 
   /** Zero as long as rounds of one tick, with their pauses, expire twice as much as arrives. */
@@ -86,17 +123,23 @@ final class TickPlanner {
     inFlight--;
     long pauseNanos = Nanos.of(options.retryDelay());
     if (isApplied) {
-      boolean yields = dueNanos == 0 && extraTicks() == 0;
+      boolean yields = hasBacklog() && extraTicks() == 0;
       pauseNanos = yields ? Math.min(nowNanos - roundStartNanos, pauseNanos) : 0;
     }
     pausedUntilNanos = Nanos.plus(nowNanos, pauseNanos);
   }
 
   /** A proposal to advance the clock. */
-  final class Tick extends Proposal {
+  static final class Tick extends Proposal {
+    private final Command command;
+
+    private Tick(Command command) {
+      this.command = command;
+    }
+
     @Override
     Command command() {
-      return new Command.LeaseTick(options.expireIdsMax(), options.clockInterval().toMillis());
+      return command;
     }
   }
 }

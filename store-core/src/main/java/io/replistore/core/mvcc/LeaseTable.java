@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +30,23 @@ public final class LeaseTable {
   /** Spares most reads of a session's lease, whose keys come and go. */
   private static final int RECENT_COUNT = 256;
 
+  /** How far to search for free IDs: those of about 65,000 revisions. */
+  private static final long FREE_SPAN_MASK = (1L << 32) - 1;
+
   private Map<LeaseId, Change> changes = new LinkedHashMap<>();
   private final @Nullable Read[] recent = new Read[RECENT_COUNT];
+
+  /** No stored lease has an ID from here to {@link #freeEnd}, which spares each put two reads. */
+  private long freeStart;
+
+  private long freeEnd;
   private @Nullable Clock writtenClock;
   private volatile @Nullable Clock clock;
   private final AtomicLong tracked = new AtomicLong();
   private volatile boolean hasUnreportedEnds;
+  private LongStream.Builder unlistedTracked = LongStream.builder();
+  private long unlistedScheduled;
+  private boolean hasUnlisted;
 
   /** A lease as it is stored and as it will be; null where it does not exist. */
   private record Change(LeaseCodec.@Nullable Entry stored, LeaseCodec.@Nullable Entry next) {}
@@ -47,6 +59,9 @@ public final class LeaseTable {
 
   /** Continues from the leases in {@code view}. */
   public void reload(ReadView view) {
+    freeEnd = freeStart;
+    unlistedTracked = LongStream.builder();
+    unlistedScheduled = 0;
     changes = new LinkedHashMap<>();
     Arrays.fill(recent, null);
     writtenClock = StoredLeases.clock(view.snapshot());
@@ -101,12 +116,27 @@ public final class LeaseTable {
     if (change != null) {
       return change;
     }
+    if (isKnownFree(id)) {
+      return new Change(null, null);
+    }
     Read read = recent[slot(id)];
     if (read == null || read.id() != id.value()) {
       read = new Read(id.value(), StoredLeases.find(writer, id));
       recent[slot(id)] = read;
     }
     return new Change(read.stored(), read.stored());
+  }
+
+  private boolean isKnownFree(LeaseId id) {
+    return id.value() >= freeStart && id.value() < freeEnd;
+  }
+
+  /** Announces lookups of ascending IDs, from the positive {@code id} on. Only affects speed. */
+  public void expectGrantsFrom(MvccWriter writer, LeaseId id) {
+    if (!isKnownFree(id)) {
+      freeStart = id.value();
+      freeEnd = StoredLeases.firstId(writer, freeStart, freeStart | FREE_SPAN_MASK);
+    }
   }
 
   private static int slot(LeaseId id) {
@@ -134,13 +164,13 @@ public final class LeaseTable {
     changes.put(id, new Change(before.stored(), next));
     LeaseCodec.Entry replaced = before.next();
     if (replaced != null) {
-      subtract(writer, replaced);
+      subtract(writer, replaced.isScheduled());
     }
   }
 
-  private void subtract(MvccWriter writer, LeaseCodec.Entry lease) {
+  private void subtract(MvccWriter writer, boolean isScheduled) {
     writer.addLeases(-1);
-    if (lease.isScheduled()) {
+    if (isScheduled) {
       clock = clock().minusLease();
     } else {
       tracked.decrementAndGet();
@@ -149,32 +179,52 @@ public final class LeaseTable {
   }
 
   /**
-   * Removes a lease without using the heap, for very large deletes. It is still found until the
-   * commit, which {@link MvccWriter#mustCommit} then demands.
+   * Removes a lease with little or no heap, for very large deletes. It is still found until the
+   * commit. The request must end with {@link #endUnlisted}.
    *
    * @return false if the lease must be removed by {@link #remove} instead
    */
   public boolean removeUnlisted(MvccWriter writer, LeaseId id) {
     LeaseCodec.Entry lease = get(writer, id);
-    if (lease == null || !lease.isScheduled() || changes.containsKey(id)) {
+    if (lease == null || changes.containsKey(id)) {
       return false;
     }
-    writer.deleteLeaseUnlisted(id, lease);
-    subtract(writer, lease);
+    if (lease.isScheduled()) {
+      writer.deleteLeaseUnlisted(id, lease);
+      unlistedScheduled++;
+    } else {
+      // Not in a part, which 0.4.0 could not roll back.
+      unlistedTracked.add(id.value());
+    }
     return true;
   }
 
+  /** Counts the unlisted leases as removed, and returns the tracked ones. A commit must follow. */
+  public long[] endUnlisted(MvccWriter writer) {
+    for (; unlistedScheduled > 0; unlistedScheduled--) {
+      subtract(writer, true);
+    }
+    long[] ids = unlistedTracked.build().toArray();
+    unlistedTracked = LongStream.builder();
+    Arrays.stream(ids).forEach(id -> subtract(writer, false));
+    writer.atCommit(
+        batch -> Arrays.stream(ids).forEach(id -> batch.delete(Table.LEASES, LeaseCodec.key(id))));
+    hasUnlisted = true;
+    return ids;
+  }
+
   /**
-   * The first {@code countMax} leases that are due, which the caller must remove. Reads only
-   * committed data, so no changes may be pending.
+   * The first {@code countMax} leases with a deadline up to {@code dueNanos}, which the caller must
+   * remove. Reads only committed data, so no changes may be pending.
    *
    * @param lookaheadMillis how far to search for the next deadline, which bounds the tombstones
    *     that are skipped; positive
    */
-  public List<LeaseId> takeDue(MvccWriter writer, int countMax, long lookaheadMillis) {
+  public List<LeaseId> takeDue(
+      MvccWriter writer, long dueNanos, int countMax, long lookaheadMillis) {
     Clock now = clock();
     List<LeaseId> due = new ArrayList<>();
-    if (now.leases() == 0 || now.head().nanos() > now.nanos()) {
+    if (now.leases() == 0 || now.head().nanos() > dueNanos) {
       return due;
     }
     Due head = Due.at(ScheduleCodec.after(now.nanos(), lookaheadMillis));
@@ -184,7 +234,7 @@ public final class LeaseTable {
             .iterator(Table.LEASES, ScheduleCodec.key(now.head()), ScheduleCodec.key(head))) {
       for (; at.isValid(); at.next()) {
         Due next = ScheduleCodec.due(at.key());
-        if (next.nanos() > now.nanos() || due.size() == countMax) {
+        if (next.nanos() > dueNanos || due.size() == countMax) {
           head = next;
           break;
         }
@@ -195,9 +245,9 @@ public final class LeaseTable {
     return due;
   }
 
-  /** Whether the changes should be committed before the next request. */
+  /** Whether the changes must be committed before the next request. */
   public boolean isFull() {
-    return changes.size() >= CHANGES_MAX;
+    return hasUnlisted || changes.size() >= CHANGES_MAX;
   }
 
   /** Writes the changes to {@code writer}, which is about to be committed. */
@@ -207,8 +257,9 @@ public final class LeaseTable {
       writer.atCommit(batch -> StoredLeases.putClock(batch, now));
       writtenClock = now;
     }
-    if (writer.mustCommit()) {
-      Arrays.fill(recent, null); // It may have unlisted leases.
+    if (hasUnlisted) {
+      hasUnlisted = false;
+      Arrays.fill(recent, null);
     }
     if (!changes.isEmpty()) {
       Map<LeaseId, Change> written = changes;
@@ -227,5 +278,8 @@ public final class LeaseTable {
       StoredLeases.put(batch, id.value(), next);
     }
     recent[slot(id)] = new Read(id.value(), next);
+    if (isKnownFree(id)) {
+      freeStart = id.value() + 1;
+    }
   }
 }

@@ -276,10 +276,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
 
   /** Whether this writer must be committed and replaced before the next request. */
   public boolean mustCommit() {
-    return changes.isIncomplete()
-        || changes.isFull()
-        || events.isAlmostFull()
-        || batch.hasUndoRecords();
+    return changes.isIncomplete() || changes.isFull() || events.isAlmostFull();
   }
 
   /**

@@ -69,6 +69,19 @@ public final class StoredLeases {
     return lease == null ? null : LeaseCodec.decode(lease);
   }
 
+  /** The lowest ID of a lease between two positive ones; {@code end} if there is none. */
+  static long firstId(KeyReader view, long start, long end) {
+    try (StorageIterator tracked =
+            view.snapshot().iterator(Table.LEASES, LeaseCodec.key(start), LeaseCodec.key(end));
+        StorageIterator scheduled =
+            view.snapshot()
+                .iterator(
+                    Table.LEASES, LeaseCodec.scheduledKey(start), LeaseCodec.scheduledKey(end))) {
+      StorageIterator first = isBefore(tracked, scheduled) ? tracked : scheduled;
+      return first.isValid() ? LeaseCodec.id(first.key()) : end;
+    }
+  }
+
   /** Visits all leases in the unsigned order of their IDs. */
   public static void forEach(
       StorageSnapshot snapshot, BiConsumer<LeaseId, LeaseCodec.Entry> action) {

@@ -45,10 +45,16 @@ final class LocalLog implements Proposer {
 
   @Override
   public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
-    return pending.admit(() -> propose(command));
+    return pending.admit(
+        () -> {
+          CompletableFuture<Outcome> outcome = proposeQuietly(command);
+          state.threads().dispatcher().settle();
+          return outcome;
+        });
   }
 
-  private CompletableFuture<Outcome> propose(Command command) {
+  /** Applies a command, and leaves it to the caller to settle the dispatcher. */
+  CompletableFuture<Outcome> proposeQuietly(Command command) {
     CompletableFuture<Outcome> outcome;
     List<Runnable> afterwards;
     applying.lock();
@@ -62,7 +68,6 @@ final class LocalLog implements Proposer {
       applying.unlock();
     }
     afterwards.forEach(Runnable::run);
-    state.threads().dispatcher().settle();
     return outcome;
   }
 

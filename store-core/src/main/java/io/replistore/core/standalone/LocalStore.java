@@ -150,7 +150,7 @@ public final class LocalStore {
     Executor listeners =
         threads.<Executor>map(t -> t.ofState().listeners()).orElse(this::callInline);
     LeaseAuthority leases =
-        new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM), Runnable::run);
+        new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM), this::runAndSettle);
     StoreEngine.Metrics metrics = new LocalMetrics(state, log::pendingCount);
     return new StoreEngine(
         state,
@@ -179,8 +179,14 @@ public final class LocalStore {
     }
   }
 
+  /** Listeners are called afterwards: a renewal by one of them would wait for this proposal. */
   private CompletableFuture<Outcome> propose(Command command) {
-    return log.propose(command, REQUEST_TIMEOUT);
+    return log.proposeQuietly(command);
+  }
+
+  private void runAndSettle(Runnable task) {
+    task.run();
+    inline.settle();
   }
 
   /**

@@ -14,6 +14,7 @@ import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.core.time.ManualTicker;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -157,5 +158,27 @@ class LeaseAttachmentTest {
 
     assertThat(store.leases().timeToLive(longOne).remaining()).isEqualTo(Duration.ofMinutes(10));
     assertThat(store.leases().timeToLive(longOne).granted()).isEqualTo(Duration.ofMinutes(20));
+  }
+
+  @Test
+  void keepAlive_byAListenerOfAnExpiry_renewsAKeyWithATtl() {
+    store.kv().put("brief", "", o -> o.ttl(Duration.ofSeconds(2)));
+    store.kv().put("renewed", "", o -> o.ttl(Duration.ofSeconds(5)));
+    LeaseId lease = store.kv().get("renewed").find().orElseThrow().lease();
+    List<Duration> renewals = new ArrayList<>();
+    store
+        .watch()
+        .prefix(
+            "brief",
+            o -> o.withoutPuts(),
+            signal ->
+                signal
+                    .events()
+                    .forEach(event -> renewals.add(store.leases().keepAlive(lease).ttl())));
+
+    ticker.advance(Duration.ofSeconds(6));
+
+    assertThat(renewals).containsExactly(Duration.ofSeconds(5));
+    assertThat(store.leases().timeToLive(lease).remaining()).hasSeconds(1);
   }
 }

@@ -76,7 +76,7 @@ public final class AlarmSources {
     if (leases.isLow()) {
       alarms.add(Alarm.TOO_MANY_LEASES);
     }
-    if (quota.update(meta) || leases.isFull()) {
+    if (quota.update(meta) || (leases.isFull() && !table.version().supports(Feature.LEASE_CLOCK))) {
       alarms.add(Alarm.NO_SPACE);
     }
     conditions.forEach(

@@ -42,6 +42,6 @@ public record LeaseMemory(LongSupplier tracked, long bytesMax) {
     return tracked.getAsLong()
         + " leases and keys with a TTL are on the leader's heap, and this member's heap allows "
         + bytesMax / MemoryBudget.LEASE_BYTES
-        + "; finalize the upgrade, which moves them to disk, or delete some, or raise -Xmx";
+        + "; finalize the upgrade if one is pending, which moves them to disk, or delete some, or raise -Xmx";
   }
 }

@@ -37,8 +37,13 @@ public record LessorListener(Lessor lessor) implements LeaseListener {
   }
 
   @Override
-  public void onSchedule(ScheduleCodec.Clock clock, int added) {
-    lessor.onSchedule(schedule(clock), added);
+  public void onSchedule(ScheduleCodec.Clock clock) {
+    lessor.onSchedule(schedule(clock));
+  }
+
+  @Override
+  public void onScheduled(long startNanos, long ttlMillis, int count) {
+    lessor.onScheduled(startNanos, ttlMillis, count);
   }
 
   @Override

@@ -86,6 +86,7 @@ class LockFaultTest {
   @Test
   void partitionedHolder_detectsTheLossBeforeAnotherCanAcquire() {
     HeldLock held = lock.lock(LONG);
+    clock.advance(TTL.dividedBy(3)); // to its first renewal
     process.network.setUnreachable(true);
     clock.advance(TTL.minusNanos(1));
     assertThat(held.isHeld()).isTrue();

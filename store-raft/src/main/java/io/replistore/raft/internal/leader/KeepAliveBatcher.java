@@ -145,15 +145,19 @@ final class KeepAliveBatcher {
 
   private void complete(List<KeepAlive> batch, List<Outcome> outcomes) {
     List<KeepAlive> retries = new ArrayList<>();
+    List<KeepAlive> singles = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
       Outcome outcome = outcomes.get(i);
       if (outcome instanceof Outcome.Rejected rejected
           && LeaderRequests.isRetryable(rejected.reason())) {
-        retries.add(batch.get(i));
+        (batch.get(i).wasRetried ? singles : retries).add(batch.get(i));
+        batch.get(i).wasRetried = true;
       } else {
         batch.get(i).end(outcome, null);
       }
     }
+    // Each renewal of these may need a commit, for which no batch waits.
+    CompletableFuture<?> unused = sendSingly(singles);
     if (!retries.isEmpty()) {
       timing
           .ticker()
@@ -168,6 +172,7 @@ final class KeepAliveBatcher {
     private final LeaseId id;
     private final Deadline deadline;
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private volatile boolean wasRetried;
 
     KeepAlive(LeaseId id, Deadline deadline) {
       this.id = id;

@@ -155,11 +155,14 @@ public final class CommandCodec {
       case LEASE_RENEW -> {
         Command.LeaseRenew renew = (Command.LeaseRenew) command;
         out.putInt(LEASE_RENEW).putAll(renew.ids(), id -> out.putLong(id.value()));
-        yield out.putBoolean(renew.mayTrack());
+        yield out.putLong(renew.dueNanos()).putBoolean(renew.mayTrack());
       }
       case LEASE_TICK -> {
         Command.LeaseTick tick = (Command.LeaseTick) command;
-        yield out.putInt(LEASE_TICK).putLong(tick.leasesMax()).putLong(tick.lookaheadMillis());
+        yield out.putInt(LEASE_TICK)
+            .putLong(tick.dueNanos())
+            .putLong(tick.leasesMax())
+            .putLong(tick.lookaheadMillis());
       }
       case BEGIN_MEMBER_CHANGE -> writeBegin(out, (Command.BeginMemberChange) command);
       case SETTLE_MEMBER_CHANGE -> {
@@ -303,9 +306,12 @@ public final class CommandCodec {
       case LEASE_CHECKPOINT -> new Command.LeaseCheckpoint(readRemaining(in));
       case LEASE_RENEW ->
           new Command.LeaseRenew(
-              in.takeList("leases", () -> readLease(in)), in.takeBoolean("tracking"));
+              in.takeList("leases", () -> readLease(in)),
+              in.takeLong("due time"),
+              in.takeBoolean("tracking"));
       case LEASE_TICK ->
           new Command.LeaseTick(
+              in.takeLong("due time"),
               (int) Math.min(positive(in, "lease count"), Integer.MAX_VALUE),
               positive(in, "lookahead"));
       case BEGIN_MEMBER_CHANGE ->

@@ -130,6 +130,18 @@ class KeepAliveBatcherTest {
   }
 
   @Test
+  void batch_leasesAreNotRenewedTwice_areSentSingly() {
+    sendBatch(TIMEOUT, TIMEOUT);
+    respond(RETRY, RETRY);
+    context.ticker.advance(KeepAliveBatcher.RETRY_DELAY);
+    assertThat(sentSingly).isEmpty();
+
+    respond(RETRY, RETRY);
+
+    assertThat(sentSingly).containsExactly(ONE, TWO);
+  }
+
+  @Test
   void batch_eachKeepAliveKeepsItsOwnTimeout() {
     List<CompletableFuture<Outcome>> both = sendBatch(Duration.ofSeconds(1), TIMEOUT);
 

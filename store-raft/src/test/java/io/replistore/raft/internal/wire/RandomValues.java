@@ -86,8 +86,9 @@ public final class RandomValues {
 
   Command command() {
     return switch (random.nextInt(14)) {
-      case 12 -> new Command.LeaseRenew(list(5, this::lease), random.nextBoolean());
-      case 13 -> new Command.LeaseTick(1 + random.nextInt(1_000), 1 + nonNegative() / 2);
+      case 12 -> new Command.LeaseRenew(list(5, this::lease), nonNegative(), random.nextBoolean());
+      case 13 ->
+          new Command.LeaseTick(nonNegative(), 1 + random.nextInt(1_000), 1 + nonNegative() / 2);
       case 10 ->
           new Command.Conditional(
               new WriteCondition(
