@@ -71,8 +71,8 @@ final class LeaseFault {
           }
 
           @Override
-          public void onSchedule(ScheduleCodec.Clock clock, int added) {
-            listener.onSchedule(clock, added);
+          public void onSchedule(ScheduleCodec.Clock clock) {
+            listener.onSchedule(clock);
           }
 
           @Override

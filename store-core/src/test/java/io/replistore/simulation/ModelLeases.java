@@ -38,9 +38,9 @@ final class ModelLeases {
     } else if (command instanceof Command.LeaseCheckpoint checkpoint) {
       checkpoint.entries().forEach(remaining -> checkpoint(slot, remaining));
     } else if (command instanceof Command.LeaseRenew renew) {
-      renew.ids().forEach(id -> renew(slot, id, renew.mayTrack()));
+      renew.ids().forEach(id -> renew(slot, id, renew));
     } else if (command instanceof Command.LeaseTick tick) {
-      due(advanceClock(slot), tick.leasesMax()).forEach(this::end);
+      due(Math.min(advanceClock(slot), tick.dueNanos()), tick.leasesMax()).forEach(this::end);
     } else {
       throw new IllegalArgumentException("unknown command: " + command);
     }
@@ -72,14 +72,14 @@ final class ModelLeases {
     }
   }
 
-  private void renew(Slot slot, LeaseId id, boolean mayTrack) {
+  private void renew(Slot slot, LeaseId id, Command.LeaseRenew renew) {
     LeaseCodec.Entry lease = leases.get(id);
     if (lease == null || !lease.isScheduled()) {
       return;
     }
-    if (lease.deadlineNanos() <= advanceClock(slot)) {
+    if (lease.deadlineNanos() <= Math.min(advanceClock(slot), renew.dueNanos())) {
       end(id);
-    } else if (mayTrack) {
+    } else if (renew.mayTrack()) {
       update(id, 0, 0);
     } else {
       schedule(slot, id, lease.ttlMillis());

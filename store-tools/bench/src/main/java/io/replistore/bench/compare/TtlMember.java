@@ -29,7 +29,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A member of a {@link TtlCluster}, with default options. It responds to each line with a number.
+ * A member of a {@link TtlCluster}, with default options but a longer timeout. It responds to each
+ * line with a number.
  */
 final class TtlMember {
   private static final int KEYS_PER_TXN = 100;
@@ -83,6 +84,7 @@ final class TtlMember {
             .self(self[0], self[1])
             .peers(Arrays.copyOfRange(args, 2, args.length))
             .dataDirectory(Path.of(args[0], self[0]))
+            .requestTimeout(Duration.ofSeconds(30))
             .build();
     try (ReplicatedStore store = RaftStore.open(config)) {
       TtlMember member = new TtlMember(store);
