@@ -7,7 +7,6 @@ import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
-import io.replistore.simulator.device.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -126,7 +125,7 @@ final class LeaseWorkload extends RecipeWorkload {
       }
       // isAlive() assumes that the holder's clock is not slower than the leader's.
       check(
-          hold.endSeenAt == null || World.current().hasClockDrift() || !session.isAlive(),
+          hold.endSeenAt == null || clocks.allowOverlap() || !session.isAlive(),
           "the session of " + hold.key + " is alive after its lease has ended");
     }
   }
