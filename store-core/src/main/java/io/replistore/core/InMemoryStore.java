@@ -6,7 +6,6 @@ import io.replistore.api.coordination.SessionOptions;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.state.StateRestorer;
 import io.replistore.core.memory.MemoryBudget;
-import io.replistore.core.recipes.session.SafetyMargins;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.function.UnaryOperator;
@@ -75,7 +74,7 @@ public final class InMemoryStore {
 
   private static ReplicatedStore open(InMemoryStorage storage, InMemoryOptions options) {
     StoreEngine.checkSessionTtl(options.sessionTtl(), options.limits());
-    SafetyMargins.checkDefault(
+    StoreEngine.checkSessionSafetyMargin(
         options.sessionSafetyMargin(), options.sessionTtl(), options.limits());
     MemoryBudget memory = MemoryBudget.onHeap(options.memoryBytes());
     return LocalStore.open(

@@ -4,7 +4,6 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.memory.MemoryBudget;
-import io.replistore.core.recipes.session.SafetyMargins;
 import io.replistore.raft.internal.wire.MemberSettings;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -36,7 +35,8 @@ final class ConfigChecks {
     requireRange(
         "requestTimeout", config.requestTimeout(), Duration.ofMillis(1), Duration.ofDays(1));
     StoreEngine.checkSessionTtl(config.sessionTtl(), config.limits());
-    SafetyMargins.checkDefault(config.sessionSafetyMargin(), config.sessionTtl(), config.limits());
+    StoreEngine.checkSessionSafetyMargin(
+        config.sessionSafetyMargin(), config.sessionTtl(), config.limits());
     requireAtMost(
         "limits.requestBytesMax", config.limits().requestBytesMax(), REQUEST_BYTES_CEILING);
     requireAtLeast("snapshotEntries", config.snapshotEntries(), 1);

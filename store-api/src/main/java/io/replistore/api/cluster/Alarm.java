@@ -7,7 +7,8 @@ public enum Alarm {
    * Puts and new leases are rejected with {@link io.replistore.api.error.NoSpaceException} until
    * there is space again. The alarm clears automatically: with the compaction that frees enough
    * space, or with the first such request that a member with a larger quota accepts. It is part of
-   * the replicated state, so all members that have applied the same entries report it.
+   * the replicated state, so all members that have applied the same entries report it. A member
+   * also raises it at the limit that {@link #TOO_MANY_LEASES} describes.
    */
   NO_SPACE(true),
   /**

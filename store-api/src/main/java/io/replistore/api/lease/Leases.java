@@ -90,10 +90,10 @@ public interface Leases {
    * Renews a lease, so that it has its full TTL again from now on. After an {@link
    * UnavailableException}, the lease may or may not have been renewed; it is safe to retry.
    *
-   * <p>The first renewal of a lease is a write, and so is one that comes late, or is for the lease
-   * of a key with a TTL. Any other does not wait until the store has caught up with a burst of
-   * writes. So a lease that is revoked at such a moment may be renewed once more; the next call
-   * reports that it is gone.
+   * <p>The first renewal of a lease from {@link #grant} can be a write, and so can one that comes
+   * late, or is for the lease of a key with a TTL. Any other does not wait until the store has
+   * caught up with a burst of writes. So a lease that is revoked at such a moment may be renewed
+   * once more; the next call reports that it is gone.
    *
    * @throws LeaseNotFoundException if there is no such lease, or if it has expired and is about to
    *     be revoked

@@ -46,6 +46,7 @@ import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.scope.ScopedStore;
 import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.recipes.session.SafetyMargins;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.util.Closer;
 import java.time.Duration;
@@ -189,6 +190,11 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
           ttl.toString(),
           "must be within the store's limits for a lease TTL, from " + min + " to " + max);
     }
+  }
+
+  /** Validates a store's option {@code sessionSafetyMargin}. */
+  public static void checkSessionSafetyMargin(Duration margin, Duration ttl, StoreLimits limits) {
+    SafetyMargins.checkDefault(margin, ttl, limits);
   }
 
   private InternalStore newInner(Callbacks callbacks, TxnCommitter txns, EngineLeases grants) {

@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class CheckpointQueue {
   private final int entriesMax;
-  private final ArrayDeque<LeaseEntry> resets = new ArrayDeque<>();
+  private final ArrayDeque<Reset> resets = new ArrayDeque<>();
   private final ArrayDeque<LeaseEntry> due = new ArrayDeque<>();
   private boolean isInFlight;
-  private long resetsSinceNanos;
+
+  private record Reset(LeaseEntry entry, long sinceNanos) {}
 
   CheckpointQueue(int entriesMax) {
     this.entriesMax = entriesMax;
@@ -27,16 +28,13 @@ final class CheckpointQueue {
   void addReset(LeaseEntry entry) {
     if (!entry.resetPending) {
       entry.resetPending = true;
-      if (resets.isEmpty()) {
-        resetsSinceNanos = entry.quietSinceNanos;
-      }
-      resets.add(entry);
+      resets.add(new Reset(entry, entry.quietSinceNanos));
     }
   }
 
   /** Since when resets have been waiting to be proposed. */
   long waitingNanos() {
-    return resets.isEmpty() ? TimerWheel.NEVER : resetsSinceNanos;
+    return resets.isEmpty() ? TimerWheel.NEVER : resets.element().sinceNanos();
   }
 
   /** Adds a lease whose remaining time has to be recorded. */
@@ -58,7 +56,7 @@ final class CheckpointQueue {
     }
     Checkpoint checkpoint = new Checkpoint();
     while (checkpoint.size() < entriesMax && !resets.isEmpty()) {
-      checkpoint.addReset(resets.remove());
+      checkpoint.addReset(resets.remove().entry());
     }
     while (checkpoint.size() < entriesMax && !due.isEmpty()) {
       checkpoint.addDue(due.remove(), nowNanos, schedules);

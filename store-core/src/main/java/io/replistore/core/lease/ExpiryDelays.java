@@ -13,6 +13,12 @@ import java.util.TreeMap;
  * thread-safe.
  */
 final class ExpiryDelays {
+  /** A delay above this gets a span of this width, so that it holds back few other deadlines. */
+  private static final long NARROW_NANOS = 100_000_000;
+
+  /** With this many spans, about 1 MB, new ones are wide. */
+  private static final int NARROW_SPANS_MAX = 10_000;
+
   /** By a time that is not after their first deadline. */
   private final NavigableMap<Long, Span> spans = new TreeMap<>();
 
@@ -30,6 +36,9 @@ final class ExpiryDelays {
       dropPassed(startNanos);
       long deadline = Nanos.plus(startNanos, ttlNanos);
       long width = Long.highestOneBit(Math.max(1, ttlNanos / 64));
+      if (delayNanos > NARROW_NANOS && spans.size() < NARROW_SPANS_MAX) {
+        width = Math.min(width, NARROW_NANOS);
+      }
       spans.merge(
           deadline - deadline % width, new Span(deadline, deadline, delayNanos), Span::union);
     }

@@ -29,6 +29,10 @@ final class TickPlanner {
   private long nextRoundNanos;
   private long pausedUntilNanos;
   private long roundStartNanos;
+
+  /** Whether the last round could expire nothing, because a renewal was waiting. */
+  private boolean isHeldBack;
+
   private int unsent;
   private int inFlight;
 
@@ -100,6 +104,7 @@ final class TickPlanner {
     if (unsent == 0 && nowNanos >= wakeNanos()) {
       unsent = hasBacklog() ? (int) Math.min(1 + extraTicks(), options.expireInFlightMax()) : 1;
       roundStartNanos = nowNanos;
+      isHeldBack = waitingNanos < local(schedule.nextNanos());
       roundDueNanos = dueNanos(nowNanos, waitingNanos);
       added = 0;
     }
@@ -122,7 +127,9 @@ final class TickPlanner {
   void settle(long nowNanos, boolean isApplied) {
     inFlight--;
     long pauseNanos = Nanos.of(options.retryDelay());
-    if (isApplied) {
+    if (isApplied && isHeldBack) {
+      pauseNanos = Nanos.of(options.tick());
+    } else if (isApplied) {
       boolean yields = hasBacklog() && extraTicks() == 0;
       pauseNanos = yields ? Math.min(nowNanos - roundStartNanos, pauseNanos) : 0;
     }

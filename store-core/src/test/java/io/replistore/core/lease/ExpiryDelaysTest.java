@@ -31,4 +31,17 @@ class ExpiryDelaysTest {
       }
     }
   }
+
+  @Test
+  void oneSlowCommitAmongLongTtls_delaysOnlyItsOwnDeadline() {
+    long second = 1_000_000_000;
+    long day = 86_400 * second;
+    ExpiryDelays delays = new ExpiryDelays();
+    for (long start = 0; start < 60 * second; start += second) {
+      delays.add(start, day, start == 10 * second ? 5 * second : 1);
+    }
+
+    assertThat(delays.releaseOf(day + 10 * second)).isEqualTo(day + 15 * second);
+    assertThat(delays.releaseOf(day + 20 * second)).isEqualTo(day + 20 * second + 1);
+  }
 }

@@ -148,6 +148,9 @@ class LessorClockTest {
     assertThat(waiting).isNotDone();
     assertThat(proposed)
         .containsExactly(tick(90), new Command.LeaseRenew(List.of(ID), STORED + 90 * MILLI, true));
+    applyTick(2, 100, 0);
+    apply();
+    expectAfter(100, tick(200));
   }
 
   @Test
