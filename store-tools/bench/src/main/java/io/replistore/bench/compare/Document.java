@@ -47,7 +47,8 @@ final class Document {
     }
     Files.writeString(all, text);
 
-    for (String table : List.of(FootprintTable.NAME, OpenLoopTable.NAME, TtlKeysTable.NAME)) {
+    for (String table :
+        List.of(FootprintTable.NAME, OpenLoopTable.NAME, TtlKeysTable.NAME, TtlExpiry.NAME)) {
       Optional<String> markdown = results.loadMarkdown(table);
       if (markdown.isPresent()) {
         rewrite(page, table, markdown.get());

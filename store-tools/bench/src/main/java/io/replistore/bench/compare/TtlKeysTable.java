@@ -44,7 +44,7 @@ final class TtlKeysTable {
 
   private String run(long keys) throws IOException, InterruptedException {
     fill(plain, keys, Duration.ZERO);
-    long fillMillis = fill(expiring, keys, Duration.ofDays(1));
+    fill(expiring, keys, Duration.ofDays(1));
     idle("");
     for (long round = 0; round < rounds; round++) {
       for (TtlCluster cluster : List.of(plain, expiring)) {
@@ -54,15 +54,14 @@ final class TtlKeysTable {
       transferLeadership();
     }
     idle(" after restarts");
-    expireTogether(keys, keys / 3, fillMillis / 2 + 10_000);
+
     return markdown();
   }
 
-  private long fill(TtlCluster cluster, long keys, Duration ttl) throws IOException {
+  private void fill(TtlCluster cluster, long keys, Duration ttl) throws IOException {
     long millis =
         cluster.on(follower(cluster.leader()), Request.FILL, "/seen/", keys, ttl.toMillis());
     add("loading, s", cluster, millis / 1e3);
-    return millis;
   }
 
   private static int follower(int leader) {
@@ -142,22 +141,6 @@ final class TtlKeysTable {
   /** Ends shortly before a tick of the replicated clock, when a new leader forgets the most. */
   private static void pause() throws InterruptedException {
     Thread.sleep(2_900);
-  }
-
-  private void expireTogether(long others, long keys, long afterMillis) throws IOException {
-    long due = System.nanoTime() + afterMillis * 1_000_000;
-    expiring.on(0, Request.FILL_TOGETHER, "/together/", keys, afterMillis);
-    long longest =
-        expiring.onEach(Request.PUT_WHILE_EXPIRING, others + TtlCluster.SIZE + 1).getMax();
-    add(
-        String.format(Locale.ROOT, "expiry of %,d more keys that are due together, s", keys),
-        expiring,
-        secondsSince(due));
-    add("longest put on any member meanwhile, s", expiring, longest / 1e3);
-    add(
-        "sessions with a TTL of 3 s lost meanwhile",
-        expiring,
-        (double) expiring.onEach(Request.LOST_SESSIONS).getSum());
   }
 
   private static double secondsSince(long nanos) {
