@@ -2,6 +2,7 @@ package io.replistore.core;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.error.StorageException;
 import io.replistore.core.storage.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +25,7 @@ public final class PreviousRelease {
       DurableFiles.createDirectories(directory);
       DurableFiles.replace(directory.resolve("IDENTITY"), identity.getBytes(UTF_8));
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new StorageException("cannot create " + directory, e);
     }
   }
 

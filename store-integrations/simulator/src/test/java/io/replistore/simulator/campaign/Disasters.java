@@ -86,7 +86,7 @@ final class Disasters {
     List<SimulatedMember> lost =
         operator.othersThan(List.of(survivor)).stream()
             .filter(member -> usesCommand || voters.contains(member))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
     if (dice.oneIn(2)) {
       simulation.network().isolate(survivor);
     }
@@ -98,17 +98,18 @@ final class Disasters {
     // A learner reports its data as obsolete.
     operator.othersThan(voters).forEach(Internals::onDamaged);
     operator.shutDown(lost);
+    for (SimulatedMember member : operator.othersThan(voters)) {
+      // The autopilot may have promoted it since, and it could form a majority with the survivor.
+      if (!lost.contains(member)
+          && member.call(() -> member.store().status().role()) != Role.LEARNER) {
+        operator.shutDown(List.of(member));
+        lost.add(member);
+      }
+    }
     simulation.network().heal();
     WriteLedger.Loss loss = ledger.beginLoss(safe);
     // The guide has the other voters with data start empty. One without IDENTITY rejoins by itself.
     List<SimulatedMember> outdated = new ArrayList<>();
-    for (SimulatedMember member : operator.othersThan(voters)) {
-      // The autopilot may have promoted it since.
-      if (!lost.contains(member)
-          && member.call(() -> member.store().status().role()) != Role.LEARNER) {
-        outdated.add(member);
-      }
-    }
     for (SimulatedMember member : lost) {
       if (!isDamage) {
         member.disk().lose();

@@ -127,7 +127,12 @@ final class ViewWorkload extends RecipeWorkload {
   void verify(SimulatedCluster cluster) {
     stop();
     ReplicatedStore store = storeOf(cluster.leader());
-    setShare(ownOf(cluster.leader(), views).config, TOTAL);
+    eventually(
+        "the configuration is changed",
+        () -> {
+          setShare(ownOf(cluster.leader(), views).config, TOTAL);
+          return true;
+        });
     List<ServiceInstance> running =
         cluster.members().stream()
             .map(member -> ownOf(member, views).registration.instance())
