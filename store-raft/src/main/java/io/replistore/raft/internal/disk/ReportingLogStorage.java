@@ -15,7 +15,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.RocksDBLogStorag
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -32,15 +31,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
   private final LiveFiles files;
   private final MemberDisk.LogListener listener;
 
-  /**
-   * The last appended entry. Every linearizable read and heartbeat looks up its term, on every
-   * member.
-   */
-  private volatile @Nullable LogEntry newest;
-
-  /** Sending the newest entry requires the term of the previous one, and must not wait for it. */
-  private volatile @Nullable LogEntry beforeNewest;
-
+  private final LogTail tail = new LogTail();
   private volatile boolean isOpen;
 
   ReportingLogStorage(String uri, RaftOptions options, MemberDisk.LogListener listener) {
@@ -88,8 +79,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
    */
   @Override
   public boolean truncateSuffix(long lastIndexKept) {
-    newest = null;
-    beforeNewest = null;
+    tail.clear();
     readLock().lock();
     try (WriteBatch batch = new WriteBatch()) {
       RocksDB database = database();
@@ -109,8 +99,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
 
   @Override
   public boolean truncatePrefix(long firstIndexKept) {
-    newest = unlessBefore(firstIndexKept, newest);
-    beforeNewest = unlessBefore(firstIndexKept, beforeNewest);
+    tail.dropBefore(firstIndexKept);
     boolean isCut = super.truncatePrefix(firstIndexKept);
     if (!isCut) {
       listener.onFailure(writeFailure());
@@ -118,17 +107,10 @@ class ReportingLogStorage extends RocksDBLogStorage {
     return isCut;
   }
 
-  private static @Nullable LogEntry unlessBefore(long index, @Nullable LogEntry entry) {
-    return entry == null || entry.getId().getIndex() < index ? null : entry;
-  }
-
   @Override
   public LogEntry getEntry(long index) {
-    LogEntry last = newest;
-    if (last == null || last.getId().getIndex() != index) {
-      last = beforeNewest;
-    }
-    return last != null && last.getId().getIndex() == index ? last : super.getEntry(index);
+    LogEntry recent = tail.get(index);
+    return recent != null ? recent : super.getEntry(index);
   }
 
   @Override
@@ -162,8 +144,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     if (appended < entries.size()) {
       listener.onFailure(writeFailure());
     } else if (appended > 0) {
-      beforeNewest = appended == 1 ? newest : new AppendedEntry(entries.get(appended - 2));
-      newest = new AppendedEntry(entries.get(appended - 1));
+      entries.forEach(tail::add);
       listener.onSynced(System.nanoTime() - began);
     }
     return appended;
@@ -204,19 +185,5 @@ class ReportingLogStorage extends RocksDBLogStorage {
       throw new IllegalStateException("the log is not open");
     }
     return database;
-  }
-
-  /** An entry that never left memory, so its checksum need not be verified. */
-  private static final class AppendedEntry extends LogEntry {
-    AppendedEntry(LogEntry entry) {
-      super(entry.getType());
-      // jraft mutates the ID of the last entry when it removes that entry.
-      setId(entry.getId().copy());
-      setPeers(entry.getPeers());
-      setOldPeers(entry.getOldPeers());
-      setLearners(entry.getLearners());
-      setOldLearners(entry.getOldLearners());
-      setData(entry.getData());
-    }
   }
 }

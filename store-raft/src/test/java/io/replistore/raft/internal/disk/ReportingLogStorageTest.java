@@ -7,6 +7,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
+import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
@@ -336,5 +337,37 @@ class ReportingLogStorageTest {
     assertThat(storage.getFirstLogIndex()).isEqualTo(firstIndex);
     assertThat(storage.getLastLogIndex()).isZero();
     storage.shutdown();
+  }
+
+  @Test
+  void getEntry_severalAreInFlight_doesNotReadTheDisk() {
+    List<Long> reads = new ArrayList<>();
+    LogOptions.register();
+    ReportingLogStorage storage =
+        new ReportingLogStorage(
+            root.resolve("log").toString(),
+            sync(),
+            new MemberDisk.LogListener() {
+              @Override
+              public void onFailure(StoreException cause) {}
+
+              @Override
+              public void onRead(long nanos) {
+                reads.add(nanos);
+              }
+            });
+    init(storage);
+    try {
+      storage.appendEntries(LongStream.rangeClosed(1, 10).mapToObj(i -> configuration(i)).toList());
+
+      assertThat(storage.getEntry(1).getId()).isEqualTo(new LogId(1, 1));
+      assertThat(reads).isEmpty();
+
+      storage.appendEntries(List.of(entry(11), entry(12)));
+      assertThat(storage.getEntry(10).getId()).isEqualTo(new LogId(10, 1));
+      assertThat(reads).as("large entries displace the others").hasSize(1);
+    } finally {
+      storage.shutdown();
+    }
   }
 }
