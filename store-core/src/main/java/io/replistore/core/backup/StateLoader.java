@@ -97,10 +97,7 @@ final class StateLoader implements AutoCloseable {
 
   /** Adds a lease, or replaces its TTL. It is incomplete until {@link #scheduleLeases}. */
   void addLease(long id, long ttlMillis) {
-    // An earlier restore may have assumed that TTL, whatever the limit.
-    if (ttlMillis != BackedUpLease.ASSUMED_TTL.toMillis()) {
-      check("leaseTtlMax", ttlMillis, limits.leaseTtlMax().toMillis());
-    }
+    check("leaseTtlMax", ttlMillis, limits.leaseTtlMax().toMillis());
     put(Table.LEASES, LeaseCodec.scheduledKey(id), LeaseCodec.encode(fresh(ttlMillis)));
     commitIfFull();
   }
