@@ -190,6 +190,9 @@ public final class EmptyRanges {
         gaps.put(after(key), gap);
       }
     }
+    if (gaps.size() > GAPS_MAX) {
+      evict();
+    }
   }
 
   /** Adds a gap, absorbing all gaps that it overlaps. */

@@ -58,6 +58,17 @@ class EmptyRangesTest {
   }
 
   @Test
+  void create_manyKeysInADeletedRange_doesNotKeepAGapForEach() {
+    emptyRanges.onChange(List.of(QUEUE), List.of(), List.of(), ++revision);
+
+    for (int i = 0; i < 2_000; i++) {
+      create("queue/" + i);
+    }
+
+    assertThat(emptyRanges.isEmpty()).isTrue();
+  }
+
+  @Test
   void skip_atARevisionBeforeTheDelete_skipsNothing() {
     delete("queue/1");
 
