@@ -67,6 +67,14 @@ final class LogTail {
       setLearners(entry.getLearners());
       setOldLearners(entry.getOldLearners());
       setData(entry.getData());
+      if (entry.hasChecksum()) {
+        setChecksum(entry.getChecksum()); // Receivers detect a different history by it.
+      }
+    }
+
+    @Override
+    public boolean isCorrupted() {
+      return false;
     }
   }
 }
