@@ -112,7 +112,7 @@ final class DataDirectory implements AutoCloseable {
           DurableFiles.deleteTree(directory.snapshotDirectory().resolve(UNFINISHED));
           directory.finishAdoption();
           directory.clearStaging();
-          directory.upgrade.load();
+          directory.upgrade.load(directory.identity.version());
         });
   }
 

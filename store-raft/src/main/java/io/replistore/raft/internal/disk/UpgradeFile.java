@@ -40,7 +40,12 @@ final class UpgradeFile implements UpgradeStorage {
     text = NEW;
   }
 
-  void load() throws IOException {
+  /** A restored directory has the current format before its cluster, and no window either. */
+  void load(ClusterVersion format) throws IOException {
+    if (format == ClusterVersion.CURRENT) {
+      text = NEW;
+      return;
+    }
     String found = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
     text = Checksums.isSealed(found) ? found : "";
   }
