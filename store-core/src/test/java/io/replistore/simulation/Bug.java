@@ -53,9 +53,9 @@ enum Bug {
   GIVES_UP_WATCHES(WatchFault::givingUp),
   FORGETS_PREVIOUS_ENTRIES(WatchFault::forgettingPrevious),
   COUNTS_TOO_FAST(LeaseFault::fastClock),
-  ENDS_LEASES_AFTER_ITS_TERM(160, LeaseFault::actingAfterItsTerm),
+  ENDS_LEASES_AFTER_ITS_TERM(620, LeaseFault::actingAfterItsTerm),
   KEEPS_LEASES_OVER_A_SNAPSHOT(LeaseFault::keptOverSnapshot),
-  IGNORES_LEASE_ENDS(60, LeaseFault::ignoringLeaseEnds);
+  IGNORES_LEASE_ENDS(70, LeaseFault::ignoringLeaseEnds);
 
   private final int firstSeed;
   private final Supplier<Sabotage> sabotage;

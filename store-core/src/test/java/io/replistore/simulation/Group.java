@@ -14,7 +14,7 @@ interface Group {
   CompletableFuture<Outcome> propose(Replica from, long term, Command command);
 
   /** Records that a renewal requested at {@code call} was acknowledged. */
-  void renewed(Command.GrantedLease lease, long ttlMillis, Duration call);
+  void renewed(Replica by, Command.GrantedLease lease, long ttlMillis, Duration call);
 
   /** Records a failure, which is thrown after this step because some callers would swallow it. */
   void fail(AssertionError failure);

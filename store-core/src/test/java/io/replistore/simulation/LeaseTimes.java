@@ -9,10 +9,12 @@ import java.util.Map;
 
 /**
  * The earliest time at which each lease may expire, under any leader: one full TTL after the
- * application sent the last acknowledged grant or renewal.
+ * application sent the last acknowledged grant or renewal, and after the current leader
+ * acknowledged it.
  */
 final class LeaseTimes {
   private final Map<GrantedLease, Duration> notBefore = new HashMap<>();
+  private final Map<GrantedLease, Duration> promised = new HashMap<>();
   private final Map<GrantedLease, Duration> expiredAt = new HashMap<>();
 
   /** A lease is granted by a request made at {@code call}. */
@@ -22,18 +24,33 @@ final class LeaseTimes {
 
   /** A renewal requested at {@code call} was acknowledged. */
   void renewed(GrantedLease lease, long ttlMillis, Duration call) {
-    // A renewal that is a write can be acknowledged after its own TTL has passed.
+    extend(notBefore, lease, call.plusMillis(ttlMillis));
+  }
+
+  /** The current leader acknowledges a grant or renewal, however long its commit took. */
+  void acknowledged(GrantedLease lease, long ttlMillis, Duration now) {
+    extend(promised, lease, now.plusMillis(ttlMillis));
+  }
+
+  private void extend(Map<GrantedLease, Duration> bounds, GrantedLease lease, Duration until) {
     Duration end = expiredAt.get(lease);
-    if (end != null && end.compareTo(call.plusMillis(ttlMillis)) < 0) {
-      throw new AssertionError(lease + " was renewed at " + call + ", but ended at " + end);
+    if (end != null && end.compareTo(until) < 0) {
+      throw new AssertionError(lease + " was renewed until " + until + ", but ended at " + end);
     }
-    notBefore.merge(lease, call.plusMillis(ttlMillis), (a, b) -> a.compareTo(b) > 0 ? a : b);
+    bounds.merge(lease, until, LeaseTimes::later);
+  }
+
+  private static Duration later(Duration a, Duration b) {
+    return a.compareTo(b) > 0 ? a : b;
   }
 
   /** An entry that expires {@code leases} is appended to the log. */
   void expired(List<GrantedLease> leases, Duration now) {
     for (GrantedLease lease : leases) {
-      Duration earliest = notBefore.getOrDefault(lease, Duration.ZERO);
+      Duration earliest =
+          later(
+              notBefore.getOrDefault(lease, Duration.ZERO),
+              promised.getOrDefault(lease, Duration.ZERO));
       if (now.compareTo(earliest) < 0) {
         throw new AssertionError(lease + " ends at " + now + ", not before " + earliest);
       }

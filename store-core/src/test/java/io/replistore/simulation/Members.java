@@ -5,6 +5,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.lease.Lessor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class Members implements Group {
   private final List<AssertionError> failures = new ArrayList<>();
   private int snapshotCount;
   private long term;
+  private long acknowledgedIndex;
   private boolean hasClock;
   private @Nullable Replica leader;
   private Duration now = Duration.ZERO;
@@ -75,7 +77,7 @@ final class Members implements Group {
 
   /** An application sends a request. Whether it receives the response does not matter. */
   void request(Command command) {
-    Slot slot = append(command, leader.lessor().timeNanos(term));
+    Slot slot = append(command, leader.timeOfEntry(term, log.size() + 1));
     if (command instanceof Command.LeaseGrant grant) {
       GrantedLease lease = new GrantedLease(grant.id(), slot.index());
       if (truth.exists(lease)) {
@@ -95,7 +97,7 @@ final class Members implements Group {
       return new CompletableFuture<>(); // the proposal is lost
     }
     List<GrantedLease> before = truth.leases();
-    Slot slot = append(command, from.lessor().timeNanos(in));
+    Slot slot = append(command, from.timeOfEntry(in, log.size() + 1));
     List<GrantedLease> expired =
         command instanceof Command.LeaseExpire expire
             ? expire.leases()
@@ -130,6 +132,19 @@ final class Members implements Group {
     for (Slot slot : slots) {
       if (!slot.isCommand()) {
         learnOfTerm(replica, slot.term());
+      } else if (replica == leader && slot.index() > acknowledgedIndex) {
+        acknowledge(slot);
+      }
+    }
+  }
+
+  /** The first leader that applies an entry responds to its request. */
+  private void acknowledge(Slot slot) {
+    acknowledgedIndex = slot.index();
+    if (slot.command() instanceof Command.LeaseGrant grant) {
+      GrantedLease lease = new GrantedLease(grant.id(), slot.index());
+      if (truth.exists(lease)) {
+        leaseTimes.acknowledged(lease, grant.ttlMillis(), now);
       }
     }
   }
@@ -212,9 +227,12 @@ final class Members implements Group {
   }
 
   @Override
-  public void renewed(GrantedLease lease, long ttlMillis, Duration call) {
+  public void renewed(Replica by, GrantedLease lease, long ttlMillis, Duration call) {
     coverage.count("lease renewed");
     checkLater(() -> leaseTimes.renewed(lease, ttlMillis, call));
+    if (by == leader && by.promotedTerm() == term) {
+      checkLater(() -> leaseTimes.acknowledged(lease, ttlMillis, now));
+    }
   }
 
   private void checkLater(Runnable check) {
@@ -240,6 +258,16 @@ final class Members implements Group {
     note(duration + " pass");
     replicas.stream().filter(Replica::isUp).forEach(r -> r.advance(duration));
     now = now.plus(duration);
+  }
+
+  /** Time passes while the leader applies each entry soon enough for its clock to keep running. */
+  void passCommitting(Duration duration) {
+    for (long steps = duration.dividedBy(Lessor.COMMIT_WAIT_MAX); steps > 0; steps--) {
+      if (leader != null && hasMoreFor(leader)) {
+        deliver(leader, Integer.MAX_VALUE);
+      }
+      pass(Lessor.COMMIT_WAIT_MAX);
+    }
   }
 
   void flush(Replica replica) {

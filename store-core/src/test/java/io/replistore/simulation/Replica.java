@@ -22,6 +22,7 @@ import io.replistore.core.engine.request.LessorAuthority;
 import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StateThreads;
+import io.replistore.core.lease.EntryTime;
 import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
 import io.replistore.core.mvcc.ReadView;
@@ -32,6 +33,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -69,6 +72,7 @@ final class Replica {
   private long delivered;
   private long promotedTerm;
   private final TreeMap<Long, CompletableFuture<Outcome>> proposed = new TreeMap<>();
+  private final Map<Long, EntryTime> times = new TreeMap<>();
 
   Replica(
       String name,
@@ -151,6 +155,7 @@ final class Replica {
   private void end() {
     up = false;
     proposed.clear();
+    times.clear();
     lessor.close();
     background.runAll();
     engine.close();
@@ -164,6 +169,7 @@ final class Replica {
     Slot last = slots.get(slots.size() - 1);
     delivered = last.index();
     for (int i = 0; i < Math.min(outcomes.size(), entries.size()); i++) {
+      Optional.ofNullable(times.remove(entries.get(i).index())).ifPresent(EntryTime::onApplied);
       CompletableFuture<Outcome> waiting = proposed.remove(entries.get(i).index());
       if (waiting != null) {
         waiting.complete(outcomes.get(i));
@@ -225,7 +231,7 @@ final class Replica {
   }
 
   void startClock() {
-    lessor.startClock(promotedTerm, LessorListener.schedule(state));
+    lessor.startClock(promotedTerm, LessorListener.schedule(state), Lessor.COMMIT_WAIT_MAX);
   }
 
   /** The remaining TTL that it reports as the leader. */
@@ -271,7 +277,7 @@ final class Replica {
         || (entry.grantedIndex() != requested.grantedIndex() && !state.leases().hasClock())) {
       group.fail(new AssertionError(id + " was renewed when it was gone"));
     } else if (isReceived) {
-      group.renewed(new GrantedLease(id, entry.grantedIndex()), entry.ttlMillis(), call);
+      group.renewed(this, new GrantedLease(id, entry.grantedIndex()), entry.ttlMillis(), call);
     }
   }
 
@@ -285,6 +291,13 @@ final class Replica {
       StoredLeases.forEach(view.snapshot(), leases::put);
     }
     return leases;
+  }
+
+  /** The time for the entry that it appends at {@code index}. */
+  OptionalLong timeOfEntry(long term, long index) {
+    EntryTime time = lessor.timeOfEntry(term);
+    times.put(index, time);
+    return time.nanos();
   }
 
   /** A proposal for {@code index} of the log waits to be applied. */

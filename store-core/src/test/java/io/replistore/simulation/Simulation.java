@@ -164,6 +164,9 @@ final class Simulation {
 
   /** Usually a short time, occasionally long enough for leases to expire or be checkpointed. */
   private void passTime() {
+    if (random.nextInt(briefPasses) == 0) {
+      members.passCommitting(Duration.ofSeconds(random.nextInt(20)));
+    }
     members.pass(
         switch (random.nextInt(briefPasses)) {
           case 0 -> Duration.ofMillis(random.nextInt(480_000));
@@ -228,9 +231,9 @@ final class Simulation {
     }
     catchUp();
     for (Duration passed = Duration.ZERO;
-        passed.compareTo(LONGER_THAN_ANY_LEASE) < 0;
+        passed.compareTo(LONGER_THAN_ANY_LEASE) < 0 && !truth.leases().isEmpty();
         passed = passed.plusMinutes(1)) {
-      members.pass(Duration.ofMinutes(1));
+      members.passCommitting(Duration.ofMinutes(1));
       catchUp();
     }
     if (!truth.leases().isEmpty()) {

@@ -19,17 +19,17 @@ import java.util.List;
  * Grants, renews and revokes leases. A key that is attached to a lease is deleted when the lease
  * expires or is revoked.
  *
- * <p>A lease never expires early: it lives at least for its TTL (time to live) after the leader has
- * received a grant or keep-alive that it acknowledges. It expires a little later than that, because
- * the cluster first has to commit the expiry. Only the leader counts the time. When the leader
- * changes, a lease may live longer than otherwise, but never shorter. The semantics are those of
- * etcd v3, but with milliseconds instead of seconds.
+ * <p>A lease never expires early: after each acknowledged grant or keep-alive it lives at least for
+ * its TTL (time to live). It expires a little later than that, because the cluster first has to
+ * commit the expiry. Only the leader counts the time. When the leader changes, a lease may live
+ * longer than otherwise, but never shorter. The semantics are those of etcd v3, but with
+ * milliseconds instead of seconds.
  *
  * <p><b>How late a lease can expire.</b> The leader proposes an expiration within 100 ms of the
- * deadline. Time without a leader does not count, and a leader change adds up to 1.5 s. A lease
- * that is being renewed instead starts again with its TTL plus two election timeouts, counted from
- * the election. A cluster that cannot commit expirations as fast as they become due adds its
- * backlog to these bounds.
+ * deadline. Time without a leader that can commit does not count, and a leader change adds up to
+ * 1.5 s. A lease that is being renewed instead starts again with its TTL plus two election
+ * timeouts, counted from the election. A cluster that cannot commit expirations as fast as they
+ * become due adds its backlog to these bounds.
  *
  * <p>The store does not renew leases by itself: call {@link #keepAlive} about three times per TTL,
  * or use a {@link io.replistore.api.coordination.Session}, which does this.

@@ -33,7 +33,6 @@ final class ExpiryDelays {
   /** Delays the deadline that lies {@code ttlNanos} after {@code startNanos}. */
   void add(long startNanos, long ttlNanos, long delayNanos) {
     if (delayNanos > 0) {
-      dropPassed(startNanos);
       long deadline = Nanos.plus(startNanos, ttlNanos);
       long width = Long.highestOneBit(Math.max(1, ttlNanos / 64));
       if (delayNanos > NARROW_NANOS && spans.size() < NARROW_SPANS_MAX) {
@@ -44,7 +43,7 @@ final class ExpiryDelays {
     }
   }
 
-  /** The latest deadline that may expire at {@code nowNanos}, which must not decrease. */
+  /** The latest deadline that may expire at {@code nowNanos}. */
   long dueAt(long nowNanos) {
     dropPassed(nowNanos);
     long due = nowNanos;
@@ -65,7 +64,8 @@ final class ExpiryDelays {
     return release;
   }
 
-  private void dropPassed(long nowNanos) {
+  /** Forgets the delays that have passed at {@code nowNanos}. */
+  void dropPassed(long nowNanos) {
     spans.headMap(nowNanos, true).values().removeIf(span -> span.last <= nowNanos - span.delay);
   }
 }

@@ -76,14 +76,9 @@ final class LeaseClock {
   }
 
   /** Starts using the replicated clock. The leases that were granted without it move there soon. */
-  void startTicks(long offsetNanos, Schedule schedule) {
+  void startTicks(TermClock clock, Schedule schedule) {
     if (ticks == null) {
-      ticks =
-          new TickPlanner(
-              options,
-              offsetNanos,
-              schedule,
-              nowNanos + Math.min(extensionNanos, Nanos.of(options.retryDelay())));
+      ticks = new TickPlanner(options, clock, schedule);
       for (LeaseEntry entry : leases.values()) {
         if (!entry.isOver(nowNanos)) {
           planCheckpoint(entry, 0);
@@ -96,6 +91,13 @@ final class LeaseClock {
   /** The planner of the ticks; empty while the cluster has no replicated clock. */
   Optional<TickPlanner> ticks() {
     return Optional.ofNullable(ticks);
+  }
+
+  /** See {@link Lessor#onScheduled}. */
+  void scheduled(long startNanos, long ttlMillis, int count) {
+    if (ticks != null) {
+      ticks.onScheduled(startNanos, ttlMillis, count, waitingNanos());
+    }
   }
 
   /** See {@link Lessor#onUnscheduled}. */

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Lessor implements AutoCloseable {
+  /** How far the replicated clock may advance while a log entry waits for its commit. */
+  public static final Duration COMMIT_WAIT_MAX = Duration.ofMillis(500);
+
   private final LeaseProposals proposals;
   private final LessorOptions options;
   private final ReentrantLock lock = new ReentrantLock();
@@ -94,13 +97,21 @@ public final class Lessor implements AutoCloseable {
   /**
    * Continues the replicated clock as the leader of {@code term}. Called on the apply thread after
    * {@link #promote}; further calls do nothing.
+   *
+   * @param pause delays the stored deadlines. With {@link #COMMIT_WAIT_MAX}, it makes up for the
+   *     commits that an earlier leader has waited for, and lets waiting renewals arrive
    */
-  public void startClock(long term, Schedule stored) {
-    long offsetNanos = termClock.start(term, stored.nanos());
-    change(current -> current.startTicks(offsetNanos, stored));
+  public void startClock(long term, Schedule stored, Duration pause) {
+    termClock.start(term, stored.nanos(), stored.leases() == 0 ? 0 : pause.toNanos());
+    change(current -> current.startTicks(termClock, stored));
   }
 
-  /** The time for an entry of {@code term}; empty if the clock was not started in that term. */
+  /** The time for an entry that is appended in {@code term} or not at all. */
+  public EntryTime timeOfEntry(long term) {
+    return termClock.forEntry(term);
+  }
+
+  /** The replicated time; empty if the clock was not started in {@code term}. */
   public OptionalLong timeNanos(long term) {
     return termClock.nanos(term);
   }
@@ -116,12 +127,7 @@ public final class Lessor implements AutoCloseable {
    * charge.
    */
   public void onScheduled(long startNanos, long ttlMillis, int count) {
-    long now = timer.nanos();
-    change(
-        current ->
-            current
-                .ticks()
-                .ifPresent(ticks -> ticks.onScheduled(startNanos, ttlMillis, count, now)));
+    change(current -> current.scheduled(startNanos, ttlMillis, count));
   }
 
   /** A renewal has taken a lease off the replicated clock. Ignored if not in charge. */

@@ -18,8 +18,8 @@ final class TickPlanner {
 
   private final ExpiryDelays delays = new ExpiryDelays();
 
-  /** The replicated time minus the local one, which this class takes and returns unless noted. */
-  private final long offsetNanos;
+  /** Converts from and to the local time, which this class takes and returns unless noted. */
+  private final TermClock clock;
 
   private Schedule schedule;
 
@@ -39,19 +39,18 @@ final class TickPlanner {
   /** The deadlines that were set since the last round began. */
   private long added;
 
-  /** Until {@code graceEndNanos}, renewals that have waited for a leader are still in time. */
-  TickPlanner(LessorOptions options, long offsetNanos, Schedule schedule, long graceEndNanos) {
+  TickPlanner(LessorOptions options, TermClock clock, Schedule schedule) {
     this.options = options;
-    this.offsetNanos = offsetNanos;
+    this.clock = clock;
     this.schedule = schedule;
-    delays.add(schedule.nanos(), 1, graceEndNanos - local(schedule.nanos()) - 1);
     update(schedule);
   }
 
   /** See {@link Lessor#onScheduled}. */
-  void onScheduled(long startNanos, long ttlMillis, int count, long nowNanos) {
+  void onScheduled(long startNanos, long ttlMillis, int count, long waitingNanos) {
     added += count;
-    delays.add(startNanos, Nanos.ofMillis(ttlMillis), nowNanos - local(startNanos));
+    delays.dropPassed(Math.min(startNanos, replicated(waitingNanos)));
+    delays.add(startNanos, Nanos.ofMillis(ttlMillis), clock.runningNanos() - startNanos);
   }
 
   void update(Schedule changed) {
@@ -75,18 +74,22 @@ final class TickPlanner {
   }
 
   /**
-   * The latest deadline that may expire now. It stays close to the stored time, because the delays
-   * of entries that are not applied yet are unknown.
+   * The latest deadline that may expire now. It precedes those of entries that are not applied yet,
+   * because their delays are unknown.
    *
    * @param waitingNanos when the oldest renewal arrived that is not in the log yet
    */
   long dueNanos(long nowNanos, long waitingNanos) {
-    long due = Math.min(delays.dueAt(nowNanos + offsetNanos), intervalEnd());
-    return Math.max(0, Math.min(due, Math.min(nowNanos, waitingNanos) + offsetNanos));
+    long due = delays.dueAt(replicated(Math.min(nowNanos, waitingNanos)));
+    return Math.max(0, Math.min(due, clock.oldestPendingNanos()));
+  }
+
+  private long replicated(long localNanos) {
+    return Nanos.plus(localNanos, clock.offsetNanos());
   }
 
   private long local(long replicatedNanos) {
-    return Nanos.plus(replicatedNanos, -offsetNanos);
+    return Nanos.plus(replicatedNanos, -clock.offsetNanos());
   }
 
   /** Lets leases that are due at almost the same time share a tick. */

@@ -98,7 +98,7 @@ public final class LocalStore {
       closer.add(log::stop);
       closer.add(lessor::close);
       lessor.promote(action -> LessorListener.forEachTracked(state, action), Duration.ZERO);
-      lessor.startClock(LocalLog.TERM, LessorListener.schedule(state));
+      lessor.startClock(LocalLog.TERM, LessorListener.schedule(state), Duration.ZERO);
       QuotaManager quota =
           new QuotaManager(
               autoCompaction, state, log, NO_BARRIER, lessor::isInCharge, REQUEST_TIMEOUT);

@@ -35,7 +35,8 @@ class LessorClockTest {
 
   private void lead(long term, long leases, long nextMillis) {
     lessor.promote(none -> {}, Duration.ZERO);
-    lessor.startClock(term, new Schedule(STORED, leases, STORED + nextMillis * MILLI));
+    lessor.startClock(
+        term, new Schedule(STORED, leases, STORED + nextMillis * MILLI), Duration.ZERO);
   }
 
   private void advance(long millis) {
@@ -112,7 +113,7 @@ class LessorClockTest {
     fail();
     expectAfter(500, tick(600));
     proposed.clear();
-    expectAfter(3_500, tick(1_000));
+    expectAfter(3_500, tick(4_100));
   }
 
   @Test
@@ -127,11 +128,78 @@ class LessorClockTest {
   }
 
   @Test
-  void newLeader_letsRenewalsArriveFirst() {
+  void newLeader_makesUpForTheLongestCommitOfItsPredecessor_S8_4() {
     lessor.promote(none -> {}, Duration.ofSeconds(2));
-    lessor.startClock(1, new Schedule(STORED, 1, STORED + MILLI));
+    lessor.startClock(1, new Schedule(STORED, 1, STORED + 200 * MILLI), Lessor.COMMIT_WAIT_MAX);
 
-    expectAfter(500, tick(500));
+    advance(300);
+    assertThat(lessor.timeNanos(1)).hasValue(STORED);
+    expectAfter(400, tick(200));
+  }
+
+  @Test
+  void time_stopsWhileAnEntryWaitsForItsCommit_S8_4() {
+    lead(1, 0, 0);
+    EntryTime slow = lessor.timeOfEntry(1);
+
+    advance(3_000);
+    assertThat(lessor.timeOfEntry(1).nanos()).hasValue(STORED + 500 * MILLI);
+    advance(1_000);
+    slow.onApplied();
+    advance(200);
+
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 700 * MILLI);
+  }
+
+  @Test
+  void time_stopsForAnEntryFromBeforeItsStart() {
+    assertThat(lessor.timeOfEntry(1).nanos()).isEmpty();
+    lead(1, 0, 0);
+
+    advance(3_000);
+
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 500 * MILLI);
+  }
+
+  @Test
+  void time_isNotStoppedByEntriesThatAreRejectedOrLost() {
+    lead(1, 0, 0);
+    lessor.timeOfEntry(1).onNotProposed();
+    advance(1_000);
+    lessor.timeOfEntry(1);
+    lessor.timeOfEntry(1).onApplied();
+
+    advance(1_000);
+
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 2_000 * MILLI);
+  }
+
+  @Test
+  void tick_expiresNothingThatAPendingEntryMayHaveScheduled() {
+    lead(1, 1, 100);
+    advance(20);
+    lessor.timeOfEntry(1);
+
+    expectAfter(80, tick(20));
+  }
+
+  @Test
+  void renewal_arrivesWithinTheDelayOfItsGrantAndQueuesPastIt_isInTime() {
+    lead(1, 0, 0);
+    advance(300);
+    lessor.onScheduled(STORED, 1_000, 1);
+    var inFlight = lessor.renewScheduled(LeaseId.of(2));
+    advance(900);
+    var waiting = lessor.renewScheduled(ID);
+
+    advance(400);
+    lessor.onScheduled(STORED + 1_600 * MILLI, 90_000, 1);
+    apply();
+
+    assertThat(inFlight).isCompleted();
+    assertThat(waiting).isNotDone();
+    assertThat(proposed)
+        .containsExactly(new Command.LeaseRenew(List.of(ID), STORED + 1_000 * MILLI - 1, true));
   }
 
   @Test
@@ -181,7 +249,7 @@ class LessorClockTest {
     lessor.onGranted(LessorHarness.granted(ID), 900_000);
     advance(10_000);
 
-    lessor.startClock(1, new Schedule(0, 0, 0));
+    lessor.startClock(1, new Schedule(0, 0, 0), Duration.ZERO);
     expectAfter(1_000, checkpoint(889_000));
     fail();
     expectAfter(11_000, checkpoint(878_000));
@@ -195,7 +263,7 @@ class LessorClockTest {
     lessor.promote(
         List.of(new LeaseState(LessorHarness.granted(ID), 15_000, 0))::forEach,
         Duration.ofSeconds(2));
-    lessor.startClock(1, new Schedule(0, 0, 0));
+    lessor.startClock(1, new Schedule(0, 0, 0), Duration.ZERO);
 
     expectAfter(1_000, checkpoint(16_000));
     apply();

@@ -87,6 +87,32 @@ class KeyTtlClockTest {
   }
 
   @Test
+  void slowCommitAndThenAFailover_doNotShortenTheTtl(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(o -> o.config(config -> config.electionTimeout(Duration.ofSeconds(3))));
+    cluster.awaitHealthy();
+    pass(1_000);
+    SimulatedMember leader = cluster.leader();
+    Duration slow = Duration.ofMillis(2_500);
+    for (SimulatedMember other : cluster.members()) {
+      if (other != leader) {
+        simulation.network().delay(leader, other, slow, slow);
+      }
+    }
+    leader.call(() -> leader.store().kv().put("/a", "", o -> o.ttl(TTL)));
+    Duration due = simulation.elapsed().plus(TTL);
+    simulation.network().heal();
+    pass(10_000);
+    // Writes the time, so that the next leader forgets none.
+    leader.call(() -> leader.store().kv().put("/b", "", o -> o.ttl(TTL.minusSeconds(10))));
+
+    leader.stop();
+
+    SimulatedMember next = cluster.leader();
+    next.call(Executors.callable(() -> assertBothExpire(next.store(), due, due.plusSeconds(2))));
+  }
+
+  @Test
   void timeWithoutALeader_doesNotCount() {
     try (TcpCluster cluster = open()) {
       Duration due = putBoth(cluster.any());

@@ -43,16 +43,26 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
             : tracked.thenApply(ttlMillis -> lease(revision, id, ttlMillis));
     return renewal.exceptionallyCompose(
         failure ->
-            Futures.cause(failure) instanceof LeaseNotFoundException && state.leases().hasClock()
-                ? renewScheduled(id)
-                : renewal);
+            isNotTracked(failure) && state.leases().hasClock() ? renewScheduled(id) : renewal);
   }
 
   /** Reads the lease first, so that renewing one that does not exist writes nothing. */
   private CompletableFuture<Lease> renewScheduled(LeaseId id) {
     return CompletableFuture.supplyAsync(() -> stored(id), reader)
         .thenCompose(exists -> lessor.renewScheduled(id))
-        .thenApplyAsync(applied -> stored(id), reader);
+        .thenCompose(applied -> renewIfTracked(id))
+        .thenApplyAsync(renewed -> stored(id), reader);
+  }
+
+  /** The write changes nothing if an earlier renewal has moved the lease to the heap. */
+  private CompletableFuture<Long> renewIfTracked(LeaseId id) {
+    CompletableFuture<Long> renewal = lessor.renew(id);
+    return renewal.exceptionallyCompose(
+        failure -> isNotTracked(failure) ? CompletableFuture.completedFuture(0L) : renewal);
+  }
+
+  private static boolean isNotTracked(Throwable failure) {
+    return Futures.cause(failure) instanceof LeaseNotFoundException;
   }
 
   private Lease stored(LeaseId id) {

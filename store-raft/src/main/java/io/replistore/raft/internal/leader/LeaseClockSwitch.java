@@ -10,6 +10,7 @@ import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.engine.request.LessorAuthority;
 import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.lease.EntryTime;
 import io.replistore.core.lease.LeaseProposals;
 import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
@@ -23,7 +24,6 @@ import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.propose.EntryClock;
 import io.replistore.raft.internal.propose.RaftProposer;
 import java.time.Duration;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -108,13 +108,13 @@ public final class LeaseClockSwitch implements EntryClock, AutoCloseable {
     boolean isSupported =
         state.members().table().version().supports(ClusterVersion.Feature.LEASE_CLOCK);
     if (view.isLeading() && (isSupported || state.leases().hasClock())) {
-      lessor.startClock(view.term(), LessorListener.schedule(state));
+      lessor.startClock(view.term(), LessorListener.schedule(state), Lessor.COMMIT_WAIT_MAX);
     }
   }
 
   @Override
-  public OptionalLong timeNanos(long term) {
-    return lessor.timeNanos(term);
+  public EntryTime timeOfEntry(long term) {
+    return lessor.timeOfEntry(term);
   }
 
   /** Serves lease requests from the clock; fails while it is stopped. */

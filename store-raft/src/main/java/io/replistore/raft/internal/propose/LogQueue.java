@@ -2,6 +2,7 @@ package io.replistore.raft.internal.propose;
 
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.lease.EntryTime;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.RaftPort;
@@ -75,10 +76,10 @@ final class LogQueue {
 
   private void propose(List<Waiting> batch, Batcher.InFlightBatch inFlight) {
     long term = batch.get(0).term;
-    byte[] entry =
-        CommandCodec.join(batch.stream().map(one -> one.command).toList(), clock.timeNanos(term));
+    EntryTime time = clock.timeOfEntry(term);
+    byte[] entry = CommandCodec.join(batch.stream().map(one -> one.command).toList(), time.nanos());
     int callers = (int) batch.stream().filter(one -> one.listener.isForCaller()).count();
-    port.propose(entry, term, new Entry(batch, callers, inFlight));
+    port.propose(entry, term, new Entry(batch, callers, inFlight, time));
   }
 
   /**
@@ -87,10 +88,12 @@ final class LogQueue {
    *
    * @param callers how many of the commands come from local callers
    */
-  private record Entry(List<Waiting> commands, int callers, Batcher.InFlightBatch inFlight)
+  private record Entry(
+      List<Waiting> commands, int callers, Batcher.InFlightBatch inFlight, EntryTime time)
       implements RaftPort.EntryListener {
     @Override
     public void onApplied(List<Outcome> outcomes) {
+      time.onApplied();
       Iterator<Outcome> next = outcomes.iterator();
       inFlight.expect(callers);
       report(listener -> listener.onApplied(next.next()));
@@ -100,6 +103,7 @@ final class LogQueue {
     public boolean onAppliedInline(List<Outcome> outcomes) {
       boolean isAlone = commands.get(0).listener.isQuick(outcomes.get(0)) && inFlight.endIfAlone();
       if (isAlone) {
+        time.onApplied();
         notifyListeners(listener -> listener.onApplied(outcomes.get(0)));
       }
       return isAlone;
@@ -107,6 +111,7 @@ final class LogQueue {
 
     @Override
     public void onNotProposed(@Nullable StoreException failure) {
+      time.onNotProposed();
       report(listener -> listener.onNotProposed(failure));
     }
 

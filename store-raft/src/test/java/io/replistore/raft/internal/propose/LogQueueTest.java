@@ -20,7 +20,7 @@ class LogQueueTest {
   private final FakePort port = new FakePort();
   private final LogQueue log =
       new LogQueue(
-          port, EntryClock.NONE, MemberClock.of(new ManualTicker(), Runnable::run), Runnable::run);
+          port, new NoClock(), MemberClock.of(new ManualTicker(), Runnable::run), Runnable::run);
   private final List<String> reported = new ArrayList<>();
 
   /**

@@ -50,7 +50,7 @@ public final class ProposerFixture {
     return new RaftProposer(
         context.with(config -> config.limits(limits)),
         port,
-        EntryClock.NONE,
+        new NoClock(),
         () -> COMMITTED,
         context.readYourWrites());
   }
@@ -60,7 +60,7 @@ public final class ProposerFixture {
     return new RaftProposer(
         context.with(config -> config),
         port,
-        EntryClock.NONE,
+        new NoClock(),
         () -> COMMITTED,
         context.readYourWrites(),
         pendingBytesMax);

@@ -16,7 +16,7 @@ import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.membership.health.FakeHealth;
-import io.replistore.raft.internal.propose.EntryClock;
+import io.replistore.raft.internal.propose.NoClock;
 import io.replistore.raft.internal.propose.RaftProposer;
 import java.time.Duration;
 import java.util.List;
@@ -39,11 +39,7 @@ class MemberChangeRequestsTest {
           new MembershipLeader(
               context.get(),
               new RaftProposer(
-                  context.get(),
-                  new FakePort(),
-                  EntryClock.NONE,
-                  () -> 0,
-                  context.readYourWrites()),
+                  context.get(), new FakePort(), new NoClock(), () -> 0, context.readYourWrites()),
               timeout -> CompletableFuture.completedFuture(null),
               FakeHealth.prober(context.get(), () -> 0),
               new NoReplication()),

@@ -22,7 +22,7 @@ import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.membership.health.FakeHealth;
 import io.replistore.raft.internal.peers.Prober;
-import io.replistore.raft.internal.propose.EntryClock;
+import io.replistore.raft.internal.propose.NoClock;
 import io.replistore.raft.internal.propose.RaftProposer;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.HealthCodec;
@@ -58,7 +58,7 @@ class MembershipLeaderTest {
       new MembershipLeader(
           context.get(),
           new RaftProposer(
-              context.get(), port, EntryClock.NONE, () -> COMMITTED, context.readYourWrites()),
+              context.get(), port, new NoClock(), () -> COMMITTED, context.readYourWrites()),
           timeout -> barrier,
           prober,
           new Control());
