@@ -3,6 +3,7 @@ package io.replistore.core.lease;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.lease.CheckpointQueue.Checkpoint;
 import io.replistore.core.lease.ExpiryQueue.Expiry;
@@ -275,12 +276,11 @@ final class LeaseClock {
       }
       return settleResets(checkpoint.resets, failure);
     }
-    if (proposal instanceof RenewalQueue.Renewals) {
-      return renewals.settle(failure);
-    }
     if (proposal instanceof Expiry expiry) {
       expiries.settle();
       proposeAgain(expiry.entries);
+    } else if (proposal.command() instanceof Command.LeaseRenew) {
+      return renewals.settle(failure);
     } else if (ticks != null) {
       ticks.settle(nowNanos, failure == null);
     }

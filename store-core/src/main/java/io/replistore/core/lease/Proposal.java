@@ -15,6 +15,16 @@ abstract class Proposal extends TimerWheel.Node {
   /** Whether its outcome is known, or no longer waited for. */
   boolean settled;
 
+  /** A proposal that needs no state besides its command. */
+  static Proposal of(Command command) {
+    return new Proposal() {
+      @Override
+      Command command() {
+        return command;
+      }
+    };
+  }
+
   /** Receives an outcome. */
   @FunctionalInterface
   interface Outcome {

@@ -48,7 +48,7 @@ final class RenewalQueue {
    * @param mayTrack whether the leader has the memory for more leases
    * @param dueNanos supplies the latest deadline that is too late for a renewal
    */
-  @Nullable Renewals next(boolean mayTrack, LongSupplier dueNanos) {
+  @Nullable Proposal next(boolean mayTrack, LongSupplier dueNanos) {
     if (!inFlight.isEmpty() || waiting.isEmpty()) {
       return null;
     }
@@ -58,7 +58,7 @@ final class RenewalQueue {
       inFlight.add(waiting.remove());
     }
     inFlight.forEach(renewal -> idsInFlight.add(renewal.id()));
-    return new Renewals(new Command.LeaseRenew(List.copyOf(idsInFlight), due, mayTrack));
+    return Proposal.of(new Command.LeaseRenew(List.copyOf(idsInFlight), due, mayTrack));
   }
 
   boolean isInFlight(LeaseId id) {
@@ -88,19 +88,5 @@ final class RenewalQueue {
   /** The renewals that have not completed. */
   List<CompletableFuture<Void>> unfinished() {
     return Stream.concat(inFlight.stream(), waiting.stream()).map(Waiting::applied).toList();
-  }
-
-  /** A proposal to renew some leases. */
-  static final class Renewals extends Proposal {
-    private final Command command;
-
-    private Renewals(Command command) {
-      this.command = command;
-    }
-
-    @Override
-    Command command() {
-      return command;
-    }
   }
 }

@@ -103,7 +103,7 @@ final class TickPlanner {
   }
 
   /** The next tick to propose; null if there is none now. */
-  @Nullable Tick next(long nowNanos, long waitingNanos) {
+  @Nullable Proposal next(long nowNanos, long waitingNanos) {
     if (unsent == 0 && nowNanos >= wakeNanos()) {
       unsent = hasBacklog() ? (int) Math.min(1 + extraTicks(), options.expireInFlightMax()) : 1;
       roundStartNanos = nowNanos;
@@ -116,7 +116,7 @@ final class TickPlanner {
     }
     unsent--;
     inFlight++;
-    return new Tick(
+    return Proposal.of(
         new Command.LeaseTick(
             roundDueNanos, options.expireIdsMax(), options.clockInterval().toMillis()));
   }
@@ -137,19 +137,5 @@ final class TickPlanner {
       pauseNanos = yields ? Math.min(nowNanos - roundStartNanos, pauseNanos) : 0;
     }
     pausedUntilNanos = Nanos.plus(nowNanos, pauseNanos);
-  }
-
-  /** A proposal to advance the clock. */
-  static final class Tick extends Proposal {
-    private final Command command;
-
-    private Tick(Command command) {
-      this.command = command;
-    }
-
-    @Override
-    Command command() {
-      return command;
-    }
   }
 }
