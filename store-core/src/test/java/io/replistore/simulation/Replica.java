@@ -296,6 +296,7 @@ final class Replica {
   /** The time for the entry that it appends at {@code index}. */
   OptionalLong timeOfEntry(long term, long index) {
     EntryTime time = lessor.timeOfEntry(term);
+    time.onProposed();
     times.put(index, time);
     return time.nanos();
   }

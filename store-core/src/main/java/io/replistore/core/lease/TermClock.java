@@ -2,6 +2,7 @@ package io.replistore.core.lease;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -25,6 +26,9 @@ final class TermClock {
   /** The entries of the latest term that are not applied yet, oldest first. */
   @GuardedBy("this")
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
+
+  @GuardedBy("this")
+  private long entryCount;
 
   @GuardedBy("this")
   private long latestTerm = -1;
@@ -99,21 +103,31 @@ final class TermClock {
   /** The time for an entry that is appended in {@code term} or not at all. */
   synchronized EntryTime forEntry(long term) {
     enter(term);
-    Pending entry = new Pending(nanos(term));
+    Pending entry = new Pending(entryCount++, nanos(term));
     if (term == latestTerm) {
       pending.add(entry);
     }
     return entry;
   }
 
-  /** Older entries go too, so that one without a known outcome cannot stop the clock for good. */
+  private synchronized long nextNumber() {
+    return entryCount;
+  }
+
+  /**
+   * The entries before it in the log go too, so that one without a known outcome cannot stop the
+   * clock for good. An older entry is not always among them, because threads propose concurrently.
+   */
   private synchronized void removeUpTo(Pending entry) {
     catchUp();
-    if (pending.contains(entry)) {
-      while (pending.element() != entry) {
-        pending.remove();
+    for (Iterator<Pending> entries = pending.iterator(); entries.hasNext(); ) {
+      Pending other = entries.next();
+      if (other.number > entry.number) {
+        return;
       }
-      pending.remove();
+      if (other == entry || other.firstFollower <= entry.number) {
+        entries.remove();
+      }
     }
   }
 
@@ -124,14 +138,24 @@ final class TermClock {
 
   private final class Pending implements EntryTime {
     private final OptionalLong nanos;
+    private final long number;
 
-    Pending(OptionalLong nanos) {
+    /** The entries from this number on follow it in the log. */
+    private volatile long firstFollower = Long.MAX_VALUE;
+
+    Pending(long number, OptionalLong nanos) {
+      this.number = number;
       this.nanos = nanos;
     }
 
     @Override
     public OptionalLong nanos() {
       return nanos;
+    }
+
+    @Override
+    public void onProposed() {
+      firstFollower = nextNumber();
     }
 
     @Override

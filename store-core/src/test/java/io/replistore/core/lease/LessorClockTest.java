@@ -166,12 +166,26 @@ class LessorClockTest {
     lead(1, 0, 0);
     lessor.timeOfEntry(1).onNotProposed();
     advance(1_000);
-    lessor.timeOfEntry(1);
+    lessor.timeOfEntry(1).onProposed();
     lessor.timeOfEntry(1).onApplied();
 
     advance(1_000);
 
     assertThat(lessor.timeNanos(1)).hasValue(STORED + 2_000 * MILLI);
+  }
+
+  @Test
+  void time_stopsForAnEntryThatAnotherThreadOvertakes_S8_4() {
+    lead(1, 0, 0);
+    EntryTime overtaken = lessor.timeOfEntry(1);
+    EntryTime first = lessor.timeOfEntry(1);
+    first.onProposed();
+    overtaken.onProposed();
+
+    first.onApplied();
+    advance(3_000);
+
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 500 * MILLI);
   }
 
   @Test

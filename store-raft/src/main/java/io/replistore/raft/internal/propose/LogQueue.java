@@ -77,9 +77,14 @@ final class LogQueue {
   private void propose(List<Waiting> batch, Batcher.InFlightBatch inFlight) {
     long term = batch.get(0).term;
     EntryTime time = clock.timeOfEntry(term);
-    byte[] entry = CommandCodec.join(batch.stream().map(one -> one.command).toList(), time.nanos());
-    int callers = (int) batch.stream().filter(one -> one.listener.isForCaller()).count();
-    port.propose(entry, term, new Entry(batch, callers, inFlight, time));
+    try {
+      byte[] entry =
+          CommandCodec.join(batch.stream().map(one -> one.command).toList(), time.nanos());
+      int callers = (int) batch.stream().filter(one -> one.listener.isForCaller()).count();
+      port.propose(entry, term, new Entry(batch, callers, inFlight, time));
+    } finally {
+      time.onProposed();
+    }
   }
 
   /**

@@ -16,6 +16,9 @@ public final class NoClock implements EntryClock, EntryTime {
   }
 
   @Override
+  public void onProposed() {}
+
+  @Override
   public void onApplied() {}
 
   @Override
