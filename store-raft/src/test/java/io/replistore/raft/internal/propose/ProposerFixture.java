@@ -35,11 +35,11 @@ public final class ProposerFixture {
   /** The log index at the time a command is created. */
   static final long COMMITTED = 40;
 
-  final FakeContext context =
+  public final FakeContext context =
       new FakeContext(new Members("c", SELF, Map.of(SELF, "h:1", OTHER, "h:2", THIRD, "h:3")));
   final ManualTicker ticker = context.ticker;
   public final LeaderTracker leadership = context.leadership;
-  final FakePort port = new FakePort();
+  public final FakePort port = new FakePort();
   final FakeCalls calls = context.calls;
 
   /** A proposer with capacity for two commands. */
