@@ -45,10 +45,8 @@ public interface PartitionListener {
    * The participant cannot join, or cannot claim its share. This is also logged, and called once
    * for a series of equal rejections.
    *
-   * @param cause the participant keeps retrying after {@link
-   *     io.replistore.api.error.PartitionCountMismatchException} and after an {@link
-   *     io.replistore.api.error.UnavailableException}, as for a full store or a full group. Any
-   *     other exception ends the participation
+   * @param cause such as a {@link io.replistore.api.error.PartitionCountMismatchException}, a full
+   *     store or a missing permission. The participant keeps retrying until it is closed
    */
   default void onJoinRejected(StoreException cause) {}
 }

@@ -8,7 +8,6 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.PartitionListener;
 import io.replistore.api.coordination.PartitionOptions;
-import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -20,59 +19,38 @@ import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.session.BoundSession;
+import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.recipes.session.SessionSource;
-import io.replistore.core.threads.CoalescingTask;
 import io.replistore.core.threads.Tasks;
-import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A participant of a group. After each change of its view it lets its {@link Seat} take a step: one
  * transaction at a time, and the next only once the view has reached its revision. It takes a new
  * seat whenever it loses the last.
  *
- * <p>All state is confined to {@link #turn}, which never blocks.
+ * <p>All state is confined to {@link #loop}.
  */
-final class Participant implements Participation, SessionLease.Dependent {
-  private static final Logger log = LoggerFactory.getLogger(Participant.class);
-
+final class Participant implements Participation, RecipeLoop.Recipe, SessionLease.Dependent {
   /** The key of the listener calls that concern no partition. */
   private static final int NO_PARTITION = -1;
 
   private final SessionSource sessions;
   private final Ownership.Context context;
   private final Bytes value;
-  private final LiveView view;
-  private final GroupState group;
-  private final CoalescingTask turn;
-  private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
-  private final Backoff backoff = new Backoff();
+  private final RecipeLoop loop;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile boolean isWithdrawing;
   private volatile @Nullable Seat seat;
-
-  /** Whether a request, the view's progress after it, or a backoff is outstanding. */
-  private boolean isWaiting;
-
-  /** The last backoff, which a withdrawal cuts short. */
-  private CompletableFuture<Boolean> paused = CompletableFuture.completedFuture(true);
-
-  private boolean isEnded;
-
-  /** The type of the last rejection that was reported, so that retries do not repeat it. */
-  private @Nullable Class<?> rejection;
+  private LiveView view;
+  private GroupState group;
 
   Participant(
       SessionSource sessions,
@@ -82,54 +60,87 @@ final class Participant implements Participation, SessionLease.Dependent {
       PartitionOptions options) {
     this.sessions = sessions;
     this.value = value;
-    turn = new CoalescingTask(sessions.context().own(), this::takeTurn);
+    loop =
+        new RecipeLoop(
+            sessions.context(),
+            sessions.registry().blocked().add("a participant of group", keys.name()),
+            this);
     context =
         new Ownership.Context(
             keys,
             new ListenerCalls(keys.name(), listener, sessions.context().listeners()),
             options.handOverTimeout(),
-            turn::signal);
+            loop::signal);
     group = new GroupState(keys);
     view = sessions.part().watch().view(keys.all());
   }
 
   void start() {
+    // A rejected listing reaches no listener.
+    CompletableFuture<?> unused = view.ready().whenComplete((listed, failure) -> loop.signal());
     view.addListener(
         new ViewListener() {
           @Override
           public void onChanged(ViewUpdate update) {
-            turn.signal();
+            loop.signal();
           }
 
           @Override
           public void onReady(ViewSnapshot snapshot) {
-            turn.signal();
+            loop.signal();
+          }
+
+          @Override
+          public void onRelisted(ViewSnapshot snapshot) {
+            loop.signal();
           }
 
           @Override
           public void onClosed(@Nullable StoreException failure) {
-            turn.signal();
+            loop.signal();
           }
         });
   }
 
-  private void takeTurn() {
-    for (Runnable event = events.poll(); event != null; event = events.poll()) {
-      event.run();
-    }
-    if (isEnded) {
-      return;
-    }
+  @Override
+  public void step() {
     LiveView.State state = view.state();
     if (state == LiveView.State.CLOSED) {
-      fail(view.failure().orElseGet(StoreClosedException::new));
+      onViewEnded(view.failure().orElseGet(StoreClosedException::new));
       return;
     }
+    Optional<StoreException> denial = view.failure().filter(e -> !RequestFailures.isRetryable(e));
     Seat current = follow();
     if (current == null && isWithdrawing) {
       end();
-    } else if (!isWaiting && state != LiveView.State.STARTING) {
-      step(current);
+    } else if (denial.isPresent() && isWithdrawing) {
+      onStopped(denial.get());
+    } else if (denial.isPresent()) {
+      loop.report(denial.get());
+    } else if (!loop.isWaiting() && state != LiveView.State.STARTING) {
+      advance(current);
+    }
+  }
+
+  /** Unless the store was closed, the view has exceeded its share of the memory budget. */
+  private void onViewEnded(StoreException failure) {
+    if (isWithdrawing || RequestFailures.isFinal(failure)) {
+      onStopped(failure);
+      return;
+    }
+    closeSeat(LossReason.CLOSED, true);
+    if (!loop.isWaiting()) {
+      loop.retry(failure, this::reopenView);
+    }
+  }
+
+  private void reopenView() {
+    try {
+      view = sessions.part().watch().view(context.keys().all());
+      group = new GroupState(context.keys());
+      start();
+    } catch (StoreException e) {
+      loop.retry(e, this::reopenView);
     }
   }
 
@@ -146,10 +157,10 @@ final class Participant implements Participation, SessionLease.Dependent {
       return null;
     }
     if (isWithdrawing && current.leave()) {
-      paused.complete(true);
+      loop.resume();
     }
     current.follow(group);
-    if (!isWaiting && current.hasLeft(group)) {
+    if (!loop.isWaiting() && current.hasLeft(group)) {
       closeSeat(LossReason.CLOSED, false);
     }
     return seat;
@@ -164,20 +175,20 @@ final class Participant implements Participation, SessionLease.Dependent {
     }
   }
 
-  private void step(@Nullable Seat current) {
+  private void advance(@Nullable Seat current) {
     if (current == null) {
-      await(Futures.of(sessions::next), this::takeSeat, this::onFailure);
+      loop.awaitSession(sessions, this::takeSeat);
       return;
     }
     Optional<StoreException> obstacle = current.isJoining() ? group.obstacle() : Optional.empty();
     if (obstacle.isPresent()) {
-      report(obstacle.get(), true);
+      loop.report(obstacle.get());
     } else {
       current
           .next(group)
           // A loss during this turn may have ended partitions, which must not be released.
           .filter(request -> !current.session().sessionLease().retainsKeys())
-          .ifPresentOrElse(request -> send(current, request), () -> rejection = null);
+          .ifPresentOrElse(request -> send(current, request), loop::onWorking);
     }
   }
 
@@ -190,10 +201,10 @@ final class Participant implements Participation, SessionLease.Dependent {
     // Without the reserve, a rebalance in a full store would stop the work that frees space.
     ReplicatedStore store =
         request.kind() == Seat.Kind.CLAIM ? ReserveAccess.of(sessions.part()) : sessions.part();
-    await(
+    loop.await(
         Futures.of(() -> store.async().txn(request.txn())),
         result -> {
-          backoff.reset();
+          loop.onProgress();
           sender.onResponse(request, result);
           awaitView(sender, result.revision());
         },
@@ -204,7 +215,7 @@ final class Participant implements Participation, SessionLease.Dependent {
             if (!(failure instanceof UnavailableException)) {
               sender.onUnknownOutcome(request);
             }
-            onFailure(failure);
+            retry(failure, () -> {});
           }
         });
   }
@@ -212,78 +223,41 @@ final class Participant implements Participation, SessionLease.Dependent {
   /** The view must not show the state from before a request, or a join would look undone. */
   private void awaitView(Seat sender, Revision revision) {
     if (sender == seat) {
-      await(
-          view.await(revision), reached -> {}, failure -> pause(() -> awaitView(sender, revision)));
+      loop.await(
+          view.await(revision),
+          reached -> {},
+          failure -> {
+            // The next step deals with a view that has ended.
+            if (view.state() != LiveView.State.CLOSED) {
+              retry(failure, () -> awaitView(sender, revision));
+            }
+          });
     }
   }
 
-  private <T> void await(
-      CompletableFuture<T> future, Consumer<T> onResult, Consumer<StoreException> onFailure) {
-    isWaiting = true;
-    CompletableFuture<?> unused =
-        future.whenComplete(
-            (result, failure) -> {
-              events.add(
-                  () -> {
-                    isWaiting = false;
-                    if (isEnded) {
-                      return;
-                    }
-                    if (failure == null) {
-                      onResult.accept(result);
-                    } else {
-                      onFailure.accept(RequestFailures.asStoreException(failure));
-                    }
-                  });
-              turn.signal();
-            });
+  /** A withdrawal does not wait for an operator to remove the cause of a rejection. */
+  private void retry(StoreException failure, Runnable then) {
+    if (isWithdrawing && !RequestFailures.isRetryable(failure)) {
+      onStopped(failure);
+    } else {
+      loop.retry(failure, then);
+    }
   }
 
-  private void pause(Runnable then) {
-    CompletableFuture<Boolean> over = new CompletableFuture<>();
-    Ticker.Timer timer =
-        sessions.context().ticker().schedule(backoff.next(), () -> over.complete(true));
-    CompletableFuture<?> unused = over.thenRun(timer::cancel);
-    paused = over;
-    await(over, done -> then.run(), failure -> {});
+  @Override
+  public void onRejected(StoreException cause) {
+    context.calls().add(NO_PARTITION, listener -> listener.onJoinRejected(cause));
   }
 
-  private void onFailure(StoreException failure) {
-    boolean isSessionGone = failure instanceof HoldLostException && !sessions.isReplaced();
-    if (isSessionGone || !RequestFailures.isRetryable(failure)) {
-      fail(failure);
-      return;
-    }
-    if (!RequestFailures.isUnreached(failure)) {
-      report(failure, true);
-    }
-    pause(() -> {});
-  }
-
-  private void fail(StoreException failure) {
-    boolean isStoreGone = RequestFailures.isFinal(failure);
-    if (!isStoreGone && !(failure instanceof HoldLostException)) {
-      report(failure, false);
-    }
+  @Override
+  public void onStopped(StoreException cause) {
+    boolean isStoreGone = RequestFailures.isFinal(cause);
     closeSeat(isStoreGone ? LossReason.STORE_CLOSED : LossReason.CLOSED, !isStoreGone);
     end();
   }
 
-  private void report(StoreException failure, boolean isRetried) {
-    if (!failure.getClass().equals(rejection)) {
-      rejection = failure.getClass();
-      log.warn(
-          "a participant cannot take its share of partitions group={} retrying={} reason={}",
-          context.keys().name(),
-          isRetried,
-          StoreException.describe(failure));
-      context.calls().add(NO_PARTITION, listener -> listener.onJoinRejected(failure));
-    }
-  }
-
   private void end() {
-    isEnded = true;
-    paused.complete(true);
+    loop.end();
     view.close();
     CompletableFuture<Void> returned = context.calls().returned();
     Ticker.Timer timeout =
@@ -298,13 +272,13 @@ final class Participant implements Participation, SessionLease.Dependent {
 
   @Override
   public void onLeaseEnd(LossReason reason) {
-    turn.signal();
+    loop.signal();
   }
 
   /** The view notifies on a listener thread, and the application may have blocked all of them. */
   @Override
   public void onLeaseRenewed() {
-    turn.signal();
+    loop.signal();
   }
 
   @Override
@@ -316,7 +290,7 @@ final class Participant implements Participation, SessionLease.Dependent {
   @Override
   public CompletableFuture<Void> withdraw() {
     isWithdrawing = true;
-    turn.signal();
+    loop.signal();
     return left.thenRunAsync(
         () -> {}, task -> Tasks.executeOrRun(sessions.context().listeners(), task));
   }
@@ -324,7 +298,7 @@ final class Participant implements Participation, SessionLease.Dependent {
   @Override
   public void close() {
     isWithdrawing = true;
-    turn.signal();
+    loop.signal();
     if (!context.calls().isInsideListener()) {
       try {
         left.get();

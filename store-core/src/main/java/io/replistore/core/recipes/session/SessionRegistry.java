@@ -10,6 +10,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Lease;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.time.Pauses;
@@ -99,6 +100,11 @@ public final class SessionRegistry implements AutoCloseable {
    */
   public <T> T common(Class<T> kind, Supplier<T> first) {
     return kind.cast(common.computeIfAbsent(kind, absent -> first.get()));
+  }
+
+  /** The recipes of the store that cannot work. */
+  public BlockedRecipes blocked() {
+    return common(BlockedRecipes.class, BlockedRecipes::new);
   }
 
   public void checkOpen() {

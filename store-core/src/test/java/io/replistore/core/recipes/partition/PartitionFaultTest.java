@@ -117,16 +117,25 @@ class PartitionFaultTest extends ScriptedFixture {
   }
 
   @Test
-  void release_rejectedPermanently_losesAllAndDeletesItsKeys() {
+  void release_rejected_isReportedAndRetried() {
     Participation joined = group.join("a", a);
-    a.held.get(0).onLost(losses::add);
     script.reject("async.txn", new NotPermittedException("txn", "a role"));
     try (Participation next =
         store.coordination().partitions("g", 2).join("b", new RecordingParticipant())) {
-      assertThat(next.partitions()).hasSize(2);
+      assertThat(registry.blocked().describe()).contains("group \"g\"", "a role");
+      clock.advance(BACKOFF);
+      assertThat(next.partitions()).hasSize(1);
+      assertThat(joined.partitions()).hasSize(1);
+      assertThat(registry.blocked().describe()).isEmpty();
     }
     assertThat(a.rejections).singleElement().isInstanceOf(NotPermittedException.class);
-    assertThat(losses).containsExactly(LossReason.CLOSED);
+    assertLeaves(joined);
+  }
+
+  @Test
+  void withdraw_rejected_deletesItsKeysWithoutRetrying() {
+    Participation joined = group.join("a", a);
+    script.reject("async.txn", new NotPermittedException("txn", "a role"));
     assertLeaves(joined);
   }
 

@@ -1,0 +1,141 @@
+package io.replistore.core.recipes.request;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.StoreException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The long-lived recipes of one store that cannot work, for its health. Thread-safe. */
+public final class BlockedRecipes {
+  private static final Logger log = LoggerFactory.getLogger(BlockedRecipes.class);
+
+  /** With the default backoff, this many attempts take 2 to 3 seconds. A burst is over by then. */
+  private static final int OVERLOADS_MIN = 6;
+
+  private static final int NAMED_MAX = 3;
+  private static final int TEXT_CHARS_MAX = 300;
+
+  private final Set<Status> blocked = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The status of a new recipe, which works until it reports otherwise.
+   *
+   * @param kind such as "a candidate of election"
+   * @param name the name or the keys that the application chose
+   */
+  public Status add(String kind, Object name) {
+    return new Status(kind, name);
+  }
+
+  public boolean isEmpty() {
+    return blocked.isEmpty();
+  }
+
+  /** Names the first few recipes and their causes, in one line; empty if all work. */
+  public String describe() {
+    List<String> all =
+        blocked.stream().map(Status::describe).filter(text -> !text.isEmpty()).sorted().toList();
+    int named = Math.min(all.size(), NAMED_MAX);
+    return String.join("; ", all.subList(0, named))
+        + (all.size() > named ? "; " + (all.size() - named) + " more recipes are blocked" : "");
+  }
+
+  /** Names and causes contain the application's text, which must not forge or flood a log line. */
+  private static String printable(String text) {
+    StringBuilder line = new StringBuilder();
+    for (int i = 0; i < text.length(); i++) {
+      if (line.length() >= TEXT_CHARS_MAX) {
+        return line + "...";
+      }
+      char c = text.charAt(i);
+      int type = Character.getType(c);
+      boolean isHidden =
+          type == Character.CONTROL
+              || type == Character.FORMAT
+              || type == Character.LINE_SEPARATOR
+              || type == Character.PARAGRAPH_SEPARATOR;
+      line.append(isHidden ? String.format("\\u%04x", (int) c) : String.valueOf(c));
+    }
+    return line.toString();
+  }
+
+  private record Condition(@Nullable StoreException cause, int overloads, boolean isClosed) {
+    static final Condition WORKING = new Condition(null, 0, false);
+    static final Condition CLOSED = new Condition(null, 0, true);
+
+    Condition after(StoreException failure) {
+      if (isClosed) {
+        return this;
+      }
+      boolean isBurst =
+          cause == null && failure instanceof OverloadedException && overloads + 1 < OVERLOADS_MIN;
+      return isBurst ? new Condition(null, overloads + 1, false) : new Condition(failure, 0, false);
+    }
+  }
+
+  /** Whether one recipe works. It reports one attempt at a time; any thread may close it. */
+  public final class Status {
+    private final String kind;
+    private final Object name;
+    private final AtomicReference<Condition> condition = new AtomicReference<>(Condition.WORKING);
+
+    private Status(String kind, Object name) {
+      this.kind = kind;
+      this.name = name;
+    }
+
+    /** An attempt has failed. An outage changes nothing, because health already shows it. */
+    public void onFailure(StoreException failure) {
+      if (RequestFailures.isUnreached(failure)) {
+        return;
+      }
+      Condition before = condition.getAndUpdate(now -> now.after(failure));
+      if (before.cause() == null && before.after(failure).cause() != null) {
+        blocked.add(this);
+        log.warn("a recipe is blocked recipe={} reason={}", recipe(), reason(failure));
+        if (condition().isClosed()) {
+          blocked.remove(this); // close() may have come first
+        }
+      }
+    }
+
+    public void onWorking() {
+      if (condition.getAndUpdate(now -> now.isClosed() ? now : Condition.WORKING).cause() != null) {
+        blocked.remove(this);
+        log.info("a blocked recipe works again recipe={}", recipe());
+      }
+    }
+
+    /** The recipe has ended. Later reports are ignored. */
+    public void close() {
+      if (condition.getAndSet(Condition.CLOSED).cause() != null) {
+        blocked.remove(this);
+        log.info("a blocked recipe was closed recipe={}", recipe());
+      }
+    }
+
+    private Condition condition() {
+      return Objects.requireNonNull(condition.get());
+    }
+
+    private String recipe() {
+      return kind + " \"" + printable(name instanceof Bytes key ? key.utf8() : name + "") + '"';
+    }
+
+    private String reason(StoreException cause) {
+      return printable(StoreException.describe(cause));
+    }
+
+    private String describe() {
+      StoreException cause = condition().cause();
+      return cause == null ? "" : recipe() + " is blocked: " + reason(cause);
+    }
+  }
+}
