@@ -3,6 +3,7 @@ package io.replistore.core.recipes.number;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.error.ContendedException;
 import io.replistore.api.error.IndeterminateException;
@@ -29,9 +30,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The pending additions of this process to one counter, which are combined into one write at a
- * time. Responses drive it, so a caller's interrupt affects no other caller. It exists only while
- * additions are pending. No lock is held while anything else is called.
+ * The pending additions of this process to one counter, latch or sequence, which are combined into
+ * one write at a time. Responses drive it, so a caller's interrupt affects no other caller. It
+ * exists only while additions are pending. No lock is held while anything else is called.
  */
 final class Additions {
   static final int WAITING_MAX = 50_000;
@@ -74,6 +75,7 @@ final class Additions {
   static final class Addition {
     final CompletableFuture<CounterValue> result = new CompletableFuture<>();
     private final long delta;
+    private final boolean stopsAtZero;
     private int conflicts;
 
     /** The counter's value after it, in the write that is in flight. */
@@ -83,7 +85,21 @@ final class Additions {
     private boolean isCovered;
 
     Addition(long delta) {
+      this(delta, false);
+    }
+
+    private Addition(long delta, boolean stopsAtZero) {
       this.delta = delta;
+      this.stopsAtZero = stopsAtZero;
+    }
+
+    /** Subtracts 1 from a positive number, and only reads any other. */
+    static Addition countDown() {
+      return new Addition(-1, true);
+    }
+
+    private boolean changes(long number) {
+      return stopsAtZero ? number > 0 : delta != 0;
     }
   }
 
@@ -107,6 +123,15 @@ final class Additions {
       }
       counters.remove(key, additions);
     }
+  }
+
+  /** Submits {@code addition}, and blocks for its result. */
+  static CounterValue apply(SessionSource sessions, NumberCell cell, Addition addition) {
+    return sessions
+        .context()
+        .async()
+        .timings()
+        .measure(Operation.TXN, () -> submit(sessions, cell, addition).await(addition));
   }
 
   /** False if this has ended. */
@@ -221,13 +246,14 @@ final class Additions {
     synchronized (lock) {
       for (int left = waiting.size(); left > 0; left--) {
         Addition one = waiting.remove();
-        boolean isRead = one.delta == 0 && seen.exists();
+        boolean isRead = !one.changes(seen.number()) && (seen.exists() || one.stopsAtZero);
+        boolean fits = !overflows(sum, one.delta) && (sum > 0 || !one.stopsAtZero);
         boolean hasSign = batch.isEmpty() || (one.delta < 0) == (batch.get(0).delta < 0);
         if (one.isCovered && isRead) {
           news.add(() -> one.result.complete(new CounterValue(seen.number(), seen.revision())));
         } else if (one.isCovered && overflows(seen.number(), one.delta)) {
           news.add(() -> one.result.completeExceptionally(overflow(seen.number(), one.delta)));
-        } else if (!isRead && hasSign && !overflows(sum, one.delta)) {
+        } else if (!isRead && hasSign && fits) {
           sum += one.delta;
           one.sum = sum;
           batch.add(one);

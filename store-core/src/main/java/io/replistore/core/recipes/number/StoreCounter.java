@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.number;
 
-import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.coordination.CounterSwap;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.SharedCounter;
@@ -43,10 +42,7 @@ public final class StoreCounter implements SharedCounter {
       return SharedCounter.super.addAndGet(delta); // the caller may be a listener
     }
     sessions.checkPermitted("updateAndGet");
-    Addition addition = new Addition(delta);
-    return async()
-        .timings()
-        .measure(Operation.TXN, () -> Additions.submit(sessions, cell, addition).await(addition));
+    return Additions.apply(sessions, cell, new Addition(delta));
   }
 
   @Override

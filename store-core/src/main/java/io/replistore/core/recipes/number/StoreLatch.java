@@ -1,9 +1,12 @@
 package io.replistore.core.recipes.number;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.SharedLatch;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.KeyNotFoundException;
+import io.replistore.core.recipes.number.Additions.Addition;
 import io.replistore.core.recipes.number.NumberCell.MarkedNumber;
 import io.replistore.core.recipes.number.NumberCell.Seen;
 import io.replistore.core.recipes.request.BlockingWaits;
@@ -38,7 +41,14 @@ public final class StoreLatch implements SharedLatch {
   @Override
   public long countDown() {
     sessions.checkPermitted("countDown");
-    return cell.update(this::lower).number();
+    if (sessions.context().async().isInline()) {
+      return cell.update(this::lower).number(); // the caller may be a listener
+    }
+    CounterValue left = Additions.apply(sessions, cell, Addition.countDown());
+    if (left.revision().equals(Revision.ZERO)) {
+      throw new KeyNotFoundException(cell.key());
+    }
+    return Math.max(0, left.value());
   }
 
   private long lower(Seen seen) {

@@ -5,6 +5,7 @@ import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SequenceBlock;
 import io.replistore.api.coordination.SequenceOptions;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.number.Additions.Addition;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
@@ -81,7 +82,10 @@ public final class StoreSequence implements Sequence {
   }
 
   private SequenceBlock take(int count) {
-    long last = cell.update(seen -> Math.addExact(seen.number(), count)).number();
+    long last =
+        sessions.context().async().isInline() // the caller may be a listener
+            ? cell.update(seen -> Math.addExact(seen.number(), count)).number()
+            : Additions.apply(sessions, cell, new Addition(count)).value();
     return new SequenceBlock(last - count + 1, last);
   }
 }

@@ -61,6 +61,22 @@ public abstract class CounterContract extends ManyClientsContract {
     assertThatThrownBy(counter::decrementAndGet).isInstanceOf(ArithmeticException.class);
   }
 
+  @Test
+  public void latchAndSequence_manyThreads_areExact() {
+    int threads = 20 * CLIENTS;
+    client(0).latch("l").trySetCount(threads - 10);
+
+    List<Long> left = together(threads, i -> client(i % CLIENTS).latch("l").countDown());
+    List<Long> ends = together(threads, i -> client(i % CLIENTS).sequence("s").reserve(2).last());
+
+    assertThat(left.stream().filter(count -> count != 0))
+        .containsExactlyInAnyOrderElementsOf(LongStream.range(1, threads - 10).boxed().toList());
+    assertThat(client(1).latch("l").count()).hasValue(0);
+    assertThat(ends)
+        .containsExactlyInAnyOrderElementsOf(
+            LongStream.rangeClosed(1, threads).map(i -> 2 * i).boxed().toList());
+  }
+
   private static List<Long> numbers() {
     return LongStream.rangeClosed(1, (long) CLIENTS * CALLS).boxed().toList();
   }

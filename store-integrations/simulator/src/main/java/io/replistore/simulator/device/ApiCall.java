@@ -52,15 +52,16 @@ public enum ApiCall {
       "SharedPriorityQueue add",
       "SharedDelayQueue add",
       "SharedCounter updateAndGet compareAndSet",
-      "SharedLatch trySetCount countDown",
+      "SharedLatch trySetCount",
       "SharedBarrier hold release",
-      "Sequence next reserve",
       "Topic publish publishAll"),
 
   /** Like {@link #WRITE}, but another thread proposes the write. */
   COMBINED_WRITE(
       "SharedCounter addAndGet incrementAndGet decrementAndGet",
-      "SharedCounter addAndGetAsync incrementAndGetAsync decrementAndGetAsync");
+      "SharedCounter addAndGetAsync incrementAndGetAsync decrementAndGetAsync",
+      "SharedLatch countDown",
+      "Sequence next reserve");
 
   private static final Map<String, ApiCall> BY_NAME = new HashMap<>();
 
