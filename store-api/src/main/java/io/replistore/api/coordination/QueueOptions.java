@@ -10,9 +10,9 @@ import io.replistore.api.error.InvalidArgumentException;
  * }</pre>
  *
  * @param sizeMax the maximum number of items in the queue, including claimed ones; positive, or
- *     {@link #UNLIMITED}. Adding an item with a limit first reads the number of items, and the
- *     limit is enforced exactly even if several members add items at the same time. Only producers
- *     that set it check it: a producer without a limit is never rejected
+ *     {@link #UNLIMITED}. The limit is enforced exactly even if several members add items at the
+ *     same time. A process counts the items again only when the slots that were free have been
+ *     used. Only producers that set it check it: a producer without a limit is never rejected
  * @param deliveriesMax how often an item is {@linkplain Claim#deliveries delivered} at most;
  *     positive, or {@link #UNLIMITED}. If the last delivery ends without a completion, the item
  *     moves to the {@linkplain ItemQueue#deadLetters dead-letter queue}: with the release, or after

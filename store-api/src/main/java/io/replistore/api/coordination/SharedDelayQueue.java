@@ -3,6 +3,7 @@ package io.replistore.api.coordination;
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.error.InvalidDurationException;
+import io.replistore.api.error.QueueFullException;
 import java.time.Duration;
 
 /**
@@ -42,5 +43,25 @@ public interface SharedDelayQueue extends ItemQueue {
   /** As {@link #add(Bytes, Duration)}, for the UTF-8 encoding of {@code value}. */
   default Revision add(String value, Duration delay) {
     return add(Bytes.utf8(value), delay);
+  }
+
+  /**
+   * Prepares {@link #add(Bytes, Duration)} for a transaction of the caller. With a {@link
+   * QueueOptions#sizeMax}, this reads from the store. The delay counts from this call.
+   *
+   * @throws QueueFullException if the queue is full
+   * @since 0.5.0
+   */
+  default QueueAddition addition(Bytes value, Duration delay) {
+    throw new UnsupportedOperationException("this queue cannot add items in a transaction");
+  }
+
+  /**
+   * As {@link #addition(Bytes, Duration)}, for the UTF-8 encoding of {@code value}.
+   *
+   * @since 0.5.0
+   */
+  default QueueAddition addition(String value, Duration delay) {
+    return addition(Bytes.utf8(value), delay);
   }
 }

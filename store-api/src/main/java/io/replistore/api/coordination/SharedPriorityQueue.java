@@ -2,6 +2,7 @@ package io.replistore.api.coordination;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
+import io.replistore.api.error.QueueFullException;
 
 /**
  * A queue whose items are taken in priority order, the lowest number first, and in FIFO order
@@ -31,5 +32,25 @@ public interface SharedPriorityQueue extends ItemQueue {
   /** As {@link #add(Bytes, int)}, for the UTF-8 encoding of {@code value}. */
   default Revision add(String value, int priority) {
     return add(Bytes.utf8(value), priority);
+  }
+
+  /**
+   * Prepares {@link #add(Bytes, int)} for a transaction of the caller. With a {@link
+   * QueueOptions#sizeMax}, this reads from the store.
+   *
+   * @throws QueueFullException if the queue is full
+   * @since 0.5.0
+   */
+  default QueueAddition addition(Bytes value, int priority) {
+    throw new UnsupportedOperationException("this queue cannot add items in a transaction");
+  }
+
+  /**
+   * As {@link #addition(Bytes, int)}, for the UTF-8 encoding of {@code value}.
+   *
+   * @since 0.5.0
+   */
+  default QueueAddition addition(String value, int priority) {
+    return addition(Bytes.utf8(value), priority);
   }
 }

@@ -2,6 +2,7 @@ package io.replistore.api.coordination;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
+import io.replistore.api.error.QueueFullException;
 
 /**
  * A FIFO queue: items are taken in the order in which they were added. {@link ItemQueue} documents
@@ -35,5 +36,25 @@ public interface SharedQueue extends ItemQueue {
   /** As {@link #add(Bytes)}, for the UTF-8 encoding of {@code value}. */
   default Revision add(String value) {
     return add(Bytes.utf8(value));
+  }
+
+  /**
+   * Prepares {@link #add(Bytes)} for a transaction of the caller. With a {@link
+   * QueueOptions#sizeMax}, this reads from the store.
+   *
+   * @throws QueueFullException if the queue is full
+   * @since 0.5.0
+   */
+  default QueueAddition addition(Bytes value) {
+    throw new UnsupportedOperationException("this queue cannot add items in a transaction");
+  }
+
+  /**
+   * As {@link #addition(Bytes)}, for the UTF-8 encoding of {@code value}.
+   *
+   * @since 0.5.0
+   */
+  default QueueAddition addition(String value) {
+    return addition(Bytes.utf8(value));
   }
 }

@@ -192,6 +192,6 @@ class GuideTest {
   void recipes_printWhatTheCommentsState() {
     assertThat(CapturedOutput.ofMain(RecipesGuide::main))
         .containsExactly(
-            "elected", "revoked", "sent, left: 0", "1 1", "100", "200", "10.0.0.1:8080");
+            "elected", "revoked", "sent, left: 0", "true", "1 1", "100", "200", "10.0.0.1:8080");
   }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * The key layout of a queue:
  *
  * <pre>
- *   .../added            changes with each bounded add; deleted when the queue is empty
+ *   .../added            counts the bounded adds; deleted by others, and when the queue is empty
  *   .../claim/MARK       while an item is claimed, on the claimer's lease
  *   .../item/MARK        one for each item; its value is the item's {@link Deliveries}
  *   .../line/CONSUMER    for each consumer that waits, on its lease
@@ -86,8 +86,7 @@ record QueueKeys(RecipeKeys keys) {
 
   /**
    * Deletes {@link #added} if there is no item other than {@code mark}. A concurrent bounded add
-   * stays correct: if it still finds the key absent, no bounded add has happened since the queue
-   * was last empty.
+   * stays correct: the key's version then counts all bounded adds since the queue was empty.
    */
   TxnRequest cleanUp(String mark) {
     Bytes item = item(mark);

@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.QueueOptions;
@@ -9,30 +8,22 @@ import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidDurationException;
-import io.replistore.api.error.QueueFullException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
-import io.replistore.api.kv.Txn;
-import io.replistore.api.kv.TxnResult;
 import io.replistore.api.watch.Event;
 import io.replistore.core.memory.MemoryBudget;
-import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.EventWait;
-import io.replistore.core.recipes.request.Nonces;
-import io.replistore.core.recipes.request.RevisionStamps;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of one queue, and the operations that add items. */
+/** The keys and options of one queue, and the reads that its parts share. */
 public final class QueueStorage {
   /** This member has usually applied the history already, so only watch delivery takes time. */
   private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(5);
@@ -142,66 +133,8 @@ public final class QueueStorage {
     return store().kv().range(keys.items(), RangeOptions::countOnly).count();
   }
 
-  /** Adds an item whose mark starts with {@code prefix}. */
-  Revision add(String prefix, Bytes value) {
-    sessions.checkPermitted("add");
-    String mark =
-        prefix + RevisionStamps.next(sessions.context().revision().getAsLong()) + Nonces.next();
-    try {
-      return options.sizeMax() == QueueOptions.UNLIMITED
-          ? put(mark, value).commit().revision()
-          : putWithinBounds(mark, value);
-    } catch (IndeterminateException e) {
-      if (!Thread.currentThread().isInterrupted()) {
-        return find(mark, e).orElseThrow(() -> e);
-      }
-      throw e;
-    }
-  }
-
-  private Txn put(String mark, Bytes value) {
-    return store()
-        .txn()
-        .then(Op.put(keys.item(mark), Bytes.empty()), Op.put(keys.value(mark), value));
-  }
-
-  /** All bounded adds write the same key, so each detects a concurrent one. */
-  private Revision putWithinBounds(String mark, Bytes value) {
-    ConflictRetry retry = new ConflictRetry();
-    while (true) {
-      TxnResult seen =
-          store()
-              .txn()
-              .then(Op.range(keys.items(), RangeOptions::countOnly), Op.get(keys.added()))
-              .commit();
-      if (seen.range(0).count() >= options.sizeMax()) {
-        throw new QueueFullException(options.sizeMax());
-      }
-      KeyValue last = seen.range(1).first();
-      TxnResult put =
-          put(mark, value)
-              .when(
-                  Compare.modRevision(keys.added())
-                      .isEqualTo(last == null ? Revision.ZERO : last.modRevision()))
-              .then(Op.put(keys.added(), Bytes.empty()))
-              .commit();
-      if (put.succeeded()) {
-        return put.revision();
-      }
-      retry.failed();
-    }
-  }
-
-  /**
-   * Looks up the item. Absence is inconclusive: it may have been consumed, or still be in flight.
-   */
-  private Optional<Revision> find(String mark, IndeterminateException lost) {
-    try {
-      return store().kv().get(keys.item(mark)).find().map(KeyValue::createRevision);
-    } catch (StoreException e) {
-      lost.addSuppressed(e);
-      return Optional.empty();
-    }
+  QueueProducer producer() {
+    return new QueueProducer(this, options.sizeMax());
   }
 
   /**

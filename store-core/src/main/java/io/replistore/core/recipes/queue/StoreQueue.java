@@ -3,6 +3,7 @@ package io.replistore.core.recipes.queue;
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.ItemQueue;
+import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
@@ -46,7 +47,12 @@ public abstract sealed class StoreQueue implements ItemQueue
 
     @Override
     public Revision add(Bytes value) {
-      return storage.add("", value);
+      return storage.producer().add("", value);
+    }
+
+    @Override
+    public QueueAddition addition(Bytes value) {
+      return storage.producer().addition("", value);
     }
   }
 
@@ -58,7 +64,12 @@ public abstract sealed class StoreQueue implements ItemQueue
 
     @Override
     public Revision add(Bytes value, int priority) {
-      return storage.add(ItemOrder.prefixOfPriority(priority), value);
+      return storage.producer().add(ItemOrder.prefixOfPriority(priority), value);
+    }
+
+    @Override
+    public QueueAddition addition(Bytes value, int priority) {
+      return storage.producer().addition(ItemOrder.prefixOfPriority(priority), value);
     }
   }
 
@@ -70,7 +81,16 @@ public abstract sealed class StoreQueue implements ItemQueue
 
     @Override
     public Revision add(Bytes value, Duration delay) {
-      return storage.add(ItemOrder.prefixOfDue(storage.dueMillis(delay)), value);
+      return storage.producer().add(prefix(delay), value);
+    }
+
+    @Override
+    public QueueAddition addition(Bytes value, Duration delay) {
+      return storage.producer().addition(prefix(delay), value);
+    }
+
+    private String prefix(Duration delay) {
+      return ItemOrder.prefixOfDue(storage.dueMillis(delay));
     }
   }
 }

@@ -9,6 +9,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.ItemQueue;
+import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueItem;
 import io.replistore.api.coordination.QueueOptions;
@@ -146,6 +147,60 @@ public abstract class QueueContract extends ManyClientsContract {
       }
     }
     return taken;
+  }
+
+  private boolean commit(int number, QueueAddition addition, Compare... more) {
+    return store(number)
+        .txn()
+        .when(addition.guard().toArray(Compare[]::new))
+        .when(more)
+        .then(addition.operations().toArray(Op[]::new))
+        .commit()
+        .succeeded();
+  }
+
+  @Test
+  public void addition_addsTheItemOnce_andOnlyWithTheTransaction() {
+    SharedQueue queue = client(0).queue("q");
+    QueueAddition addition = queue.addition("a");
+
+    assertThat(commit(0, addition, Compare.exists(Bytes.utf8("/missing")))).isFalse();
+    assertThat(queue.size()).isZero();
+    assertThat(commit(0, addition)).isTrue();
+    assertThat(commit(0, addition)).isFalse();
+
+    try (QueueConsumer consumer = client(1).queue("q").consumer()) {
+      assertThat(consumer.poll().orElseThrow().utf8()).isEqualTo("a");
+      assertThat(consumer.poll()).isEmpty();
+    }
+  }
+
+  @Test
+  public void bounded_manyThreadsAndTransactions_fillItExactly() {
+    int sizeMax = 150;
+    List<Integer> added =
+        together(
+            10 * CLIENTS,
+            thread -> {
+              int number = thread % CLIENTS;
+              int own = 0;
+              try {
+                while (true) {
+                  SharedQueue queue = client(number).queue("b", o -> o.sizeMax(sizeMax));
+                  if (thread % 2 == 0) {
+                    queue.add("x");
+                    own++;
+                  } else if (commit(number, queue.addition("x"))) {
+                    own++;
+                  }
+                }
+              } catch (QueueFullException e) {
+                assertThat(client(number).queue("b").size()).isEqualTo(sizeMax);
+                return own;
+              }
+            });
+
+    assertThat(added.stream().mapToInt(Integer::intValue).sum()).isEqualTo(sizeMax);
   }
 
   @Test

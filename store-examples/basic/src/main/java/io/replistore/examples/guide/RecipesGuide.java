@@ -8,9 +8,11 @@ import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.ServiceInstance;
@@ -28,6 +30,7 @@ public final class RecipesGuide {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       elect(store);
       queue(store);
+      System.out.println(pay(store, store.coordination().queue("mails")));
       count(store);
       configure(store);
       register(store);
@@ -65,6 +68,17 @@ public final class RecipesGuide {
           .commit();
     } // closing a claim that was not completed returns the item to the queue
     System.out.println(store.kv().get("/invoices/order-1").utf8() + ", left: " + orders.size());
+  }
+
+  private static boolean pay(ReplicatedStore store, SharedQueue mails) {
+    QueueAddition mail = mails.addition("order 7 is paid");
+    return store
+        .txn()
+        .when(mail.guard().toArray(Compare[]::new))
+        .then(Op.put("/orders/7", "paid"))
+        .then(mail.operations().toArray(Op[]::new))
+        .commit()
+        .succeeded(); // false if the queue may be full: retry with a new addition
   }
 
   private static void count(ReplicatedStore store) {

@@ -5,6 +5,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.ItemQueue;
+import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.coordination.SessionRecipes;
@@ -14,6 +15,7 @@ import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.core.command.Outcome;
 import io.replistore.simulator.Fault;
@@ -102,25 +104,31 @@ final class QueueWorkload extends RecipeWorkload {
   @Override
   void start(ReplicatedStore store) {
     ItemQueue queue = queue(store.coordination());
-    repeat(3_000, () -> produce(queue));
+    repeat(3_000, () -> produce(store, queue));
     Supplier<SessionRecipes> sessions = sessions(store);
     repeat(500, () -> consume(store, queue(sessions.get())));
   }
 
-  private void produce(ItemQueue queue) {
+  private void produce(ReplicatedStore store, ItemQueue queue) {
     if (!isDraining) {
       Item item = new Item();
       items.put(item.name, item);
-      item.added = attempt(() -> add(queue, item));
+      item.added = attempt(() -> add(store, queue, item));
       if (sizeMax != QueueOptions.UNLIMITED) {
         check(queue.size() <= sizeMax, "the queue has more than " + sizeMax + " items");
       }
     }
   }
 
-  private void add(ItemQueue queue, Item item) {
+  private void add(ReplicatedStore store, ItemQueue queue, Item item) {
     switch (kind) {
-      case FIFO -> ((SharedQueue) queue).add(item.name);
+      case FIFO -> {
+        if (oneIn(2)) {
+          addInTransaction(store, (SharedQueue) queue, item);
+        } else {
+          ((SharedQueue) queue).add(item.name);
+        }
+      }
       case PRIORITY -> ((SharedPriorityQueue) queue).add(item.name, random.nextInt(3));
       case DELAY -> {
         int delay = random.nextInt(2_000);
@@ -128,6 +136,18 @@ final class QueueWorkload extends RecipeWorkload {
         ((SharedDelayQueue) queue).add(item.name, Duration.ofMillis(delay));
       }
     }
+  }
+
+  private void addInTransaction(ReplicatedStore store, SharedQueue queue, Item item) {
+    QueueAddition addition;
+    do {
+      addition = queue.addition(item.name);
+    } while (!store
+        .txn()
+        .when(addition.guard().toArray(Compare[]::new))
+        .then(addition.operations().toArray(Op[]::new))
+        .commit()
+        .succeeded());
   }
 
   private void consume(ReplicatedStore store, ItemQueue queue) {

@@ -1,0 +1,156 @@
+package io.replistore.core.recipes.queue;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
+import io.replistore.api.coordination.QueueAddition;
+import io.replistore.api.coordination.QueueOptions;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.QueueFullException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.request.ConflictRetry;
+import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RevisionStamps;
+import io.replistore.core.recipes.request.Txns;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Adds items to a queue, within its bound. {@link QueueCount} explains how that is enforced. */
+final class QueueProducer {
+  private final QueueStorage queue;
+  private final QueueKeys keys;
+  private final long sizeMax;
+
+  QueueProducer(QueueStorage queue, long sizeMax) {
+    this.queue = queue;
+    this.keys = queue.keys();
+    this.sizeMax = sizeMax;
+  }
+
+  /** The mark for an item that is about to be added; it starts with {@code prefix}. */
+  String newMark(String prefix) {
+    long known = queue.sessions().context().revision().getAsLong();
+    return prefix + RevisionStamps.next(known) + Nonces.next();
+  }
+
+  /** Adds an item whose mark starts with {@code prefix}. */
+  Revision add(String prefix, Bytes value) {
+    queue.sessions().checkPermitted("add");
+    String mark = newMark(prefix);
+    try {
+      return withinBound(guard -> commit(guard, puts(mark, value))).revision();
+    } catch (IndeterminateException e) {
+      if (!Thread.currentThread().isInterrupted()) {
+        return find(mark, e).orElseThrow(() -> e);
+      }
+      throw e;
+    }
+  }
+
+  /** The parts of a transaction that does the same as {@link #add}. */
+  QueueAddition addition(String prefix, Bytes value) {
+    queue.sessions().checkPermitted("addition");
+    String mark = newMark(prefix);
+    List<Compare> guard = new ArrayList<>(List.of(Compare.notExists(keys.item(mark))));
+    if (isBounded()) {
+      guard.addAll(guardOfAddition());
+    }
+    return new QueueAddition(guard, counted(puts(mark, value)));
+  }
+
+  /** The caller retries a false guard, so the latest count is checked here instead of there. */
+  private List<Compare> guardOfAddition() {
+    QueueCounter counter = QueueCounter.of(queue);
+    return counter
+        .latest()
+        .filter(count -> count.isLasting(sizeMax))
+        .flatMap(
+            count ->
+                queue
+                    .store()
+                    .kv()
+                    .get(keys.added())
+                    .find()
+                    .flatMap(added -> count.advancedTo(added, sizeMax)))
+        .map(count -> count.freshGuard(keys.added(), sizeMax))
+        .orElseGet(() -> freshGuard(counter));
+  }
+
+  /**
+   * Commits {@code request}, which creates one item if it succeeds.
+   *
+   * @throws QueueFullException if the queue is full
+   */
+  TxnResult commit(TxnRequest request) {
+    TxnResult result = withinBound(guard -> commit(guard, List.of(Op.nested(request))));
+    return (TxnResult) result.results().get(0);
+  }
+
+  private TxnResult commit(List<Compare> guard, List<Op> ops) {
+    return Txns.commit(queue.store(), new TxnRequest(guard, counted(ops), List.of()));
+  }
+
+  private boolean isBounded() {
+    return sizeMax != QueueOptions.UNLIMITED;
+  }
+
+  private List<Op> puts(String mark, Bytes value) {
+    return List.of(Op.put(keys.item(mark), Bytes.empty()), Op.put(keys.value(mark), value));
+  }
+
+  /** An add without a limit makes the bounded producers count again. */
+  private List<Op> counted(List<Op> ops) {
+    Op count = isBounded() ? Op.put(keys.added(), Bytes.empty()) : Op.delete(keys.added());
+    return Stream.concat(ops.stream(), Stream.of(count)).toList();
+  }
+
+  /** Calls {@code write} with conditions that keep the bound, until they hold. */
+  private TxnResult withinBound(Function<List<Compare>, TxnResult> write) {
+    if (!isBounded()) {
+      return write.apply(List.of());
+    }
+    QueueCounter counter = QueueCounter.of(queue);
+    List<Compare> guard =
+        counter
+            .latest()
+            .filter(count -> count.isLasting(sizeMax))
+            .map(count -> count.lastingGuard(keys.added(), sizeMax))
+            .orElseGet(() -> freshGuard(counter));
+    ConflictRetry retry = new ConflictRetry();
+    while (true) {
+      TxnResult result = write.apply(guard);
+      if (result.succeeded()) {
+        return result;
+      }
+      retry.failed();
+      guard = freshGuard(counter);
+    }
+  }
+
+  private List<Compare> freshGuard(QueueCounter counter) {
+    QueueCount count = counter.fresh();
+    if (count.items() >= sizeMax) {
+      throw new QueueFullException(sizeMax);
+    }
+    return count.freshGuard(keys.added(), sizeMax);
+  }
+
+  /**
+   * Looks up the item. Absence is inconclusive: it may have been consumed, or still be in flight.
+   */
+  private Optional<Revision> find(String mark, IndeterminateException lost) {
+    try {
+      return queue.store().kv().get(keys.item(mark)).find().map(KeyValue::createRevision);
+    } catch (StoreException e) {
+      lost.addSuppressed(e);
+      return Optional.empty();
+    }
+  }
+}
