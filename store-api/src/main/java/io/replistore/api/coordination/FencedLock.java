@@ -10,8 +10,12 @@ import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A distributed lock for all members and threads that use the store. At each revision of the store
@@ -73,12 +77,17 @@ public interface FencedLock {
 
   /**
    * Like {@link #lock}, but no thread waits. Threads and failures are as described in {@link
-   * io.replistore.api.AsyncStore}.
+   * io.replistore.api.AsyncStore}. The calls of one thread enter the queue in their order.
    *
    * <p>Cancelling the returned future leaves the queue, and releases the lock if it was just
    * acquired. So does completing it in any other way, such as {@code orTimeout}. If {@code cancel}
-   * returns false, the future may already contain a lock, which the caller must close. Cancelling a
-   * dependent stage has no effect on the request.
+   * returns false, the future may already contain a lock, which the caller must close.
+   *
+   * <p>Cancelling a dependent stage does not leave the queue. If all stages that would receive the
+   * lock were cancelled or have timed out when its turn comes, the lock is passed on and the future
+   * stays incomplete. Using the future within a minute repeats the request; afterwards it is
+   * cancelled. This does not cover a lock that one stage hands to the next, so prefer {@link
+   * #withLockAsync}.
    *
    * @since 0.4.0
    */
@@ -93,5 +102,25 @@ public interface FencedLock {
    */
   default CompletableFuture<Optional<HeldLock>> tryLockAsync() {
     throw new UnsupportedOperationException("this lock has no asynchronous API");
+  }
+
+  /**
+   * Acquires the lock like {@link #lockAsync}, calls {@code work}, and releases the lock when the
+   * stage that it returns has completed, normally or not. The returned future then has the outcome
+   * of that stage. If {@code work} throws or returns null, the lock is released and the future
+   * fails.
+   *
+   * <p>If the caller cancels or completes the future while it waits, as {@code orTimeout} does, it
+   * leaves the queue and {@code work} is not called. Work that has started is not cancelled, and
+   * keeps the lock until it ends.
+   *
+   * @param timeout limits the wait for the lock, not the work
+   * @param work called on a callback thread of the store
+   * @since 0.5.0
+   */
+  default <T extends @Nullable Object> CompletableFuture<T> withLockAsync(
+      Duration timeout, Function<? super HeldLock, ? extends CompletionStage<T>> work) {
+    Objects.requireNonNull(work, "work");
+    return ScopedWork.run(lockAsync(timeout), work, HeldLock::closeAsync);
   }
 }

@@ -3,8 +3,12 @@ package io.replistore.api.coordination;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.PermitsMismatchException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A distributed semaphore: a fixed number of permits for all members and threads that use the
@@ -98,5 +102,29 @@ public interface FencedSemaphore {
    */
   default CompletableFuture<Optional<HeldPermits>> tryAcquireAsync(int permits) {
     throw new UnsupportedOperationException("this semaphore has no asynchronous API");
+  }
+
+  /**
+   * Runs {@code work} with one permit; see {@link #withPermitsAsync(int, Duration, Function)}.
+   *
+   * @since 0.5.0
+   */
+  default <T extends @Nullable Object> CompletableFuture<T> withPermitsAsync(
+      Duration timeout, Function<? super HeldPermits, ? extends CompletionStage<T>> work) {
+    return withPermitsAsync(1, timeout, work);
+  }
+
+  /**
+   * Acquires permits like {@link #acquireAsync(int, Duration)}, calls {@code work}, and always
+   * releases them, as {@link FencedLock#withLockAsync} does.
+   *
+   * @since 0.5.0
+   */
+  default <T extends @Nullable Object> CompletableFuture<T> withPermitsAsync(
+      int permits,
+      Duration timeout,
+      Function<? super HeldPermits, ? extends CompletionStage<T>> work) {
+    Objects.requireNonNull(work, "work");
+    return ScopedWork.run(acquireAsync(permits, timeout), work, HeldPermits::closeAsync);
   }
 }

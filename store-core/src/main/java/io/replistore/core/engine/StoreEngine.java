@@ -163,6 +163,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                     callbacks,
                     callbacks::admit,
                     state.threads().dispatcher().isInline(),
+                    /* isRemote= */ false,
                     state.timings()),
                 state.ticker(),
                 state.limits(),

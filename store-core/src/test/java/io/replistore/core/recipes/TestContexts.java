@@ -28,7 +28,7 @@ public final class TestContexts {
     return new RecipeContext(
         listeners,
         own,
-        new AsyncCalls(callbacks, () -> {}, true, new LatencyRecorder(ticker)),
+        new AsyncCalls(callbacks, () -> {}, true, false, new LatencyRecorder(ticker)),
         ticker,
         StoreLimits.DEFAULT,
         ages,

@@ -1,9 +1,11 @@
 package io.replistore.core.recipes.lock;
 
-import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AcquireTimeoutException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.RequestFailures;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
 
 /** Blocks the caller until it holds a place in a queue. */
 final class Acquirer {
@@ -46,9 +49,41 @@ final class Acquirer {
   }
 
   /** The failure of a wait that has timed out; throws instead if there is no leader. */
-  static AcquireTimeoutException timeout(Acquisition acquisition, Deadline deadline, String what) {
-    BlockingWaits.checkLeader(acquisition.session().part());
-    return new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition));
+  private static AcquireTimeoutException timeout(
+      Acquisition acquisition, Deadline deadline, String what) {
+    ReplicatedStore part = acquisition.session().part();
+    BlockingWaits.checkLeader(part);
+    RangeResult queue =
+        part.kv().range(acquisition.predecessors().range(), inspection(deadline, part));
+    return new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition, queue));
+  }
+
+  /** Like {@link #timeout}, without blocking. */
+  static CompletableFuture<AcquireTimeoutException> timeoutAsync(
+      Acquisition acquisition, Deadline deadline, String what) {
+    ReplicatedStore part = acquisition.session().part();
+    BlockingWaits.checkLeader(part);
+    return acquisition
+        .session()
+        .context()
+        .async()
+        .step(
+            () ->
+                part.async()
+                    .kv()
+                    .range(acquisition.predecessors().range(), inspection(deadline, part)))
+        .thenApply(
+            queue ->
+                new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition, queue)));
+  }
+
+  /** A client sends this read, so it needs a timeout although it is serializable. */
+  private static UnaryOperator<RangeOptions> inspection(Deadline deadline, ReplicatedStore part) {
+    return o ->
+        o.serializable()
+            .keysOnly()
+            .limit(INSPECTED_MAX + 1)
+            .timeout(BlockingWaits.requestTimeout(deadline, part));
   }
 
   /** Acquires if that is possible without waiting. */
@@ -82,12 +117,8 @@ final class Acquirer {
    * The lease of the oldest key ahead of {@code acquisition}, as seen by this member; empty if
    * there is none or the queue is too long.
    */
-  private static Optional<LeaseId> holder(Acquisition acquisition) {
-    KeyRange range = acquisition.predecessors().range();
-    List<KeyValue> queue =
-        acquisition.session().part().kv().stream(
-                range, o -> o.serializable().keysOnly().limit(INSPECTED_MAX + 1))
-            .toList();
+  private static Optional<LeaseId> holder(Acquisition acquisition, RangeResult read) {
+    List<KeyValue> queue = read.keyValues();
     return queue.size() > INSPECTED_MAX
         ? Optional.empty()
         : queue.stream()

@@ -3,11 +3,14 @@ package io.replistore.core.recipes.lock;
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.error.DeadlineExceededException;
+import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
@@ -15,6 +18,9 @@ import io.replistore.core.recipes.session.LossSignal;
 import io.replistore.core.recipes.session.PendingDeletion;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Deadline;
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +61,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   private final LossSignal loss;
   private final Backoff checks = new Backoff();
   private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> entered = new CompletableFuture<>();
   private final AtomicReference<State> state = new AtomicReference<>(State.ENTERING);
 
   /** The queue that it waits or waited in. */
@@ -112,6 +119,11 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     return outcome;
   }
 
+  /** Completes when the place is taken, or with the {@link #outcome} if that is earlier. */
+  CompletableFuture<?> entered() {
+    return CompletableFuture.anyOf(entered, outcome);
+  }
+
   public BoundSession session() {
     return session;
   }
@@ -159,6 +171,10 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     if (state.compareAndSet(State.ENTERING, State.WAITING)) {
       isFirst = isAlone;
       resume();
+      entered.complete(true);
+      if (!waits) {
+        limitDecision();
+      }
     } else { // it was given up meanwhile
       PendingDeletion.remove(session, key(), PendingDeletion.Doubt.NONE);
     }
@@ -221,6 +237,28 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
       retreat();
     } else if (joined != null) {
       joined.expedite(this); // it may fit beside the current holders
+    }
+    limitDecision();
+  }
+
+  /**
+   * Whether it has to wait is known only once the queue is read, which a client retries throughout
+   * an outage. A place that may not wait gives that the time of one response.
+   */
+  private void limitDecision() {
+    if (state.get() == State.WAITING) {
+      Ticker ticker = session.context().ticker();
+      Duration limit =
+          BlockingWaits.requestTimeout(Deadline.after(Duration.ZERO, ticker), session.part());
+      Ticker.Timer timer =
+          ticker.schedule(
+              limit,
+              () ->
+                  abandon(
+                      session.part().cluster().leader().isEmpty()
+                          ? new NoLeaderException()
+                          : new DeadlineExceededException(limit)));
+      CompletableFuture<?> unused = outcome.whenComplete((held, failure) -> timer.cancel());
     }
   }
 

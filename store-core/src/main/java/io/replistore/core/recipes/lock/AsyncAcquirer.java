@@ -10,6 +10,7 @@ import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -25,40 +26,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class AsyncAcquirer<T> {
   private final SessionSource sessions;
+  private final String what;
   private final Function<BoundSession, Acquisition> newPlace;
-  private final CompletableFuture<T> result = new CompletableFuture<>();
+  private final RequestFuture<T> result;
 
   /** The result with the handle; written before it is offered to the application. */
   private volatile @Nullable T offered;
 
-  AsyncAcquirer(SessionSource sessions, Function<BoundSession, Acquisition> newPlace) {
+  /**
+   * @param what its name in error messages. Calls with the same name keep their order
+   */
+  AsyncAcquirer(SessionSource sessions, String what, Function<BoundSession, Acquisition> newPlace) {
     this.sessions = sessions;
+    this.what = what;
     this.newPlace = newPlace;
+    this.result = new RequestFuture<>(sessions.context().ticker());
   }
 
   /**
    * Waits for a place until {@code deadline}.
    *
    * @param checks fails if the call is not allowed
-   * @param what its name in error messages
    */
   CompletableFuture<T> acquire(
-      Supplier<CompletableFuture<?>> checks,
-      Deadline deadline,
-      String what,
-      Function<Acquisition, T> handle) {
-    return run(
+      Supplier<CompletableFuture<?>> checks, Deadline deadline, Function<Acquisition, T> handle) {
+    request(
         () ->
-            checks
-                .get()
-                .thenCompose(checked -> session(deadline))
-                .thenCompose(session -> enterUntil(session, deadline)),
-        place -> {
-          if (!place.outcome().join()) {
-            throw Acquirer.timeout(place, deadline, what);
-          }
-          return handle.apply(place);
-        });
+            calls()
+                .asOneTxn(() -> enterWhenChecked(checks, deadline))
+                .thenCompose(place -> held(place, deadline)),
+        place -> handle.apply(place.orElseThrow()));
+    return result;
   }
 
   /**
@@ -69,34 +67,86 @@ final class AsyncAcquirer<T> {
    */
   CompletableFuture<T> tryAcquire(
       Supplier<CompletableFuture<Boolean>> mayBeFree, Function<Optional<Acquisition>, T> handle) {
-    return run(
-        () ->
-            calls()
-                .asOneTxn(
-                    () ->
-                        calls()
-                            .step(mayBeFree)
-                            .thenCompose(
-                                isWorthIt ->
-                                    isWorthIt
-                                        ? enterOnce()
-                                        : CompletableFuture.completedFuture(
-                                            Optional.<Acquisition>empty()))),
-        handle);
+    request(() -> calls().asOneTxn(() -> enterOnce(mayBeFree)), handle);
+    return result;
   }
 
-  private <S> CompletableFuture<T> run(Supplier<CompletableFuture<S>> call, Function<S, T> last) {
-    calls().deliver(calls().admit(call), last.andThen(this::offer), result);
-    return result;
+  private void request(
+      Supplier<CompletableFuture<Optional<Acquisition>>> call,
+      Function<Optional<Acquisition>, T> handle) {
+    CompletableFuture<Optional<Acquisition>> delivered = new CompletableFuture<>();
+    CompletableFuture<?> unused =
+        delivered.whenComplete(
+            (place, failure) -> {
+              if (failure != null) {
+                result.completeExceptionally(failure);
+              } else if (place.isEmpty() || result.accepts(() -> request(call, handle))) {
+                T value = handle.apply(place);
+                offered = value;
+                result.complete(value);
+              } else {
+                place.get().discard();
+              }
+            });
+    calls().deliver(calls().admit(call), Function.identity(), delivered);
   }
 
   private AsyncCalls calls() {
     return sessions.context().async();
   }
 
-  private T offer(T value) {
-    offered = value;
-    return value;
+  /** Completes when the place is in the queue. */
+  private CompletableFuture<Acquisition> enterWhenChecked(
+      Supplier<CompletableFuture<?>> checks, Deadline deadline) {
+    CompletableFuture<BoundSession> ready =
+        calls().step(checks).thenCompose(checked -> session(deadline));
+    return CallOrder.of(sessions)
+        .inTurn(what, ready, deadline, session -> enterUntil(session, deadline));
+  }
+
+  private CompletableFuture<Acquisition> enterUntil(BoundSession session, Deadline deadline) {
+    Acquisition place = enter(session, RequestTimeouts.until(deadline, session.part()));
+    Ticker.Timer timer = deadline.whenOver(place::stopWaiting);
+    CompletableFuture<?> unused = place.outcome().whenComplete((held, failure) -> timer.cancel());
+    return place.entered().thenApply(entered -> place);
+  }
+
+  private CompletableFuture<Optional<Acquisition>> held(Acquisition place, Deadline deadline) {
+    return place
+        .outcome()
+        .thenCompose(
+            isHeld ->
+                isHeld
+                    ? CompletableFuture.completedFuture(Optional.of(place))
+                    : Acquirer.timeoutAsync(place, deadline, what)
+                        .thenCompose(CompletableFuture::failedFuture));
+  }
+
+  private CompletableFuture<Optional<Acquisition>> enterOnce(
+      Supplier<CompletableFuture<Boolean>> mayBeFree) {
+    CompletableFuture<Optional<BoundSession>> ready =
+        calls()
+            .step(mayBeFree)
+            .thenCompose(
+                isWorthIt ->
+                    isWorthIt
+                        ? sessions.next().thenApply(Optional::of)
+                        : CompletableFuture.completedFuture(Optional.empty()));
+    Deadline now = Deadline.after(Duration.ZERO, sessions.context().ticker());
+    return CallOrder.of(sessions)
+        .inTurn(
+            what,
+            ready,
+            now,
+            session ->
+                session
+                    .map(this::enterOnce)
+                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+  }
+
+  private CompletableFuture<Optional<Acquisition>> enterOnce(BoundSession session) {
+    Acquisition place = enter(session, RequestTimeouts.DEFAULT);
+    return place.outcome().thenApply(held -> held ? Optional.of(place) : Optional.empty());
   }
 
   /** Like {@link SessionSource#now(Deadline)}. */
@@ -111,40 +161,30 @@ final class AsyncAcquirer<T> {
                 Futures.cause(failure) instanceof UnavailableException cause
                         && RequestFailures.hasNoResponse(cause)
                         && !deadline.isOver()
-                        && !result.isDone()
+                        && !result.isOver()
                     ? session(deadline)
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private CompletableFuture<Acquisition> enterUntil(BoundSession session, Deadline deadline) {
-    Acquisition place = enter(session, RequestTimeouts.until(deadline, session.part()));
-    Ticker.Timer timer = deadline.whenOver(place::stopWaiting);
-    return place.outcome().whenComplete((held, failure) -> timer.cancel()).thenApply(held -> place);
-  }
-
-  private CompletableFuture<Optional<Acquisition>> enterOnce() {
-    return sessions
-        .next()
-        .thenApply(session -> calls().step(() -> enter(session, RequestTimeouts.DEFAULT)))
-        .thenCompose(
-            place ->
-                place.outcome().thenApply(held -> held ? Optional.of(place) : Optional.empty()));
-  }
-
   @SuppressWarnings("ReferenceEquality") // only that very object can release the place
   private Acquisition enter(BoundSession session, RequestTimeouts timing) {
-    if (result.isDone()) {
+    if (result.isOver()) {
       throw new UnavailableException("cancelled before it was sent");
     }
     Acquisition place = newPlace.apply(session);
-    place.enter(timing);
-    CompletableFuture<?> unused =
-        result.whenComplete(
-            (value, failure) -> {
-              if (value == null || value != offered) {
-                place.discard();
-              }
-            });
+    Acquisition unused =
+        calls()
+            .step(
+                () -> {
+                  place.enter(timing);
+                  return place;
+                });
+    result.onOutcome(
+        (value, failure) -> {
+          if (value == null || value != offered) {
+            place.discard();
+          }
+        });
     return place;
   }
 }

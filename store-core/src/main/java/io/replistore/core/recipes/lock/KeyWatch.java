@@ -36,19 +36,24 @@ final class KeyWatch implements ListWatch.Handler {
             session.part()::watch, KeyRange.single(key), session.context().ticker(), this);
   }
 
-  /** Starts watching. If the key is already gone, that is reported before this returns. */
+  /** Does not block. On a member, a key that is already gone is reported before this returns. */
   void start() {
     listWatch.start();
   }
 
   @Override
   public CompletableFuture<WatchOptions> list() {
-    GetResult now = session.part().kv().get(key, GetOptions::serializable);
+    return session.context().async().isRemote()
+        ? session.part().async().kv().get(key, GetOptions::serializable).thenApply(this::onRead)
+        : CompletableFuture.completedFuture(
+            onRead(session.part().kv().get(key, GetOptions::serializable)));
+  }
+
+  private WatchOptions onRead(GetResult now) {
     if (now.find().filter(found -> found.createRevision().equals(created)).isEmpty()) {
       end(LossReason.DELETED);
     }
-    return CompletableFuture.completedFuture(
-        WatchOptions.DEFAULT.from(now.revision().next()).withoutPuts());
+    return WatchOptions.DEFAULT.from(now.revision().next()).withoutPuts();
   }
 
   @Override

@@ -45,18 +45,15 @@ public record QueueLock(
   @Override
   public CompletableFuture<HeldLock> lockAsync(Duration timeout) {
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
-    return new AsyncAcquirer<HeldLock>(sessions, session -> newPlace(session, Mode.WAIT))
-        .acquire(
-            () -> permitted("lock"),
-            deadline,
-            "lock " + name,
-            place -> new LockHandle.Lock(name, place));
+    return new AsyncAcquirer<HeldLock>(
+            sessions, "lock " + name, session -> newPlace(session, Mode.WAIT))
+        .acquire(() -> permitted("lock"), deadline, place -> new LockHandle.Lock(name, place));
   }
 
   @Override
   public CompletableFuture<Optional<HeldLock>> tryLockAsync() {
     return new AsyncAcquirer<Optional<HeldLock>>(
-            sessions, session -> newPlace(session, Mode.IF_EMPTY))
+            sessions, "lock " + name, session -> newPlace(session, Mode.IF_EMPTY))
         .tryAcquire(
             () -> permitted("tryLock"),
             held -> held.map(place -> new LockHandle.Lock(name, place)));

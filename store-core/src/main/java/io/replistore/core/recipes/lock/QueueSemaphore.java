@@ -7,8 +7,10 @@ import io.replistore.api.coordination.FencedSemaphore;
 import io.replistore.api.coordination.HeldPermits;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.PermitsMismatchException;
+import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.GetResult;
+import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.request.BlockingWaits;
@@ -74,11 +76,11 @@ public final class QueueSemaphore implements FencedSemaphore {
   public CompletableFuture<HeldPermits> acquireAsync(int wanted, Duration timeout) {
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
     checkWanted(wanted);
-    return new AsyncAcquirer<HeldPermits>(sessions, session -> newPlace(session, wanted, Mode.WAIT))
+    return new AsyncAcquirer<HeldPermits>(
+            sessions, "semaphore " + name, session -> newPlace(session, wanted, Mode.WAIT))
         .acquire(
             () -> prepareAsync("acquire", RequestTimeouts.until(deadline, sessions.part())),
             deadline,
-            "semaphore " + name,
             place -> new LockHandle.Permits(name, place, wanted));
   }
 
@@ -86,7 +88,7 @@ public final class QueueSemaphore implements FencedSemaphore {
   public CompletableFuture<Optional<HeldPermits>> tryAcquireAsync(int wanted) {
     checkWanted(wanted);
     return new AsyncAcquirer<Optional<HeldPermits>>(
-            sessions, session -> newPlace(session, wanted, Mode.IMMEDIATE))
+            sessions, "semaphore " + name, session -> newPlace(session, wanted, Mode.IMMEDIATE))
         .tryAcquire(
             () ->
                 prepareAsync("tryAcquire", RequestTimeouts.DEFAULT)
@@ -109,32 +111,32 @@ public final class QueueSemaphore implements FencedSemaphore {
     }
   }
 
+  /**
+   * Older releases store the number in a key of its own. The serializable read is cheap, but may be
+   * stale, so a mismatch is confirmed.
+   */
   private void prepare(String operation, int wanted, RequestTimeouts timing) {
     checkWanted(wanted);
     sessions.checkPermitted(operation);
-    if (mayMismatch()) {
-      checkLegacy(
-          sessions.part().kv().get(legacyPermits, o -> timing.next().map(o::timeout).orElse(o)));
+    KeyValueStore kv = sessions.part().kv();
+    if (mismatch(kv.get(legacyPermits, o -> timed(o, timing).serializable())).isPresent()) {
+      checkLegacy(kv.get(legacyPermits, o -> timed(o, timing)));
     }
   }
 
   private CompletableFuture<?> prepareAsync(String operation, RequestTimeouts timing) {
     sessions.checkPermitted(operation);
-    return mayMismatch()
-        ? sessions
-            .part()
-            .async()
-            .kv()
-            .get(legacyPermits, o -> timing.next().map(o::timeout).orElse(o))
-            .thenAccept(this::checkLegacy)
-        : CompletableFuture.completedFuture(null);
+    AsyncKeyValueStore kv = sessions.part().async().kv();
+    return kv.get(legacyPermits, o -> timed(o, timing).serializable())
+        .thenCompose(
+            local ->
+                mismatch(local).isPresent()
+                    ? kv.get(legacyPermits, o -> timed(o, timing)).thenAccept(this::checkLegacy)
+                    : CompletableFuture.completedFuture(null));
   }
 
-  /**
-   * Older releases store the number in a key of its own. The local read is cheap, but may be stale.
-   */
-  private boolean mayMismatch() {
-    return mismatch(sessions.part().kv().get(legacyPermits, GetOptions::serializable)).isPresent();
+  private static GetOptions timed(GetOptions options, RequestTimeouts timing) {
+    return timing.next().map(options::timeout).orElse(options);
   }
 
   private void checkLegacy(GetResult legacy) {

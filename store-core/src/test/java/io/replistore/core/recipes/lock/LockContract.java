@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Revision;
+import io.replistore.api.coordination.Fenced;
 import io.replistore.api.coordination.FencedLock;
+import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
@@ -25,7 +27,13 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The guarantees of locks, on any store. */
 public abstract class LockContract extends RecipeContract {
@@ -357,5 +365,98 @@ public abstract class LockContract extends RecipeContract {
         .isInstanceOf(InvalidDurationException.class);
     awaitQueue("lock/l", 1);
     assertThat(canWrite(first)).isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void scopedWork_howeverItEnds_isReleasedBeforeTheResult(AsyncHold kind) {
+    Error failure = new AssertionError("the work fails");
+
+    assertThat(
+            kind.with(recipes(), held -> CompletableFuture.completedFuture(canWrite(held))).join())
+        .isTrue();
+    assertThat(queue(kind.directory)).isEmpty();
+    assertThatThrownBy(kind.with(recipes(), held -> CompletableFuture.failedStage(failure))::join)
+        .hasCause(failure);
+    assertThat(queue(kind.directory)).isEmpty();
+    assertThatThrownBy(
+            kind.with(
+                    recipes(),
+                    held -> {
+                      throw failure;
+                    })
+                ::join)
+        .hasCause(failure);
+    assertThat(queue(kind.directory)).isEmpty();
+    assertThatThrownBy(kind.with(recipes(), held -> null)::join)
+        .hasCauseInstanceOf(NullPointerException.class);
+    assertThat(queue(kind.directory)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void scopedWork_givenUpWhileWaiting_leavesTheQueueAndNeverStarts(AsyncHold kind) {
+    Fenced busy = kind.occupy(recipes());
+    AtomicBoolean started = new AtomicBoolean();
+    CompletableFuture<?> cancelled =
+        kind.with(recipes(), held -> CompletableFuture.completedFuture(started.getAndSet(true)));
+    CompletableFuture<?> late =
+        kind.with(recipes(), held -> CompletableFuture.completedFuture(started.getAndSet(true)));
+    awaitQueue(kind.directory, 3);
+
+    cancelled.cancel(true);
+    assertThatThrownBy(late.orTimeout(1, TimeUnit.MILLISECONDS)::join)
+        .hasCauseInstanceOf(TimeoutException.class);
+
+    awaitQueue(kind.directory, 1);
+    AsyncHold.release(busy).join();
+    assertThat(started).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void scopedWork_cancelledWhileItRuns_holdsUntilItEnds(AsyncHold kind) {
+    CompletableFuture<Fenced> started = new CompletableFuture<>();
+    CompletableFuture<String> work = new CompletableFuture<>();
+    CompletableFuture<String> result =
+        kind.with(
+            recipes(),
+            held -> {
+              started.complete(held);
+              return work;
+            });
+    Fenced held = started.join();
+
+    result.cancel(true);
+
+    assertThat(canWrite(held)).isTrue();
+    assertThat(work.complete("done")).isTrue();
+    awaitQueue(kind.directory, 0);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void request_whoseOnlyStageIsAbandoned_isPassedOn(AsyncHold kind) {
+    Fenced busy = kind.occupy(recipes());
+    CompletableFuture<? extends Fenced> request = kind.request(recipes());
+    request.orTimeout(1, TimeUnit.HOURS).thenCompose(AsyncHold::release).cancel(true);
+    awaitQueue(kind.directory, 2);
+
+    AsyncHold.release(busy).join();
+
+    awaitQueue(kind.directory, 0);
+    assertThat(canWrite(request.join())).as("a later consumer still gets it").isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void requests_ofOneThread_enterInOrderFromTheFirst(AsyncHold kind) {
+    List<CompletableFuture<FencingToken>> calls =
+        Stream.generate(
+                () -> kind.with(recipes(), held -> CompletableFuture.completedFuture(held.token())))
+            .limit(50)
+            .toList();
+
+    assertThat(calls.stream().map(CompletableFuture::join).toList()).isSorted();
   }
 }

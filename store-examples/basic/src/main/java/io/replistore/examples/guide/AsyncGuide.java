@@ -5,7 +5,6 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.FencedLock;
-import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.kv.GetResult;
@@ -48,14 +47,11 @@ public final class AsyncGuide {
     System.out.println(store.kv().range(KeyRange.prefix("/items/"), o -> o.countOnly()).count());
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // closeAsync never fails
   private static void recipes(ReplicatedStore store) {
     FencedLock lock = store.coordination().lock("reports");
     SharedCounter runs = store.coordination().counter("runs");
-    CompletableFuture<HeldLock> request = lock.lockAsync(Duration.ofSeconds(5));
     CompletableFuture<CounterValue> run =
-        request.thenCompose(
-            held -> runs.incrementAndGetAsync().whenComplete((n, failure) -> held.closeAsync()));
+        lock.withLockAsync(Duration.ofSeconds(5), held -> runs.incrementAndGetAsync());
     run.join();
   }
 

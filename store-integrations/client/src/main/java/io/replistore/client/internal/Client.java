@@ -164,7 +164,12 @@ public final class Client {
             new RecipeContext(
                 pools::callListener,
                 pools::dispatch,
-                new AsyncCalls(callbacks, callbacks::admit, false, timings),
+                new AsyncCalls(
+                    callbacks,
+                    callbacks::admit,
+                    /* isInline= */ false,
+                    /* isRemote= */ true,
+                    timings),
                 threads.ticker(),
                 limits,
                 ages,

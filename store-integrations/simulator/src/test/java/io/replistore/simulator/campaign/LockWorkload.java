@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Locks, read-write locks and semaphores exclude as documented, and are free in the end. */
@@ -70,6 +72,14 @@ final class LockWorkload extends RecipeWorkload {
       case SEMAPHORE -> {
         FencedSemaphore semaphore = recipes.semaphore(NAME, PERMITS);
         int permits = 1 + random.nextInt(PERMITS);
+        if (oneIn(4)) {
+          useScoped(store, permits, work -> semaphore.withPermitsAsync(permits, timeout(), work));
+          return;
+        }
+        if (oneIn(8)) {
+          abandon(semaphore.acquireAsync(permits, timeout()), HeldPermits::closeAsync);
+          return;
+        }
         if (oneIn(2)) {
           Optional<HeldPermits> later =
               oneIn(4)
@@ -88,6 +98,14 @@ final class LockWorkload extends RecipeWorkload {
   }
 
   private void use(ReplicatedStore store, FencedLock lock, int weight) {
+    if (oneIn(4)) {
+      useScoped(store, weight, work -> lock.withLockAsync(timeout(), work));
+      return;
+    }
+    if (oneIn(8)) {
+      abandon(lock.lockAsync(timeout()), HeldLock::closeAsync);
+      return;
+    }
     if (oneIn(2)) {
       Optional<HeldLock> later =
           oneIn(4)
@@ -98,6 +116,42 @@ final class LockWorkload extends RecipeWorkload {
     }
     Optional<HeldLock> acquired = oneIn(4) ? lock.tryLock() : Optional.of(lock.lock(timeout()));
     acquired.ifPresent(held -> hold(store, held, weight, held::close));
+  }
+
+  /** The work runs on this thread, and may fail or outlast the cancellation of its result. */
+  private void useScoped(
+      ReplicatedStore store,
+      int weight,
+      Function<Function<Fenced, CompletionStage<Boolean>>, CompletableFuture<Boolean>> scope) {
+    CompletableFuture<Fenced> started = new CompletableFuture<>();
+    CompletableFuture<Boolean> work = new CompletableFuture<>();
+    CompletableFuture<Boolean> result = scope.apply(held -> started.complete(held) ? work : null);
+    var unused = result.exceptionally(started::completeExceptionally);
+    Optional<Fenced> granted = awaitOrCancel(store, started);
+    if (granted.isEmpty() || oneIn(3)) {
+      result.cancel(false);
+    }
+    granted.ifPresent(held -> hold(store, held, weight, () -> end(work)));
+  }
+
+  private void end(CompletableFuture<Boolean> work) {
+    if (oneIn(3)) {
+      work.completeExceptionally(new IllegalStateException("the work has failed"));
+    } else {
+      work.complete(true);
+    }
+  }
+
+  /**
+   * Cancels only the stage that releases. The request is cancelled too late to release anything.
+   */
+  private <H> void abandon(
+      CompletableFuture<H> request, Function<H, CompletionStage<Void>> release) {
+    CompletableFuture<Void> stage = request.thenCompose(release);
+    pause(10);
+    stage.cancel(false);
+    pause(2_000);
+    request.cancel(false);
   }
 
   private <T> Optional<T> awaitOrCancel(ReplicatedStore store, CompletableFuture<T> request) {

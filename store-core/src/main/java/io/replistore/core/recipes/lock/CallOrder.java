@@ -1,0 +1,121 @@
+package io.replistore.core.recipes.lock;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.Deadline;
+import io.replistore.core.time.Ticker;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the asynchronous calls for one lock or semaphore in the order in which they were made. What
+ * they need first, such as the session, becomes ready in any order. The requests of a client can
+ * also overtake each other, so there a call waits for the response to the previous one. No lock is
+ * held while anything else is called.
+ */
+record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
+  /**
+   * @param placed completes when no later call can overtake it
+   */
+  private record Call(
+      CompletableFuture<?> ready, CompletableFuture<Boolean> turn, CompletableFuture<?> placed) {}
+
+  /** The calls that are not placed yet, and whether a thread is sending the first one. */
+  private static final class Line {
+    final Deque<Call> calls = new ArrayDeque<>();
+    boolean isSending;
+  }
+
+  /** The lines of a store that are not empty. */
+  static final class Lines {
+    /** The key is no record, because the JDK retains a class of the last record that it hashed. */
+    @GuardedBy("this")
+    private final Map<Map.Entry<ReplicatedStore, String>, Line> all = new HashMap<>();
+
+    private synchronized boolean isEmpty(Map.Entry<ReplicatedStore, String> key) {
+      return !all.containsKey(key);
+    }
+
+    private synchronized void add(Map.Entry<ReplicatedStore, String> key, Call call) {
+      all.computeIfAbsent(key, absent -> new Line()).calls.add(call);
+    }
+
+    /** A loop, because thousands of calls that resume each other would overflow the stack. */
+    private void advance(Map.Entry<ReplicatedStore, String> key) {
+      for (Call next = next(key, false); next != null; next = next(key, true)) {
+        next.turn().complete(true);
+      }
+    }
+
+    private synchronized @Nullable Call next(
+        Map.Entry<ReplicatedStore, String> key, boolean hasSent) {
+      Line line = all.get(key);
+      if (line == null || (line.isSending && !hasSent)) {
+        return null;
+      }
+      while (!line.calls.isEmpty() && line.calls.element().placed().isDone()) {
+        line.calls.remove();
+      }
+      Call first = line.calls.peek();
+      if (first == null) {
+        all.remove(key);
+      }
+      line.isSending = first != null && first.ready().isDone() && !first.turn().isDone();
+      return line.isSending ? first : null;
+    }
+  }
+
+  static CallOrder of(SessionSource sessions) {
+    return new CallOrder(sessions, sessions.registry().common(Lines.class, Lines::new));
+  }
+
+  /**
+   * Calls {@code send} when {@code ready} has succeeded and all earlier calls for {@code name} are
+   * placed or have failed. A stalled call with a longer timeout is overtaken after {@code
+   * deadline}.
+   */
+  <S, R> CompletableFuture<R> inTurn(
+      String name,
+      CompletableFuture<S> ready,
+      Deadline deadline,
+      Function<S, CompletableFuture<R>> send) {
+    Map.Entry<ReplicatedStore, String> key = Map.entry(sessions.part(), name);
+    boolean isRemote = sessions.context().async().isRemote();
+    if (!isRemote && ready.isDone() && lines.isEmpty(key)) {
+      return ready.thenCompose(send);
+    }
+    CompletableFuture<Boolean> turn = new CompletableFuture<>();
+    CompletableFuture<R> sent = turn.thenCompose(due -> ready).thenCompose(send);
+    CompletableFuture<?> placed = isRemote ? sent : turn;
+    lines.add(key, new Call(ready, turn, placed));
+    CompletableFuture<?> unused = placed.whenComplete((value, failure) -> lines.advance(key));
+    unused =
+        ready.whenComplete(
+            (value, failure) -> {
+              lines.advance(key);
+              if (failure != null) {
+                turn.complete(true);
+              } else if (!turn.isDone()) {
+                overtakeAfter(deadline, turn);
+              }
+            });
+    return sent;
+  }
+
+  private void overtakeAfter(Deadline deadline, CompletableFuture<Boolean> turn) {
+    Ticker.Timer timer =
+        sessions
+            .context()
+            .ticker()
+            .schedule(
+                BlockingWaits.requestTimeout(deadline, sessions.part()), () -> turn.complete(true));
+    CompletableFuture<?> unused = turn.thenRun(timer::cancel);
+  }
+}
