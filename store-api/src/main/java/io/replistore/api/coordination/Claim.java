@@ -5,11 +5,13 @@ import io.replistore.api.Revision;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidDurationException;
+import io.replistore.api.error.QueueFullException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A queue item that a consumer is working on. Until the claim is completed or released, no other
@@ -58,13 +60,46 @@ public interface Claim extends Fenced, AutoCloseable {
   }
 
   /**
+   * Why the item is a dead letter. Empty for other items, and for a dead letter that 0.4.0 has
+   * moved or claimed, or whose value left no space in the request.
+   *
+   * @since 0.5.0
+   */
+  default Optional<DeadLetter> deadLetter() {
+    return Optional.empty();
+  }
+
+  /**
+   * Moves a dead letter back to its queue, in one transaction, which completes this claim. The item
+   * starts again without deliveries: at the end of a FIFO queue, with its former priority (0 if
+   * {@link #deadLetter} is empty), or due now. Calling it twice does nothing.
+   *
+   * @throws QueueFullException if the queue has {@link QueueOptions#sizeMax} items; the claim is
+   *     still held
+   * @throws HoldLostException if the claim is no longer held; nothing has changed
+   * @throws UnavailableException if the store could not be reached; nothing has changed
+   * @throws IndeterminateException if it is not known in which of the two queues the item is; a
+   *     retry is safe
+   * @throws IllegalStateException if the claim is not from {@link ItemQueue#deadLetters}, or {@link
+   *     #complete} was called
+   * @since 0.5.0
+   */
+  default void redrive() {
+    throw new UnsupportedOperationException("this claim cannot be redriven");
+  }
+
+  /**
    * Removes the item permanently. If the response is lost, the outcome is looked up in the history
    * of the store. Completing a claim twice does nothing.
    *
+   * <p>From this call on, the item counts as finished: {@link #release} and {@link #close} do
+   * nothing, and a completion that fails is retried in the background while the claim is held. A
+   * thread that is already interrupted waits at most two seconds, and keeps its interrupt flag.
+   *
    * @throws HoldLostException if the claim is no longer held; nothing has changed
-   * @throws UnavailableException if the store could not be reached; the item was not removed
-   * @throws IndeterminateException if it is not known whether the item was removed; a retry
-   *     determines this, as long as the history is not compacted
+   * @throws IndeterminateException if the removal is not confirmed yet. The item is redelivered
+   *     only if the session ends first. Another call determines the outcome, as long as the history
+   *     is not compacted
    * @throws StoreClosedException if the store is closed
    */
   void complete();
@@ -79,7 +114,7 @@ public interface Claim extends Fenced, AutoCloseable {
    * Returns the item to its former position in the queue. {@link #isHeld} is false as soon as this
    * is called. Blocks for one write, at most for two seconds, and never throws: if the store cannot
    * be reached, the release is retried in the background until it succeeds or the session ends,
-   * which also releases the item. Does nothing if the claim was completed or lost.
+   * which also releases the item. Does nothing after {@link #complete}, or if the claim was lost.
    *
    * <p>If this was the last delivery that {@link QueueOptions#deliveriesMax} allows, the item moves
    * to the {@linkplain ItemQueue#deadLetters dead-letter queue} instead.
@@ -102,6 +137,16 @@ public interface Claim extends Fenced, AutoCloseable {
    */
   default void release(Duration delay) {
     throw new UnsupportedOperationException("this claim cannot be released with a delay");
+  }
+
+  /**
+   * As {@link #release(Duration)}. If the item becomes a dead letter, it keeps {@code error} as its
+   * {@link DeadLetter#error}.
+   *
+   * @since 0.5.0
+   */
+  default void release(Duration delay, String error) {
+    release(delay);
   }
 
   /** The same as {@link #release()}. */

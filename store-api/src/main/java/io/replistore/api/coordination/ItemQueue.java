@@ -4,6 +4,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import java.util.function.UnaryOperator;
 
 /**
  * The common interface of all queues: any member can add items, and each item is completed by one
@@ -54,13 +55,33 @@ public interface ItemQueue {
   QueueConsumer consumer();
 
   /**
+   * Starts a worker with the default options, which the caller must close.
+   *
+   * @since 0.5.0
+   */
+  default QueueWorker worker(QueueHandler handler) {
+    return worker(handler, options -> options);
+  }
+
+  /**
+   * Starts a worker, which the caller must close. Does not wait for the store. It uses the same
+   * session as a {@link #consumer}, and completes one item and claims the next in one write.
+   *
+   * @since 0.5.0
+   */
+  default QueueWorker worker(QueueHandler handler, UnaryOperator<WorkerOptions> options) {
+    throw new UnsupportedOperationException("this queue has no workers");
+  }
+
+  /**
    * The dead-letter queue: the items that used up {@link QueueOptions#deliveriesMax}, in the order
    * in which they did. An item moves there atomically, also in a full store, and stays until a
    * consumer of that queue completes it.
    *
    * <p>It is a FIFO queue without limits that has the name and the session of this queue. Its items
    * do not count towards this queue's size. They keep their value, but get a new {@link
-   * Claim#added} revision and delivery count.
+   * Claim#added} revision and delivery count. {@link Claim#deadLetter} has the reason, and {@link
+   * Claim#redrive} returns one to this queue.
    *
    * @since 0.4.0
    */

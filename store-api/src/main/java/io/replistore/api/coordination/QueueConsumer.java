@@ -35,21 +35,16 @@ import java.util.Optional;
  * compaction rule then frees the space. With another rule, claims are rejected with {@link
  * NoSpaceException} once the history has grown to four times the quota.
  *
- * <pre>{@code
- * try (QueueConsumer consumer = queue.consumer()) {
- *   while (running) {
- *     try {
- *       consumer.take(Duration.ofSeconds(10)).ifPresent(Worker::work);
- *     } catch (UnavailableException | IndeterminateException e) {
- *       Thread.sleep(1_000); // for example a partition; the consumer stays usable
- *     }
- *   }
- * }
- * }</pre>
+ * <p>{@link ItemQueue#worker} runs the loop that most applications need around a consumer.
  */
 public interface QueueConsumer extends AutoCloseable {
   /**
    * Claims the first available item, and waits for one if there is none.
+   *
+   * <p>With {@link QueueOptions#deliveriesMax}, it keeps an item that may kill the process apart
+   * from others, as a {@link QueueWorker} does. That delays the call by up to 10 seconds per such
+   * item, but never beyond {@code timeout}, and not at all if this thread took a claim that is
+   * still held.
    *
    * @param timeout zero tries once, as {@link #poll} does; there is no upper limit
    * @return empty if no item became available within {@code timeout}, or if there are so many items

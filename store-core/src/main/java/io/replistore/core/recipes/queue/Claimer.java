@@ -15,7 +15,6 @@ import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.ReserveAccess;
-import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
@@ -40,6 +39,7 @@ final class Claimer {
   private final BoundSession session;
   private final RequestTimeouts timing;
   private final Item item;
+  private final Piggyback piggyback;
   private final Bytes own = Bytes.utf8(Nonces.next());
 
   /** Whether a request without a response may have created the claim, or still may. */
@@ -53,7 +53,9 @@ final class Claimer {
       QueueMonitor monitor,
       BoundSession session,
       RequestTimeouts timing,
-      Item item) {
+      Item item,
+      Piggyback piggyback) {
+    this.piggyback = piggyback;
     this.storage = storage;
     this.monitor = monitor;
     this.session = session;
@@ -107,7 +109,7 @@ final class Claimer {
 
   private TxnResult commit(Revision gate, Op... also) {
     try {
-      return Txns.commit(ReserveAccess.of(storage.store()), request(gate, also), timing);
+      return piggyback.commit(ReserveAccess.of(storage.store()), request(gate, also), timing);
     } catch (IndeterminateException e) {
       isInDoubt = true;
       if (Thread.currentThread().isInterrupted()) {
@@ -115,7 +117,7 @@ final class Claimer {
       }
       Op[] more = Arrays.copyOf(also, also.length + 1);
       more[also.length] = session.fenceKey().move();
-      return Txns.commit(ReserveAccess.of(storage.store()), request(gate, more), timing);
+      return piggyback.commit(ReserveAccess.of(storage.store()), request(gate, more), timing);
     }
   }
 
@@ -164,8 +166,7 @@ final class Claimer {
             storage,
             monitor,
             session,
-            new StoreClaim.Taken(
-                item.mark(), content, item.added(), since, item.deliveries().next().count()));
+            new StoreClaim.Taken(item.mark(), content, item.added(), since, item.deliveries()));
     claim.start();
     settled = since;
     return claim;

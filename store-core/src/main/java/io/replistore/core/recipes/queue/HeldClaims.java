@@ -36,6 +36,15 @@ final class HeldClaims {
     held.remove(claim.mark(), claim);
   }
 
+  boolean has(String mark) {
+    return held.containsKey(mark);
+  }
+
+  /** Whether {@code thread} has taken one of the claims. */
+  boolean hasOneOf(Thread thread) {
+    return held.values().stream().anyMatch(claim -> claim.isTakenBy(thread));
+  }
+
   boolean isEmpty() {
     return held.isEmpty();
   }

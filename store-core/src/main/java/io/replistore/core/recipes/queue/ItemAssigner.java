@@ -6,10 +6,12 @@ import io.replistore.core.time.AbsoluteTimer;
 import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ final class ItemAssigner {
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final QueueIndex index;
+  private final Isolation isolation;
   private final Ticker ticker;
   private final Runnable onAlarm;
 
@@ -42,6 +45,9 @@ final class ItemAssigner {
   /** Items that were assigned but not yet picked up. */
   private final Map<QueueWaiter, Item> assigned = new HashMap<>();
 
+  /** Whether the last round held a waiter back for a suspect. */
+  private boolean isHoldingBack;
+
   /** Fires when the passage of time alone can change the assignment. */
   private Ticker.@Nullable Timer alarm;
 
@@ -50,7 +56,8 @@ final class ItemAssigner {
    *
    * @param onAlarm must call {@link #match}
    */
-  ItemAssigner(QueueIndex index, Ticker ticker, Runnable onAlarm) {
+  ItemAssigner(QueueIndex index, Isolation isolation, Ticker ticker, Runnable onAlarm) {
+    this.isolation = isolation;
     this.index = index;
     this.ticker = ticker;
     this.onAlarm = onAlarm;
@@ -88,6 +95,12 @@ final class ItemAssigner {
     }
   }
 
+  void onClaimEnded() {
+    if (isHoldingBack) {
+      match();
+    }
+  }
+
   /**
    * Assigns the available items to the waiters whose turn it is. Called after each index change.
    */
@@ -100,6 +113,10 @@ final class ItemAssigner {
       Matching matching = new Matching();
       matching.run();
       matching.gifts.forEach(this::give);
+      isHoldingBack = !matching.heldBack.isEmpty();
+      if (matching.isCutShort) {
+        continue;
+      }
       if (waiting.isEmpty() || matching.rerunNanos == Long.MAX_VALUE) {
         return;
       }
@@ -118,6 +135,7 @@ final class ItemAssigner {
     if (place != null) {
       index.line().leave(place);
     }
+    isolation.onAssigned(turn, item, ticker.nanos());
     assigned.put(turn, item);
     turn.wake();
   }
@@ -125,6 +143,12 @@ final class ItemAssigner {
   /** One round of assignment. Each place in the line and each thread is visited once. */
   private final class Matching {
     final Map<QueueWaiter, Item> gifts = new LinkedHashMap<>();
+
+    /** The waiters that get no item in this round, because of a suspect. */
+    final Set<QueueWaiter> heldBack = new HashSet<>();
+
+    /** Whether another round must follow, which sees the gifts of this one as reserved. */
+    boolean isCutShort;
 
     /** When the result may differ without an index change. */
     long rerunNanos = Long.MAX_VALUE;
@@ -140,7 +164,7 @@ final class ItemAssigner {
         rerunAt(index.nextDelayEndMillis());
       }
       for (Item item : index.free()) {
-        if (gifts.size() == waiting.size()) {
+        if (isEveryoneServed()) {
           return;
         }
         if (item.dueMillis() > nowMillis) {
@@ -148,12 +172,42 @@ final class ItemAssigner {
           return;
         }
         long leftNanos = leftNanos(item);
-        QueueWaiter next = leftNanos > 0 ? nextInLine() : next();
+        QueueWaiter next = nextFor(item, leftNanos > 0);
         if (next == null) {
-          rerunIn(leftNanos);
-        } else {
+          if (!isEveryoneServed()) {
+            rerunIn(leftNanos);
+          }
+          continue;
+        }
+        boolean isSuspect = next.suspects(item);
+        if (gifts.isEmpty() || !isSuspect) {
           gifts.put(next, item);
         }
+        if (isSuspect) {
+          isCutShort = true;
+          return;
+        }
+      }
+    }
+
+    private boolean isEveryoneServed() {
+      return gifts.size() + heldBack.size() == waiting.size();
+    }
+
+    private boolean isServed(QueueWaiter turn) {
+      return gifts.containsKey(turn) || heldBack.contains(turn);
+    }
+
+    /** The next waiter that may get {@code item}. */
+    private @Nullable QueueWaiter nextFor(Item item, boolean followsLine) {
+      while (true) {
+        QueueWaiter next = followsLine ? nextInLine() : next();
+        long untilNanos = next == null ? Long.MIN_VALUE : isolation.heldBackUntil(next, item);
+        if (untilNanos <= nowNanos) {
+          return next;
+        }
+        heldBack.add(next);
+        rerunNanos = Math.min(rerunNanos, untilNanos);
       }
     }
 
@@ -180,7 +234,7 @@ final class ItemAssigner {
     private @Nullable QueueWaiter nextInLine() {
       while (line.hasNext()) {
         QueueWaiter turn = inLine.get(line.next());
-        if (turn == null || !gifts.containsKey(turn)) {
+        if (turn == null || !isServed(turn)) {
           return turn;
         }
       }
@@ -191,7 +245,7 @@ final class ItemAssigner {
     private @Nullable QueueWaiter next() {
       while (inOrder.hasNext()) {
         QueueWaiter turn = inOrder.next();
-        if (!gifts.containsKey(turn)) {
+        if (!isServed(turn)) {
           return turn;
         }
       }

@@ -49,6 +49,18 @@ public enum ItemOrder {
     return HEX.toHexDigits(epochMillis) + "-";
   }
 
+  /** The prefix for a dead letter that returns: it keeps a known priority, and is due at once. */
+  String prefixOfRedrive(String former, long nowMillis) {
+    return switch (this) {
+      case FIFO -> "";
+      case PRIORITY ->
+          former.length() == prefixLength && PREFIX.matcher(former).matches()
+              ? former
+              : prefixOfPriority(0);
+      case DELAY -> prefixOfDue(nowMillis);
+    };
+  }
+
   /** Whether {@code mark} is valid for an item of this kind of queue. */
   boolean fits(String mark) {
     return mark.length() > prefixLength

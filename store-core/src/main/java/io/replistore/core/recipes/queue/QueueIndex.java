@@ -328,6 +328,10 @@ final class QueueIndex {
     return other == null || inOrder.compare(item, other) > 0 ? item : other;
   }
 
+  boolean isReserved(String mark) {
+    return reserved.contains(mark);
+  }
+
   boolean hasReserved() {
     return !reserved.isEmpty();
   }

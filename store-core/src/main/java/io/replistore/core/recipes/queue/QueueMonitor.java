@@ -46,7 +46,9 @@ final class QueueMonitor {
     this.onUnused = onUnused;
     this.index = storage.newIndex();
     this.held = new HeldClaims(storage.keys(), index);
-    this.assigner = new ItemAssigner(index, storage.ticker(), () -> change(List::of));
+    this.assigner =
+        new ItemAssigner(
+            index, new Isolation(index, held), storage.ticker(), () -> change(List::of));
   }
 
   /** Requires the lock, as do {@link #held} and {@link #assigner}. */
@@ -124,7 +126,11 @@ final class QueueMonitor {
   }
 
   void forget(StoreClaim claim) {
-    run(() -> held.remove(claim));
+    run(
+        () -> {
+          held.remove(claim);
+          assigner.onClaimEnded();
+        });
     onUnused.run();
   }
 

@@ -10,8 +10,11 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.api.watch.Event;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.EventWait;
@@ -38,6 +41,9 @@ public final class QueueStorage {
   private final QueueKeys keys;
   private final int knownItemsMax;
 
+  /** The queue whose dead letters these are; null for any other queue. */
+  private final @Nullable QueueStorage origin;
+
   public QueueStorage(SessionSource sessions, ItemOrder order, String name, QueueOptions options) {
     this(sessions, order, name, options, indexCapacity(sessions.context().memory()));
   }
@@ -52,7 +58,7 @@ public final class QueueStorage {
       String name,
       QueueOptions options,
       int knownItemsMax) {
-    this(sessions, order, name, options, order.keys(name), knownItemsMax);
+    this(sessions, order, name, options, order.keys(name), knownItemsMax, null);
   }
 
   private QueueStorage(
@@ -61,7 +67,9 @@ public final class QueueStorage {
       String name,
       QueueOptions options,
       QueueKeys keys,
-      int knownItemsMax) {
+      int knownItemsMax,
+      @Nullable QueueStorage origin) {
+    this.origin = origin;
     this.knownItemsMax = knownItemsMax;
     this.sessions = sessions;
     this.order = order;
@@ -72,8 +80,34 @@ public final class QueueStorage {
 
   /** The dead-letter queue. It has no limits, so that it always accepts an item and keeps it. */
   QueueStorage deadLetters() {
+    int capacity = knownItemsMax / 3 + 1; // the index also holds their errors
     return new QueueStorage(
-        sessions, ItemOrder.FIFO, name, QueueOptions.DEFAULT, keys.deadLetters(), knownItemsMax);
+        sessions, ItemOrder.FIFO, name, QueueOptions.DEFAULT, keys.deadLetters(), capacity, this);
+  }
+
+  /** The queue whose dead letters these are. */
+  QueueStorage origin() {
+    if (origin == null) {
+      throw new IllegalStateException(
+          "cannot redrive an item that is no dead letter; claim it from deadLetters()");
+    }
+    return origin;
+  }
+
+  /**
+   * Adds a dead letter to this queue again, and applies {@code removal}, if {@code guard} holds.
+   */
+  TxnResult readmit(
+      @Nullable DeadLetterRecord record, Bytes value, Compare guard, List<Op> removal) {
+    String mark =
+        producer()
+            .newMark(
+                order.prefixOfRedrive(
+                    record == null ? "" : record.prefix(), ticker().epochMillis()));
+    List<Op> ops = new ArrayList<>(removal);
+    ops.add(Op.put(keys.item(mark), Bytes.empty()));
+    ops.add(Op.put(keys.value(mark), value));
+    return producer().commit(new TxnRequest(List.of(guard), ops, List.of()));
   }
 
   long deliveriesMax() {
@@ -81,12 +115,16 @@ public final class QueueStorage {
   }
 
   /** The operations that move a claimed item to the dead-letter queue. */
-  List<Op> deadLettering(String mark, Bytes value) {
+  List<Op> deadLettering(String mark, Bytes value, Bytes state) {
     List<Op> ops = new ArrayList<>(keys.completion(mark));
     ops.add(Op.nested(keys.cleanUp(mark)));
-    ops.add(Op.put(keys.deadLetters().item(deadLetterMark(mark)), Bytes.empty()));
+    ops.add(Op.put(keys.deadLetters().item(deadLetterMark(mark)), state));
     ops.add(Op.put(keys.deadLetters().value(deadLetterMark(mark)), value));
     return ops;
+  }
+
+  String prefix(String mark) {
+    return order.prefix(mark);
   }
 
   private String deadLetterMark(String mark) {

@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NoSpaceException;
@@ -11,12 +12,12 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.RequestTimeouts;
-import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.time.Deadline;
+import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -34,6 +35,9 @@ final class QueueWaiter implements AutoCloseable {
   private final ConsumerThreads threads;
   private final BoundSession session;
   private final Deadline deadline;
+  private final Patience patience;
+  private final Piggyback piggyback;
+  private final Thread thread = Thread.currentThread();
   private final Condition changed;
   private final SessionLease.Dependent onSessionEnd;
   private final Ticker.Timer timeoutTimer;
@@ -53,7 +57,11 @@ final class QueueWaiter implements AutoCloseable {
       QueueMonitor monitor,
       ConsumerThreads threads,
       BoundSession session,
-      Deadline deadline) {
+      Deadline deadline,
+      Patience patience,
+      Piggyback piggyback) {
+    this.patience = patience;
+    this.piggyback = piggyback;
     this.storage = storage;
     this.monitor = monitor;
     this.threads = threads;
@@ -94,19 +102,35 @@ final class QueueWaiter implements AutoCloseable {
     if (session.sessionLease().loss().reason() != null) {
       return new ConsumerStep.CheckSession();
     }
+    boolean isOver = deadline.isOver(); // first, so that a suspect holds back no item any more
     Item item = assigner.next(this);
     if (item != null) {
       return new ConsumerStep.Take(item);
     }
-    if (monitor.index().isUsedUp()) {
-      return null; // list the queue before waiting or giving up
+    boolean isUsedUp = monitor.index().isUsedUp();
+    if (!isUsedUp && !isOver && threads.isInLine(this) && place == null && !isWithoutPlace) {
+      return new ConsumerStep.LineUp();
     }
-    if (deadline.isOver()) {
-      return new ConsumerStep.Abandon();
+    if (piggyback.isPending()) {
+      return new ConsumerStep.Complete();
     }
-    return threads.isInLine(this) && place == null && !isWithoutPlace
-        ? new ConsumerStep.LineUp()
-        : null;
+    // A queue that is used up is listed before waiting or giving up.
+    return isOver && !isUsedUp ? new ConsumerStep.Abandon() : null;
+  }
+
+  /** Whether it treats {@code item} as a suspect. Without a limit, a consumer blames no item. */
+  boolean suspects(Item item) {
+    return (patience.isWorker() || storage.deliveriesMax() != QueueOptions.UNLIMITED)
+        && Isolation.isSuspect(item.deliveries(), storage.deliveriesMax());
+  }
+
+  /** The end of its patience with an isolation that began at {@code sinceNanos}. */
+  long heldBackUntil(long sinceNanos, HeldClaims held) {
+    long endNanos = Nanos.plus(sinceNanos, Nanos.of(patience.limit()));
+    if (patience.isWorker()) {
+      return endNanos;
+    }
+    return held.hasOneOf(thread) ? Long.MIN_VALUE : Math.min(endNanos, deadline.nanos());
   }
 
   /** Joins the end of the line. Must be retried if the gate has moved. */
@@ -118,7 +142,7 @@ final class QueueWaiter implements AutoCloseable {
             .then(Op.put(key, Bytes.empty(), o -> o.lease(session.lease())))
             .orElse(session.fenceKey().check());
     try {
-      TxnResult result = Txns.commit(storage.store(), request, timing);
+      TxnResult result = piggyback.commit(storage.store(), request, timing);
       if (result.succeeded()) {
         place = mark;
       } else {
@@ -161,6 +185,9 @@ final class QueueWaiter implements AutoCloseable {
     record Take(Item item) implements ConsumerStep {}
 
     record LineUp() implements ConsumerStep {}
+
+    /** Completes the previous item, before the thread waits. */
+    record Complete() implements ConsumerStep {}
 
     record Abandon() implements ConsumerStep {}
 

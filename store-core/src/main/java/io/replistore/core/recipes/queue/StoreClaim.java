@@ -5,36 +5,40 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
-import io.replistore.api.error.NoSpaceException;
-import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
 import io.replistore.core.recipes.session.SessionLease;
-import io.replistore.core.util.Futures;
+import io.replistore.core.time.LogThrottle;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An item that a consumer has claimed. */
 final class StoreClaim implements Claim, SessionLease.Dependent {
   private static final Logger log = LoggerFactory.getLogger(StoreClaim.class);
+
+  private static final String NOT_RELEASED =
+      "the last claim ended without a release; the consumer may have crashed or lost its session";
 
   private final ReplicatedStore store;
   private final QueueStorage storage;
@@ -47,17 +51,24 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   /** Whether {@link #complete} may have removed the item without receiving the response. */
   private volatile boolean isInDoubt;
 
-  /** The release that is retried until it is confirmed. */
-  private volatile @Nullable TxnRequest pendingRelease;
+  private final AtomicBoolean isRetrying = new AtomicBoolean();
+  private volatile boolean isRedriving;
+
+  /** The thread that claimed the item. */
+  private final Thread taker = Thread.currentThread();
 
   /**
    * The claimed item.
    *
    * @param added the revision that created the item
    * @param since the revision that created the claim
-   * @param deliveries how often the item was claimed, including this time
+   * @param before the item's state before this claim
    */
-  record Taken(String mark, Bytes value, Revision added, Revision since, long deliveries) {}
+  record Taken(String mark, Bytes value, Revision added, Revision since, Deliveries before) {
+    Compare guard(QueueKeys keys) {
+      return Compare.createRevision(keys.claim(mark)).isEqualTo(since);
+    }
+  }
 
   /** How the claim's key was deleted. */
   enum End {
@@ -71,11 +82,17 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   private enum State {
     HELD,
+    /** Still held, but the work is done, so the item must not be released. */
+    FINISHED,
     COMPLETED,
     RELEASED,
     LOST,
     /** Lost or completed. */
-    GONE
+    GONE;
+
+    boolean isHeld() {
+      return this == HELD || this == FINISHED;
+    }
   }
 
   StoreClaim(QueueStorage storage, QueueMonitor monitor, BoundSession session, Taken taken) {
@@ -91,13 +108,17 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   void start() {
     monitor.hold(this);
     session.sessionLease().add(this);
-    if (state.get() != State.HELD) {
+    if (!isOpen()) {
       session.sessionLease().remove(this); // it has ended before it was added
     }
   }
 
   String mark() {
     return taken.mark();
+  }
+
+  boolean isTakenBy(Thread thread) {
+    return taker.equals(thread);
   }
 
   /** The revision that created the claim. */
@@ -117,7 +138,12 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public long deliveries() {
-    return taken.deliveries();
+    return taken.before().count() + 1;
+  }
+
+  @Override
+  public Optional<DeadLetter> deadLetter() {
+    return taken.before().deadLetter();
   }
 
   @Override
@@ -127,11 +153,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public Compare guard() {
-    return Compare.createRevision(key()).isEqualTo(since());
-  }
-
-  private Bytes key() {
-    return storage.keys().claim(mark());
+    return taken.guard(storage.keys());
   }
 
   @Override
@@ -141,7 +163,11 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public boolean isHeld() {
-    return session.isAlive() && state.get() == State.HELD;
+    return session.isAlive() && isOpen();
+  }
+
+  private boolean isOpen() {
+    return Objects.requireNonNull(state.get()).isHeld();
   }
 
   @Override
@@ -151,34 +177,157 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public void complete() {
+    boolean unused = finish();
     if (!isHeld() && isKnownToBeDone()) {
       return;
     }
+    // A request to stop must not undo finished work, but it shortens the wait.
+    boolean isInterrupted = Thread.interrupted();
     try {
-      commitCompletion();
-    } catch (IndeterminateException e) {
-      isInDoubt = true;
-      completeAgain(e);
-    } catch (UnavailableException e) {
-      throw isInDoubt
-          ? new IndeterminateException(
-              "completion failed, but an earlier call may have completed the item", e)
-          : e;
+      if (isInterrupted) {
+        commitCompletion(() -> Optional.of(session.gracePeriod().next()));
+      } else {
+        commitCompletionOrRetry();
+      }
+    } catch (StoreException e) {
+      throw notConfirmed(e);
+    } finally {
+      if (state.get() == State.FINISHED) {
+        completeInBackground();
+      }
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
-  private void commitCompletion() {
-    TxnResult result =
-        store
-            .txn()
-            .when(guard())
-            .then(completion().toArray(Op[]::new))
-            .then(Op.nested(storage.keys().cleanUp(mark())))
-            .commit();
+  /**
+   * Records that the work is done, so that a release does nothing. Returns false if the claim has
+   * ended, or a completion has begun. Otherwise the caller must see to the completion.
+   */
+  boolean finish() {
+    return state.compareAndSet(State.HELD, State.FINISHED);
+  }
+
+  /** Whether it is {@linkplain #finish finished}, but not yet known to be completed. */
+  boolean isFinished() {
+    return state.get() == State.FINISHED;
+  }
+
+  /** The completion, for a transaction that also does something else; see {@link #onCompletion}. */
+  Op completing() {
+    isInDoubt = true;
+    return Op.nested(completionRequest());
+  }
+
+  private TxnRequest completionRequest() {
+    return new TxnRequest(List.of(guard()), removal(), List.of());
+  }
+
+  private List<Op> removal() {
+    List<Op> ops = new ArrayList<>(completion());
+    ops.add(Op.nested(storage.keys().cleanUp(mark())));
+    return ops;
+  }
+
+  /** Takes the response to a completion. If its guard was false, the claim had ended before. */
+  void onCompletion(TxnResult result) {
     if (result.succeeded()) {
+      completed();
+    } else {
+      onGone(End.UNKNOWN);
+    }
+  }
+
+  /**
+   * Safe to retry: if the item was already completed, the guard fails and the history shows why.
+   */
+  private void commitCompletionOrRetry() {
+    try {
+      commitCompletion(RequestTimeouts.DEFAULT);
+    } catch (IndeterminateException e) {
+      isInDoubt = true;
+      if (Thread.currentThread().isInterrupted() || store.cluster().leader().isEmpty()) {
+        throw e;
+      }
+      commitCompletion(RequestTimeouts.DEFAULT);
+    }
+  }
+
+  private void commitCompletion(RequestTimeouts timing) {
+    if (Txns.commit(store, completionRequest(), timing).succeeded()) {
       completed();
     } else if (!isCompletedInHistory()) {
       throw failure();
+    }
+  }
+
+  private StoreException notConfirmed(StoreException cause) {
+    isInDoubt |= cause instanceof IndeterminateException;
+    if (RequestFailures.isFinal(cause) ? !isInDoubt : cause instanceof HoldLostException) {
+      return cause;
+    }
+    isInDoubt = true;
+    return new IndeterminateException(
+        isHeld() && !RequestFailures.isFinal(cause)
+            ? "the completion is not confirmed yet; it is retried in the background while the claim"
+                + " is held, and the item is redelivered only if the session ends first"
+            : "the claim has ended, and it is not known whether it completed the item",
+        cause);
+  }
+
+  /** Completes a {@linkplain #finish finished} claim without waiting. */
+  void completeInBackground() {
+    isInDoubt = true;
+    if (isRetrying.compareAndSet(false, true)) {
+      LogThrottle warnings = new LogThrottle(storage.ticker()::nanos, Duration.ofSeconds(10));
+      new ClaimWrite(
+              storage,
+              session,
+              this::completionRequest,
+              this::onCompletion,
+              failure -> {
+                if (!RequestFailures.isUnreached(failure) && warnings.isDue()) {
+                  log.warn(
+                      "queue '{}': cannot complete the item added at revision {}; it stays claimed, retrying: {}",
+                      storage.name(),
+                      added().value(),
+                      failure.getMessage());
+                }
+              })
+          .startAfterBackoff();
+    }
+  }
+
+  @Override
+  public void redrive() {
+    QueueStorage origin = storage.origin();
+    if (isHeld() && !isFinished()) {
+      isRedriving = true;
+      TxnResult result = commitRedrive(origin);
+      if (result.succeeded()) {
+        completed();
+      } else if (!isCompletedInHistory()) {
+        throw failure();
+      }
+    } else if (isFinished() || (isKnownToBeDone() && !isRedriving)) {
+      throw new IllegalStateException("cannot redrive a dead letter after completing its claim");
+    }
+  }
+
+  private TxnResult commitRedrive(QueueStorage origin) {
+    try {
+      return origin.readmit(taken.before().record(), value(), guard(), removal());
+    } catch (IndeterminateException e) {
+      isInDoubt = true;
+      throw e;
+    } catch (StoreException e) {
+      isRedriving = isInDoubt;
+      if (isInDoubt) { // for example, the queue is full because the earlier call has succeeded
+        throw new IndeterminateException(
+            "redrive failed, but an earlier call may have moved the item", e);
+      }
+      throw e;
     }
   }
 
@@ -198,24 +347,6 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     LossReason own =
         loss.reason(); // also null if the session has ended but not yet notified this claim
     return BoundSession.loss(own == null ? session.lossReason().orElse(LossReason.CLOSED) : own);
-  }
-
-  /**
-   * Safe to retry: if the item was already completed, the guard fails and the history shows why.
-   */
-  private void completeAgain(IndeterminateException lost) {
-    if (Thread.currentThread().isInterrupted()) {
-      throw lost;
-    }
-    try {
-      commitCompletion();
-    } catch (StoreException e) {
-      if (!isInDoubt) {
-        throw e;
-      }
-      lost.addSuppressed(e);
-      throw lost;
-    }
   }
 
   /**
@@ -248,7 +379,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
       return;
     }
     State next = end == End.COMPLETED ? State.COMPLETED : State.GONE;
-    if (state.compareAndSet(State.HELD, next)) {
+    if (state.getAndUpdate(now -> now.isHeld() ? next : now).isHeld()) {
       untrack();
       // The application may have completed the item in a transaction of its own.
       session.sendIfApplicable(storage.keys().cleanUp(mark()));
@@ -256,8 +387,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private void lose(LossReason reason) {
-    if (state.compareAndSet(State.HELD, State.LOST)
-        || state.compareAndSet(State.GONE, State.LOST)) {
+    State before = state.getAndUpdate(now -> now.isHeld() || now == State.GONE ? State.LOST : now);
+    if (before.isHeld() || before == State.GONE) {
       loss.lose(reason);
       untrack();
       loss.report();
@@ -278,8 +409,10 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
    */
   boolean releaseIfOverLimit() {
     boolean isOver = deliveries() > storage.deliveriesMax();
-    if (isOver) {
-      release();
+    if (isOver && beginRelease()) {
+      String error = taken.before().isReleased() ? "" : NOT_RELEASED;
+      ClaimRelease.toDeadLetters(storage, taken, taken.before().count(), error)
+          .commit(session, monitor, this::untrack);
     }
     return isOver;
   }
@@ -291,88 +424,48 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public void release(Duration delay) {
-    long dueMillis = storage.dueMillis(delay);
+    release(delay, "");
+  }
+
+  @Override
+  public void release(Duration delay, String error) {
+    beginRelease(delay, error).ifPresent(it -> it.commit(session, monitor, this::untrack));
+  }
+
+  /** As {@link #release(Duration, String)}, without blocking. */
+  void releaseInBackground(Duration delay, String error) {
+    beginRelease(delay, error).ifPresent(it -> it.send(session, this::untrack));
+  }
+
+  /** Undoes the claim of an item that was not processed, so that it costs no delivery. */
+  void giveBack() {
+    if (beginRelease()) {
+      ClaimRelease.toQueue(storage, taken, taken.before()).commit(session, monitor, this::untrack);
+    }
+  }
+
+  private Optional<ClaimRelease> beginRelease(Duration delay, String error) {
+    Objects.requireNonNull(error, "error");
+    long dueMillis = delay.isZero() ? ItemOrder.ALWAYS_DUE : storage.dueMillis(delay);
+    if (!beginRelease()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        deliveries() >= storage.deliveriesMax()
+            ? ClaimRelease.toDeadLetters(storage, taken, deliveries(), error)
+            : ClaimRelease.toQueue(storage, taken, taken.before().next().releasedUntil(dueMillis)));
+  }
+
+  private boolean beginRelease() {
     if (session.sessionLease().retainsKeys() || !state.compareAndSet(State.HELD, State.RELEASED)) {
-      return;
+      return false;
     }
     loss.forget();
-    TxnRequest request =
-        TxnRequest.when(guard()).then(releasing(delay, dueMillis).toArray(Op[]::new));
-    try {
-      TxnResult result =
-          Txns.commit(
-              ReserveAccess.of(store), request, () -> Optional.of(session.gracePeriod().next()));
-      if (result.succeeded()) {
-        monitor.awaitBriefly(result.revision()); // Otherwise the next take could skip the item.
-      }
-      released(result);
-    } catch (StoreException e) {
-      // The release failed or its outcome is unknown. Retry now and after each renewal until it is
-      // confirmed.
-      session.gracePeriod().onNoResponse();
-      pendingRelease = request;
-      onLeaseRenewed();
-    }
-  }
-
-  private boolean isLastDelivery() {
-    return deliveries() >= storage.deliveriesMax();
-  }
-
-  private List<Op> releasing(Duration delay, long dueMillis) {
-    if (isLastDelivery()) {
-      return storage.deadLettering(mark(), value());
-    }
-    if (delay.isZero()) {
-      return List.of(Op.delete(key()));
-    }
-    Bytes delayed = new Deliveries(deliveries(), dueMillis).toBytes();
-    return List.of(Op.put(storage.keys().item(mark()), delayed), Op.delete(key()));
-  }
-
-  private void released(TxnResult result) {
-    pendingRelease = null;
-    if (result.succeeded() && isLastDelivery()) {
-      log.warn(
-          "queue '{}': moved the item added at revision {} to the dead-letter queue; deliveriesMax: {}",
-          storage.name(),
-          added().value(),
-          storage.deliveriesMax());
-    }
-    untrack();
+    return true;
   }
 
   private void untrack() {
     session.sessionLease().remove(this);
     monitor.forget(this);
-  }
-
-  @Override
-  public void onLeaseRenewed() {
-    TxnRequest request = pendingRelease;
-    if (request == null) {
-      return;
-    }
-    CompletableFuture<?> unused =
-        Futures.of(() -> ReserveAccess.of(store).async().txn(request))
-            .whenComplete(
-                (result, failure) -> {
-                  if (failure == null) {
-                    released(result);
-                  } else {
-                    onReleaseFailed(Futures.cause(failure));
-                  }
-                });
-  }
-
-  /** Unlike an outage, a rejection may last, and the item stays claimed meanwhile. */
-  private void onReleaseFailed(Throwable cause) {
-    if (cause instanceof RequestException || cause instanceof NoSpaceException) {
-      log.warn(
-          "queue '{}': cannot release the item added at revision {}; it stays claimed, retrying: {}",
-          storage.name(),
-          added().value(),
-          cause.getMessage());
-    }
   }
 }

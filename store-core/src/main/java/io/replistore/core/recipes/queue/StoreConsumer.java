@@ -15,6 +15,7 @@ import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Claims the next item of a queue, waiting for one if necessary. */
 final class StoreConsumer implements QueueConsumer {
@@ -39,17 +40,50 @@ final class StoreConsumer implements QueueConsumer {
     storage.sessions().checkPermitted("take");
     BoundSession session = checked(storage.sessions().now(deadline));
     RequestTimeouts timing = RequestTimeouts.until(deadline, storage.store());
+    return take(session, deadline, timing, Patience.OF_CONSUMER, Piggyback.NONE)
+        .map(claim -> claim);
+  }
+
+  /**
+   * Takes an item for a thread of a worker.
+   *
+   * @param finished a {@linkplain StoreClaim#finish finished} claim. It is completed with the first
+   *     write of this call, or else in the background
+   * @param patience how long another item may take
+   */
+  Optional<StoreClaim> completeAndTake(
+      @Nullable StoreClaim finished, Duration timeout, Duration patience) {
+    Piggyback piggyback = new Piggyback(finished);
+    try {
+      return take(
+          checked(storage.sessions().now()),
+          Deadline.after(timeout, storage.ticker()),
+          RequestTimeouts.DEFAULT,
+          new Patience(patience, true),
+          piggyback);
+    } finally {
+      piggyback.leave();
+    }
+  }
+
+  private Optional<StoreClaim> take(
+      BoundSession session,
+      Deadline deadline,
+      RequestTimeouts timing,
+      Patience patience,
+      Piggyback piggyback) {
+    QueueMonitor monitor = follower.monitor();
     try (QueueWaiter turn =
-        new QueueWaiter(storage, follower.monitor(), threads, session, deadline)) {
+        new QueueWaiter(storage, monitor, threads, session, deadline, patience, piggyback)) {
       while (true) {
         ConsumerStep step = follower.next(turn, timing);
         if (step instanceof ConsumerStep.Take take) {
-          Claimer claimer = new Claimer(storage, follower.monitor(), session, timing, take.item());
+          Claimer claimer = new Claimer(storage, monitor, session, timing, take.item(), piggyback);
           Optional<StoreClaim> claim = claimer.claim(turn.leaving());
           if (claim.isPresent()) {
             turn.hasLeft();
             if (!claim.get().releaseIfOverLimit()) {
-              return Optional.of(claim.get());
+              return claim;
             }
           }
           continue;
@@ -60,6 +94,8 @@ final class StoreConsumer implements QueueConsumer {
         }
         if (step instanceof ConsumerStep.LineUp) {
           turn.lineUp(timing);
+        } else if (step instanceof ConsumerStep.Complete) {
+          piggyback.commitAlone(storage.store(), timing);
         }
       }
     }
@@ -76,7 +112,13 @@ final class StoreConsumer implements QueueConsumer {
         return Optional.empty();
       }
       Claimer claimer =
-          new Claimer(storage, follower.monitor(), session, RequestTimeouts.DEFAULT, first.get());
+          new Claimer(
+              storage,
+              follower.monitor(),
+              session,
+              RequestTimeouts.DEFAULT,
+              first.get(),
+              Piggyback.NONE);
       Optional<StoreClaim> claim = claimer.claim();
       if (claim.isPresent() && !claim.get().releaseIfOverLimit()) {
         return Optional.of(claim.get());
@@ -106,7 +148,12 @@ final class StoreConsumer implements QueueConsumer {
       }
       GetResult value = storage.store().kv().get(storage.keys().value(first.get().mark()));
       if (value.exists()) {
-        return value.find().map(entry -> new QueueItem(entry.value(), first.get().added()));
+        Item item = first.get();
+        return value
+            .find()
+            .map(
+                entry ->
+                    new QueueItem(entry.value(), item.added(), item.deliveries().deadLetter()));
       }
       retry.failed(); // it was completed meanwhile
     }

@@ -5,10 +5,15 @@ import io.replistore.api.Revision;
 import io.replistore.api.coordination.ItemQueue;
 import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueHandler;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.coordination.WorkerOptions;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /** A queue. The variants differ in the sort prefix of their marks. */
 public abstract sealed class StoreQueue implements ItemQueue
@@ -32,6 +37,12 @@ public abstract sealed class StoreQueue implements ItemQueue
   @Override
   public QueueConsumer consumer() {
     return new StoreConsumer(storage);
+  }
+
+  @Override
+  public QueueWorker worker(QueueHandler handler, UnaryOperator<WorkerOptions> options) {
+    Objects.requireNonNull(handler, "handler");
+    return StoreWorker.start(storage, handler, options.apply(WorkerOptions.DEFAULT));
   }
 
   @Override

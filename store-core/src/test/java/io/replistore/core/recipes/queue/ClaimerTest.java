@@ -51,7 +51,13 @@ class ClaimerTest {
     final Item item = follower.check(new ConsumerThreads(), index -> index.first(0)).orElseThrow();
 
     boolean claims() {
-      return new Claimer(storage, follower.monitor(), sessions.now(), RequestTimeouts.DEFAULT, item)
+      return new Claimer(
+              storage,
+              follower.monitor(),
+              sessions.now(),
+              RequestTimeouts.DEFAULT,
+              item,
+              Piggyback.NONE)
           .claim()
           .isPresent();
     }

@@ -171,7 +171,9 @@ class LongQueueTest extends QueueFixture {
         follower.monitor(),
         new ConsumerThreads(),
         part.sessions().now(),
-        Deadline.after(TIMEOUT, clock));
+        Deadline.after(TIMEOUT, clock),
+        Patience.OF_CONSUMER,
+        Piggyback.NONE);
   }
 
   @Test

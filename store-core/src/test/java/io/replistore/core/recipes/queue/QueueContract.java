@@ -8,11 +8,13 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.coordination.ItemQueue;
 import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueItem;
 import io.replistore.api.coordination.QueueOptions;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.coordination.SharedDelayQueue;
@@ -27,6 +29,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -294,6 +300,112 @@ public abstract class QueueContract extends ManyClientsContract {
       assertThat(dead.peek().map(QueueItem::utf8)).contains("poison");
       assertThat(dead.take(ChronoUnit.FOREVER.getDuration()).map(Claim::deliveries)).contains(1L);
     }
+  }
+
+  @Test
+  public void interruptedThread_completesItsItem() {
+    SharedQueue queue = client(0).queue("q");
+    queue.add("a");
+
+    try (QueueConsumer consumer = queue.consumer();
+        Claim claim = consumer.take(TIMEOUT).orElseThrow()) {
+      Thread.currentThread().interrupt();
+      claim.complete();
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+
+    assertThat(queue.size()).isZero();
+  }
+
+  @Test
+  public void workers_processEachItemOnce_alsoInTheirOwnTransactions() {
+    List<String> handled = new CopyOnWriteArrayList<>();
+    List<QueueWorker> workers = new ArrayList<>();
+    for (int number = 0; number < CLIENTS; number++) {
+      int own = number;
+      workers.add(
+          client(own)
+              .queue("q")
+              .worker(
+                  claim -> {
+                    if (claim.utf8().startsWith("0-") || finish(own, claim)) {
+                      handled.add(claim.utf8());
+                    }
+                  },
+                  o -> o.concurrency(3)));
+    }
+
+    together(CLIENTS, this::produce);
+
+    await().atMost(TIMEOUT).until(() -> client(0).queue("q").size() == 0);
+    workers.forEach(QueueWorker::close);
+    assertThat(handled).hasSize(CLIENTS * ITEMS).doesNotHaveDuplicates();
+    assertThat(done()).hasSize((CLIENTS - 1) * ITEMS);
+  }
+
+  @Test
+  public void itemThatKillsItsWorker_isTheOnlyDeadLetter() {
+    UnaryOperator<QueueOptions> options = o -> o.deliveriesMax(2);
+    SharedQueue queue = client(0).queue("q", options);
+    List<String> good = numbered("good-", 7, 1, 0);
+    queue.add("poison");
+    good.forEach(queue::add);
+    Set<String> begun = ConcurrentHashMap.newKeySet();
+
+    // No handler returns in these processes, so all items beside the poison are lost with it.
+    for (int expected : new int[] {8, 1}) {
+      begun.clear();
+      try (Session process = client(0).openSession()) {
+        QueueWorker unused =
+            process
+                .queue("q", options)
+                .worker(
+                    claim -> {
+                      begun.add(claim.utf8());
+                      new CountDownLatch(1).await();
+                    },
+                    o -> o.concurrency(8));
+        await().atMost(TIMEOUT).until(() -> begun.contains("poison") && begun.size() >= expected);
+      }
+      try (QueueConsumer observer = queue.consumer()) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> observer.peek().map(QueueItem::utf8).orElse("").equals("poison"));
+      }
+    }
+
+    assertThat(drain(queue.consumer())).isEqualTo(good);
+    try (QueueConsumer dead = queue.deadLetters().consumer()) {
+      DeadLetter letter = dead.peek().orElseThrow().deadLetter().orElseThrow();
+      assertThat(letter.deliveries()).isEqualTo(2);
+      assertThat(letter.error()).contains("without a release");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(ItemOrder.class)
+  public void deadLetter_keepsItsError_andReturnsWithinTheBound(ItemOrder kind) {
+    ItemQueue queue = limited(client(0), kind);
+    add(queue, "bad");
+    try (QueueConsumer consumer = queue.consumer()) {
+      consumer.take(TIMEOUT).orElseThrow().release(Duration.ZERO, "first");
+      consumer.take(TIMEOUT).orElseThrow().release(Duration.ZERO, "last");
+    }
+    add(queue, "a");
+    add(queue, "b");
+
+    try (QueueConsumer dead = limited(client(1), kind).deadLetters().consumer();
+        Claim claim = dead.take(TIMEOUT).orElseThrow()) {
+      assertThat(claim.deadLetter().map(DeadLetter::error)).contains("last");
+      assertThatThrownBy(claim::redrive).isInstanceOf(QueueFullException.class);
+      assertThat(drain(queue.consumer())).containsExactly("a", "b");
+      claim.redrive();
+      claim.redrive();
+    }
+
+    assertThat(queue.deadLetters().size()).isZero();
+    assertThat(drain(queue.consumer())).containsExactly("bad");
   }
 
   @Test

@@ -137,6 +137,48 @@ class QueueFaultTest extends ScriptedFixture {
   }
 
   @Test
+  void complete_inAnOutage_isRetried_andCloseDoesNotReturnTheItem() {
+    Claim claim = claim("a");
+    script.reject("txn.commit", new NoLeaderException());
+    script.reject("async.txn", new NoLeaderException());
+
+    assertThatThrownBy(claim::complete)
+        .isInstanceOf(IndeterminateException.class)
+        .hasMessageContaining("retried in the background");
+    claim.close();
+    assertThat(keys("queue/q/claim")).hasSize(1);
+
+    clock.advance(BACKOFF.multipliedBy(3));
+    assertThat(queue.size()).isZero();
+    claim.complete();
+    assertThat(losses).isEmpty();
+    assertCloses();
+  }
+
+  @Test
+  void complete_isPendingWhenTheSessionEnds_reportsTheLoss() {
+    Claim claim = claim("a");
+    script.reject("txn.commit", new NoLeaderException());
+    assertThatThrownBy(claim::complete).isInstanceOf(IndeterminateException.class);
+
+    defaultSession().close();
+
+    assertThat(losses).containsExactly(LossReason.CLOSED);
+    assertThatThrownBy(claim::complete).isInstanceOf(HoldLostException.class);
+    assertThat(queue.size()).isOne();
+    assertCloses();
+  }
+
+  @Test
+  void release_withoutSpaceForItsRecord_onlyDeletesTheClaim() {
+    Claim claim = claim("a");
+    script.reject("txn.commit", new NoSpaceException(2, 1));
+    claim.release();
+    assertThat(keys("queue/q/item").get(0).value().utf8()).isEqualTo("1");
+    assertCloses();
+  }
+
+  @Test
   void close_twice_doesNotStopOtherConsumers() {
     QueueConsumer other = recipes.queue("q").consumer();
     assertThat(consumer.poll()).isEmpty();
@@ -255,7 +297,7 @@ class QueueFaultTest extends ScriptedFixture {
   }
 
   @Test
-  void release_fails_isRetriedAfterEachRenewalUntilItIsConfirmed() {
+  void release_fails_isRetriedUntilItIsConfirmed() {
     Claim claim = claim("a");
     script.setHasLeader(false);
     script.reject("txn.commit", new NoLeaderException());

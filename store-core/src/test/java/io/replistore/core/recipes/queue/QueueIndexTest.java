@@ -39,7 +39,7 @@ class QueueIndexTest {
   }
 
   private void delay(String mark, long endMillis) {
-    store.kv().put(keys.item(mark), new Deliveries(1, endMillis).toBytes());
+    store.kv().put(keys.item(mark), Deliveries.NONE.next().releasedUntil(endMillis).toBytes());
   }
 
   private List<String> free() {

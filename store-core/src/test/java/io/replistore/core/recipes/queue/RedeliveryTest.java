@@ -95,7 +95,8 @@ class RedeliveryTest extends QueueFixture {
             stale,
             storage.sessions().now(),
             RequestTimeouts.DEFAULT,
-            stale.index().first(0).orElseThrow());
+            stale.index().first(0).orElseThrow(),
+            Piggyback.NONE);
 
     assertThat(claimer.claim()).isEmpty();
   }

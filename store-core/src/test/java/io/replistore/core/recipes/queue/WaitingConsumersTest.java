@@ -204,13 +204,21 @@ class WaitingConsumersTest {
     QueueStorage storage = new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
     QueueFollower follower = QueueFollower.join(storage);
     QueueIndex index = storage.newIndex();
-    ItemAssigner assigner = new ItemAssigner(index, fixture.clock, () -> {});
+    ItemAssigner assigner =
+        new ItemAssigner(
+            index, new Isolation(index, follower.monitor().held()), fixture.clock, () -> {});
     List<QueueWaiter> two = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       Deadline deadline = Deadline.after(Duration.ofHours(1), fixture.clock);
       two.add(
           new QueueWaiter(
-              storage, follower.monitor(), new ConsumerThreads(), sessions.now(), deadline));
+              storage,
+              follower.monitor(),
+              new ConsumerThreads(),
+              sessions.now(),
+              deadline,
+              Patience.OF_CONSUMER,
+              Piggyback.NONE));
     }
     Revision added = queue.add("a");
     QueueIndex read = storage.newIndex();

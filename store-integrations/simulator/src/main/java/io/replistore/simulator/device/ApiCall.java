@@ -47,7 +47,7 @@ public enum ApiCall {
       "KeySpace put putIfAbsent compareAndSet delete compareAndDelete",
       "ConfigView change",
       "Leadership proclaim",
-      "Claim complete",
+      "Claim complete redrive",
       "SharedQueue add",
       "SharedPriorityQueue add",
       "SharedDelayQueue add",

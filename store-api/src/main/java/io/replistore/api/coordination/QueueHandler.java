@@ -1,0 +1,17 @@
+package io.replistore.api.coordination;
+
+/**
+ * Processes the items of a {@link QueueWorker}.
+ *
+ * @since 0.5.0
+ */
+@FunctionalInterface
+public interface QueueHandler {
+  /**
+   * Processes one item. If it returns, the worker completes the claim. If it throws anything, the
+   * worker releases the claim with a backoff. The handler may also end the claim itself, for
+   * example with {@link Claim#completion} in its own transaction. It must not hand the claim to
+   * work that outlasts the call.
+   */
+  void handle(Claim claim) throws Exception;
+}

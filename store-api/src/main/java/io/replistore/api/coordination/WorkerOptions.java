@@ -1,0 +1,77 @@
+package io.replistore.api.coordination;
+
+import io.replistore.api.error.InvalidArgumentException;
+import java.time.Duration;
+
+/**
+ * Options for a {@link QueueWorker}. Durations are at most {@link SharedDelayQueue#DELAY_MAX}.
+ *
+ * @param concurrency how many items are processed at a time, from 1 to 1,000
+ * @param backoffMin how long an item is skipped after its first failed delivery. It doubles with
+ *     each delivery, and jitter shortens it by up to half
+ * @param backoffMax the longest backoff
+ * @param itemTimeout how long a handler may take for one item before it is interrupted
+ * @param drainTimeout how long {@link QueueWorker#close} waits for running handlers; may be zero
+ * @since 0.5.0
+ */
+public record WorkerOptions(
+    int concurrency,
+    Duration backoffMin,
+    Duration backoffMax,
+    Duration itemTimeout,
+    Duration drainTimeout) {
+  private static final int CONCURRENCY_MAX = 1_000;
+
+  /** One item at a time, a backoff from 1 s to 5 min, 30 min per item, and 20 s to drain. */
+  public static final WorkerOptions DEFAULT =
+      new WorkerOptions(
+          1,
+          Duration.ofSeconds(1),
+          Duration.ofMinutes(5),
+          Duration.ofMinutes(30),
+          Duration.ofSeconds(20));
+
+  /**
+   * Validates the options.
+   *
+   * @throws InvalidArgumentException if a value is out of range
+   */
+  public WorkerOptions {
+    if (concurrency < 1 || concurrency > CONCURRENCY_MAX) {
+      throw new InvalidArgumentException(
+          "concurrency", Integer.toString(concurrency), "must be from 1 to " + CONCURRENCY_MAX);
+    }
+    check("backoffMin", backoffMin, Duration.ofMillis(1));
+    check("backoffMax", backoffMax, backoffMin);
+    check("itemTimeout", itemTimeout, Duration.ofMillis(1));
+    check("drainTimeout", drainTimeout, Duration.ZERO);
+  }
+
+  private static void check(String name, Duration value, Duration min) {
+    Duration max = SharedDelayQueue.DELAY_MAX;
+    if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+      throw new InvalidArgumentException(
+          name, value.toString(), "must be from " + min + " to " + max.toDays() + " days");
+    }
+  }
+
+  /** Processes up to {@code items} items at a time. */
+  public WorkerOptions concurrency(int items) {
+    return new WorkerOptions(items, backoffMin, backoffMax, itemTimeout, drainTimeout);
+  }
+
+  /** Sets the first and the longest backoff. */
+  public WorkerOptions backoff(Duration min, Duration max) {
+    return new WorkerOptions(concurrency, min, max, itemTimeout, drainTimeout);
+  }
+
+  /** Sets the longest time per item. */
+  public WorkerOptions itemTimeout(Duration timeout) {
+    return new WorkerOptions(concurrency, backoffMin, backoffMax, timeout, drainTimeout);
+  }
+
+  /** Sets how long closing waits for running handlers. */
+  public WorkerOptions drainTimeout(Duration timeout) {
+    return new WorkerOptions(concurrency, backoffMin, backoffMax, itemTimeout, timeout);
+  }
+}

@@ -1,0 +1,259 @@
+package io.replistore.core.recipes.queue;
+
+import io.replistore.api.coordination.QueueHandler;
+import io.replistore.api.coordination.QueueWorker;
+import io.replistore.api.coordination.WorkerOptions;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.threads.DaemonPool;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Deadline;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A worker: one {@link Slot} for each concurrent item. Its threads are its own, because handlers
+ * may block for longer, and in greater numbers, than the store's listener pools allow.
+ */
+final class StoreWorker implements QueueWorker {
+  private static final Logger log = LoggerFactory.getLogger(StoreWorker.class);
+
+  private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
+
+  /** After a failure, a slot waits only this long for an item, to report that it works again. */
+  private static final Duration PROBE = Duration.ofSeconds(1);
+
+  /** How long closing waits for the handlers that it has interrupted. */
+  private static final Duration LAST_WAIT = Duration.ofSeconds(2);
+
+  private final QueueStorage storage;
+  private final QueueHandler handler;
+  private final WorkerOptions options;
+  private final StoreConsumer consumer;
+  private final WorkerHealth health;
+
+  /** Has a spare thread for each slot. A further slot is queued until a hung handler returns. */
+  private final DaemonPool threads;
+
+  /** The slots that are running and not abandoned. */
+  private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
+
+  private final AtomicBoolean isStopping = new AtomicBoolean();
+
+  /** Whether closing has stopped waiting. */
+  private volatile boolean isDrainOver;
+
+  private StoreWorker(QueueStorage storage, QueueHandler handler, WorkerOptions options) {
+    int slots = options.concurrency();
+    this.storage = storage;
+    this.handler = handler;
+    this.options = options;
+    this.consumer = new StoreConsumer(storage);
+    this.health = new WorkerHealth(storage.sessions().registry().blocked(), storage.name(), slots);
+    this.threads =
+        new DaemonPool("replistore-worker-" + storage.name(), 2 * slots, 2 * slots, () -> {});
+  }
+
+  static QueueWorker start(QueueStorage storage, QueueHandler handler, WorkerOptions options) {
+    storage.sessions().checkPermitted("worker");
+    storage.sessions().checkUsable();
+    StoreWorker worker = new StoreWorker(storage, handler, options);
+    for (int i = 0; i < options.concurrency(); i++) {
+      worker.addSlot();
+    }
+    return worker;
+  }
+
+  private void addSlot() {
+    Tasks.executeOrRetry(threads, storage.ticker(), new Slot(), () -> {});
+  }
+
+  /** Takes no further item. Returns false if that was already so. */
+  private boolean stop() {
+    if (!isStopping.compareAndSet(false, true)) {
+      return false;
+    }
+    consumer.close();
+    health.close();
+    slots.forEach(slot -> slot.wakeUp.release());
+    threads.shutdown();
+    return true;
+  }
+
+  @Override
+  public void close() {
+    stop();
+    if (threads.isInside() || awaitSlots(options.drainTimeout())) {
+      return;
+    }
+    isDrainOver = true;
+    slots.forEach(Slot::onDrainTimeout);
+    boolean isInterrupted = Thread.interrupted();
+    if (!awaitSlots(LAST_WAIT)) {
+      slots.forEach(Slot::abandon);
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** In real time, because the store's clock may be manual or closed. */
+  private boolean awaitSlots(Duration timeout) {
+    Deadline deadline = Deadline.inRealTime(timeout);
+    try {
+      for (Slot slot : List.copyOf(slots)) {
+        slot.ended.get(deadline.leftNanos(), TimeUnit.NANOSECONDS);
+      }
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    }
+  }
+
+  /** The loop of one thread. */
+  private final class Slot implements Runnable {
+    final Semaphore wakeUp = new Semaphore(0);
+    final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private final Backoff backoff = new Backoff();
+    private volatile @Nullable HandlerCall call;
+
+    /** The previous item, which the next write completes. */
+    private @Nullable StoreClaim previous;
+
+    private boolean hasFailed;
+
+    @Override
+    public void run() {
+      slots.add(this);
+      Throwable failure = null;
+      try {
+        while (!ended.isDone() && (!isStopping.get() || (isCompleting() && !isDrainOver))) {
+          try {
+            if (failure == null) {
+              step();
+            } else {
+              onFailure(failure); // here, because it may run out of memory too
+              failure = null;
+            }
+          } catch (RuntimeException | Error e) {
+            failure = e;
+          }
+        }
+      } finally {
+        end();
+      }
+    }
+
+    private boolean isCompleting() {
+      return previous != null && previous.isFinished();
+    }
+
+    private void step() {
+      if (previous != null && previous.isFinished() && isStopping.get()) {
+        previous.complete();
+        return;
+      }
+      Optional<StoreClaim> next =
+          consumer.completeAndTake(previous, hasFailed ? PROBE : FOREVER, options.itemTimeout());
+      previous = next.orElse(null);
+      if (hasFailed) {
+        hasFailed = false;
+        backoff.reset();
+        health.onWorking(this);
+      }
+      next.ifPresent(this::process);
+    }
+
+    private void process(StoreClaim claim) {
+      try {
+        HandlerCall current = new HandlerCall(storage, options, claim, this::onAbandoned);
+        call = current; // first, so that close() either sees the call or prevents it
+        if (isStopping.get() || !claim.isHeld()) {
+          claim.giveBack();
+        } else if (!current.run(handler)) {
+          ended.join();
+          health.onAbandonedHandlerReturned();
+        }
+      } catch (RuntimeException | Error e) {
+        claim.releaseInBackground(options.backoffMin(), e.getClass().getName());
+        throw e;
+      } finally {
+        call = null;
+      }
+    }
+
+    private void onFailure(Throwable cause) {
+      if (isStopping.get() && (cause instanceof IllegalStateException || !isCompleting())) {
+        return; // the consumer was closed
+      }
+      StoreException failure = RequestFailures.asStoreException(cause);
+      if (RequestFailures.isFinal(cause) || hasLostOwnSession()) {
+        if (stop() && !(failure instanceof StoreClosedException)) {
+          log.warn(
+              "queue '{}': the worker has stopped: {}",
+              storage.name(),
+              StoreException.describe(failure));
+        }
+        previous = null;
+        return;
+      }
+      hasFailed = true;
+      health.onFailure(this, failure);
+      storage.sessions().registry().pauses().after(backoff.next(), wakeUp::release);
+      wakeUp.acquireUninterruptibly();
+      Thread.interrupted(); // only a handler can be interrupted; a stray one would fail every take
+    }
+
+    private boolean hasLostOwnSession() {
+      return !storage.sessions().isReplaced()
+          && storage.sessions().next().isCompletedExceptionally();
+    }
+
+    private void onAbandoned() {
+      health.onHandlerAbandoned();
+      end();
+      if (!isStopping.get()) {
+        addSlot();
+      }
+    }
+
+    void onDrainTimeout() {
+      wakeUp.release();
+      HandlerCall current = call;
+      if (current != null) {
+        current.onDrainTimeout();
+      }
+    }
+
+    void abandon() {
+      HandlerCall current = call;
+      if (current != null) {
+        current.abandon();
+      }
+      end();
+    }
+
+    private void end() {
+      slots.remove(this);
+      ended.complete(true);
+    }
+  }
+}

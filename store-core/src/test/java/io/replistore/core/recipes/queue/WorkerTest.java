@@ -1,0 +1,323 @@
+package io.replistore.core.recipes.queue;
+
+import static io.replistore.core.recipes.RecipeContract.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.DeadLetter;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueHandler;
+import io.replistore.api.coordination.QueueWorker;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.coordination.WorkerOptions;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.recipes.ScriptedFixture;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A worker whose requests and handlers fail, on a manual clock. */
+class WorkerTest extends ScriptedFixture {
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  private final SharedQueue queue = store.coordination().queue("work");
+  private final List<String> begun = new CopyOnWriteArrayList<>();
+  private final List<QueueWorker> workers = new ArrayList<>();
+
+  /** Joining it ignores interrupts. */
+  private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
+
+  @AfterEach
+  void closeWorkers() {
+    gate.complete(true);
+    workers.forEach(QueueWorker::close);
+    eventually(() -> threads() == 0);
+  }
+
+  private static long threads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith("replistore-worker-work-"))
+        .count();
+  }
+
+  private QueueWorker start(
+      long deliveriesMax, UnaryOperator<WorkerOptions> options, QueueHandler handler) {
+    QueueWorker worker =
+        recipes
+            .queue("work", o -> o.deliveriesMax(deliveriesMax))
+            .worker(
+                claim -> {
+                  begun.add(claim.utf8());
+                  handler.handle(claim);
+                },
+                options);
+    workers.add(worker);
+    return worker;
+  }
+
+  private void add(String... values) {
+    List.of(values).forEach(queue::add);
+  }
+
+  private void advanceUntil(Callable<Boolean> condition) {
+    eventually(
+        () -> {
+          boolean isMet = condition.call();
+          if (!isMet) {
+            clock.advance(BACKOFF);
+          }
+          return isMet;
+        });
+  }
+
+  private void awaitIdle() {
+    eventually(() -> keys("queue/work/line").size() == 1 && keys("queue/work/claim").isEmpty());
+  }
+
+  private DeadLetter deadLetter() {
+    try (QueueConsumer dead = queue.deadLetters().consumer()) {
+      return dead.peek().orElseThrow().deadLetter().orElseThrow();
+    }
+  }
+
+  @Test
+  void backlog_costsOneWritePerItem() {
+    add("a", "b", "c");
+
+    QueueWorker worker = start(1, o -> o, claim -> {});
+
+    awaitIdle();
+    assertThat(begun).containsExactly("a", "b", "c");
+    assertThat(queue.size()).isZero();
+    assertThat(script.count("txn.commit")).as("three claims and a place in the line").isEqualTo(4);
+    worker.close();
+    assertNoLeaks();
+  }
+
+  @Test
+  void handlerThrowsAnError_itemBacksOffUntilItIsADeadLetter() {
+    add("bad", "good");
+    start(
+        3,
+        o -> o.backoff(SECOND, LONG),
+        claim -> assertThat(claim.utf8()).withFailMessage("no good").isEqualTo("good"));
+    awaitIdle();
+    assertThat(begun).containsExactly("bad", "good");
+
+    clock.advance(SECOND);
+    eventually(() -> begun.size() == 3);
+    awaitIdle();
+    clock.advance(SECOND.minusMillis(1));
+    assertThat(queue.consumer().peek()).as("the backoff has doubled").isEmpty();
+    advanceUntil(() -> queue.size() == 0);
+
+    assertThat(deadLetter().deliveries()).isEqualTo(3);
+    assertThat(deadLetter().error()).contains("Error: no good");
+  }
+
+  @Test
+  void handlerReturnsAfterItsTimeout_deliveryHasFailed() {
+    add("slow", "next");
+    start(
+        1,
+        o -> o.itemTimeout(SECOND),
+        claim -> {
+          try {
+            new CountDownLatch(claim.utf8().equals("slow") ? 1 : 0).await();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
+    eventually(() -> begun.size() == 1);
+
+    clock.advance(SECOND);
+
+    eventually(() -> queue.size() == 0);
+    assertThat(queue.deadLetters().size()).isOne();
+    assertThat(deadLetter().error()).contains("itemTimeout");
+  }
+
+  @Test
+  void handlersIgnoreInterrupts_areReplaced_untilHealthShowsIt() {
+    add("a", "b", "c");
+    start(1, o -> o.itemTimeout(SECOND), claim -> gate.join());
+    eventually(() -> begun.size() == 1);
+
+    clock.advance(SECOND.plus(HandlerCall.GRACE));
+    eventually(() -> begun.size() == 2);
+    assertThat(registry.blocked().describe()).isEmpty();
+    clock.advance(SECOND.plus(HandlerCall.GRACE));
+    assertThat(registry.blocked().describe())
+        .startsWith("a worker of queue \"work\" is blocked: 2 handlers hang");
+    assertThat(queue.deadLetters().size()).isEqualTo(2);
+    assertThat(threads()).isEqualTo(2);
+
+    gate.complete(true);
+    eventually(() -> queue.size() == 0 && registry.blocked().isEmpty());
+    assertThat(begun).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void claimsAreRejected_healthShowsItUntilOneSucceeds() {
+    add("a");
+    script.reject("txn.commit", new NoSpaceException(2, 1));
+    start(1, o -> o, claim -> gate.join());
+    eventually(() -> !registry.blocked().isEmpty());
+
+    advanceUntil(() -> begun.size() == 1);
+
+    assertThat(registry.blocked().describe()).isEmpty();
+  }
+
+  @Test
+  void errorInARequest_isRetried() {
+    add("a");
+    script.reject("txn.commit", new OutOfMemoryError("as if"));
+    start(5, o -> o, claim -> {});
+
+    advanceUntil(() -> queue.size() == 0);
+  }
+
+  @Test
+  void combinedWriteFails_noItemRepeats() {
+    add("a", "b", "c");
+    script.pass("txn.commit");
+    script.reject("txn.commit", new NoLeaderException());
+    script.loseResponse("txn.commit");
+    start(1, o -> o, claim -> {});
+
+    advanceUntil(() -> queue.size() == 0);
+
+    assertThat(begun).containsExactly("a", "b", "c");
+    assertThat(queue.deadLetters().size()).isZero();
+  }
+
+  @Test
+  void nextItemGoesElsewhere_thePreviousIsStillCompleted() {
+    add("a", "b");
+    script.pass("txn.commit");
+    script.before("txn.commit", () -> queue.consumer().poll().orElseThrow().complete());
+    start(1, o -> o, claim -> {});
+
+    eventually(() -> queue.size() == 0);
+
+    assertThat(begun).containsExactly("a");
+  }
+
+  @Test
+  void sessionIsLost_handlerIsInterrupted_andTheNextSessionContinues() {
+    add("a");
+    start(5, o -> o, claim -> new CountDownLatch(claim.deliveries() == 1 ? 1 : 0).await());
+    eventually(() -> begun.size() == 1);
+
+    defaultSession().close();
+
+    advanceUntil(() -> queue.size() == 0);
+    assertThat(begun).containsExactly("a", "a");
+  }
+
+  @Test
+  void close_waitsForTheHandlerAndItsCompletion() {
+    add("a", "b");
+    QueueWorker worker = start(1, o -> o.drainTimeout(LONG), claim -> gate.join());
+    eventually(() -> begun.size() == 1);
+    script.reject("txn.commit", new NoLeaderException());
+    AtomicLong left = new AtomicLong();
+    Thread closing =
+        new Thread(
+            () -> {
+              worker.close();
+              left.set(queue.size());
+            });
+    closing.start();
+    eventually(() -> closing.getState() == Thread.State.TIMED_WAITING);
+
+    gate.complete(true);
+
+    advanceUntil(() -> !closing.isAlive());
+    assertThat(left).hasValue(1);
+    assertThat(begun).containsExactly("a");
+  }
+
+  @Test
+  void close_afterTheDrainTimeout_returnsTheItemsWithoutABackoff() {
+    add("polite", "deaf");
+    QueueWorker worker =
+        start(
+            5,
+            o -> o.concurrency(2).drainTimeout(Duration.ZERO),
+            claim -> {
+              if (claim.utf8().equals("polite")) {
+                gate.get();
+              }
+              gate.join();
+            });
+    eventually(() -> begun.size() == 2);
+
+    worker.close();
+
+    QueueConsumer next = queue.consumer();
+    assertThat(next.poll().map(Claim::utf8)).contains("polite");
+    assertThat(next.poll().map(Claim::utf8)).contains("deaf");
+  }
+
+  @Test
+  void close_duringAClaim_costsTheItemNoDelivery() {
+    QueueWorker worker = start(1, o -> o, claim -> {});
+    awaitIdle();
+    script.after("txn.commit", worker::close);
+
+    add("a");
+
+    eventually(() -> threads() == 0);
+    assertThat(begun).isEmpty();
+    assertThat(queue.consumer().poll().map(Claim::deliveries)).contains(1L);
+  }
+
+  @Test
+  void storeCloses_threadsEnd() {
+    add("a");
+    start(1, o -> o.concurrency(3), claim -> gate.get());
+    eventually(() -> begun.size() == 1);
+
+    registry.close();
+
+    eventually(() -> threads() == 0);
+    assertThatThrownBy(() -> start(1, o -> o, claim -> {}))
+        .isInstanceOf(StoreClosedException.class);
+  }
+
+  @Test
+  void ownSessionEnds_threadsEnd() {
+    try (Session session = recipes.openSession()) {
+      workers.add(session.queue("work").worker(claim -> {}));
+      awaitIdle();
+    }
+
+    eventually(() -> threads() == 0);
+  }
+
+  @Test
+  void invalidUse_isRejectedAtOnce() {
+    assertThatThrownBy(() -> store.readOnly().coordination().queue("work").worker(claim -> {}))
+        .isInstanceOf(NotPermittedException.class);
+    assertThatThrownBy(() -> queue.worker(claim -> {}, o -> o.concurrency(0)))
+        .isInstanceOf(InvalidArgumentException.class);
+    assertThatThrownBy(() -> queue.worker(claim -> {}, o -> o.backoff(LONG, SECOND)))
+        .hasMessageContaining("backoffMax");
+  }
+}
