@@ -88,7 +88,18 @@ public enum Alarm {
    *
    * @since 0.5.0
    */
-  TOO_MANY_LEASES(false);
+  TOO_MANY_LEASES(false),
+
+  /**
+   * A long-lived recipe of this member or client cannot work, and keeps retrying: a candidate, a
+   * participant, an ephemeral key or registration, a live view or configuration, or a topic
+   * subscription. The usual causes are a missing permission and a full store; an outage does not
+   * raise it. {@link LocalHealth#reason} names the recipe and the cause. The alarm ends when the
+   * recipe works again or is closed.
+   *
+   * @since 0.5.0
+   */
+  RECIPE_BLOCKED(false);
 
   private final boolean isCritical;
 

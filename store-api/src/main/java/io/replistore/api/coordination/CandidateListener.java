@@ -8,7 +8,7 @@ import io.replistore.api.error.StoreException;
  * <ul>
  *   <li>Notifications: each {@link #onElected} is followed by exactly one {@link #onRevoked} before
  *       the next {@code onElected}. {@code Leadership.isHeld} already returns false when {@code
- *       onRevoked} is called.
+ *       onRevoked} is called, except in a {@linkplain ElectionOptions#handOverTimeout hand-over}.
  *   <li>Order: one call at a time, in the order of the events. {@code onRevoked} can only be called
  *       after {@code onElected} has returned, so do the leader's work on your own thread.
  *   <li>Thread: one of the store's listener threads, not always the same one. (In an in-memory
@@ -35,7 +35,8 @@ public interface CandidateListener {
   void onElected(Leadership leadership);
 
   /**
-   * Called when the candidate is no longer the leader.
+   * Called when the candidate is no longer the leader, or is handing over. Return when the leader's
+   * work has stopped.
    *
    * @param reason the cause; {@link LossReason#CLOSED} if it resigned, or its candidacy was closed
    */
@@ -46,10 +47,8 @@ public interface CandidateListener {
    * logged. This is called once for a series of equal rejections, and not while the store is merely
    * unreachable.
    *
-   * @param cause an {@link io.replistore.api.error.UnavailableException}, such as {@link
-   *     io.replistore.api.error.NoSpaceException}, if the candidate keeps retrying and joins as
-   *     soon as it can; any other exception, such as for a value that is too large, ends the
-   *     candidacy
+   * @param cause such as a {@link io.replistore.api.error.NoSpaceException} or a missing
+   *     permission. The candidate keeps retrying until it is closed, unless the store has failed
    * @since 0.3.0
    */
   default void onJoinRejected(StoreException cause) {}

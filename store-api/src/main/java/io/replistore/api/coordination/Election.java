@@ -7,6 +7,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Elects a leader among several candidates. At each revision of the store at most one candidate is
@@ -32,7 +33,7 @@ public interface Election {
 
   /**
    * Adds a candidate, which campaigns until its candidacy is closed. Does not block; while the
-   * store cannot be reached, it keeps retrying. It also does so while the store is full, which
+   * store cannot be reached, it keeps retrying. It also does so while the store rejects it, which
    * {@link CandidateListener#onJoinRejected} reports. If the key of the candidate is deleted, it
    * rejoins at the end of the queue. With the default session it also rejoins when the session is
    * lost; a candidacy with your own session ends with that session.
@@ -48,6 +49,29 @@ public interface Election {
   /** As {@link #join(Bytes, CandidateListener)}, for the UTF-8 encoding of {@code value}. */
   default Candidacy join(String value, CandidateListener listener) {
     return join(Bytes.utf8(value), listener);
+  }
+
+  /**
+   * As {@link #join(Bytes, CandidateListener)}, with options. Set a {@linkplain
+   * ElectionOptions#handOverTimeout hand-over timeout}, so that after a resignation or withdrawal
+   * the next leader starts only when this one has stopped its work.
+   *
+   * @since 0.5.0
+   */
+  default Candidacy join(
+      Bytes value, CandidateListener listener, UnaryOperator<ElectionOptions> options) {
+    throw new UnsupportedOperationException("this election does not support options");
+  }
+
+  /**
+   * As {@link #join(Bytes, CandidateListener, UnaryOperator)}, for the UTF-8 encoding of {@code
+   * value}.
+   *
+   * @since 0.5.0
+   */
+  default Candidacy join(
+      String value, CandidateListener listener, UnaryOperator<ElectionOptions> options) {
+    return join(Bytes.utf8(value), listener, options);
   }
 
   /**

@@ -26,7 +26,9 @@ import java.util.concurrent.CompletableFuture;
  * <p><b>Without a leader.</b> Listing the range needs a leader, watching it does not. If there is
  * no leader when the range has to be listed, the view stays {@link State#STARTING} or {@link
  * State#RELISTING}, keeps its last content, and retries at least every 5 seconds; {@link #failure}
- * returns the last error.
+ * returns the last error. It does the same while a client lacks the permission to read the range,
+ * which raises {@link io.replistore.api.cluster.Alarm#RECIPE_BLOCKED} and fails the pending futures
+ * of {@link #ready} and {@link #await}.
  *
  * <p><b>Threads.</b> Thread-safe. No call blocks, and reads take no lock. A view is not garbage
  * collected while it is open: end it with {@link #close}, or by closing the store.

@@ -43,7 +43,8 @@ final class EngineWatches implements Watches, AutoCloseable {
                 state.threads().background(),
                 state.ticker(),
                 state.memory(),
-                state.serving()::epoch));
+                state.serving()::epoch,
+                state.alarmSources().blockedRecipes()));
   }
 
   @Override

@@ -171,7 +171,8 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 state.memory(),
                 () -> state.serving().isSuspended() ? 0 : state.store().revision(),
                 state.serving()::epoch,
-                state.serving()::stalledFor),
+                state.serving()::stalledFor,
+                state.alarmSources().blockedRecipes()),
             seams.sessions());
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);

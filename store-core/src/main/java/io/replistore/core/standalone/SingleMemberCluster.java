@@ -1,6 +1,7 @@
 package io.replistore.core.standalone;
 
 import io.replistore.api.Term;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
@@ -137,7 +138,10 @@ final class SingleMemberCluster implements ClusterState {
   @Override
   public LocalHealth localHealth() {
     Optional<StoreException> failure = Optional.ofNullable(state.serving().failure());
-    return memberState().health(state.alarms(), failure.map(StoreException::describe));
+    Set<Alarm> alarms = state.alarms();
+    return state
+        .alarmSources()
+        .explained(memberState().health(alarms, failure.map(StoreException::describe)), alarms);
   }
 
   private MemberState memberState() {

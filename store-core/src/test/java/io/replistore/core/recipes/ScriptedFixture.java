@@ -71,7 +71,8 @@ public abstract class ScriptedFixture {
         plain.memory(),
         () -> revision().value(),
         epoch::get,
-        () -> stall.get());
+        () -> stall.get(),
+        plain.blocked());
   }
 
   @AfterEach

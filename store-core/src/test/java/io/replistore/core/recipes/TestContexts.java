@@ -4,6 +4,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.core.engine.state.LatencyRecorder;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.AsyncCalls;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
@@ -35,6 +36,7 @@ public final class TestContexts {
         MemoryBudget.onHeap(),
         () -> 0,
         () -> 0,
-        () -> Duration.ZERO);
+        () -> Duration.ZERO,
+        new BlockedRecipes());
   }
 }

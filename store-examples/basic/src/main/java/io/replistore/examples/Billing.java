@@ -17,6 +17,8 @@ import java.time.Duration;
 
 /** One of three processes; the elected one sends the bills. The argument is 0, 1 or 2. */
 public class Billing {
+  private static final Object BILLING = new Object();
+
   public static void main(String[] args) throws InterruptedException {
     String name = "billing-" + args[0];
     ReplicatedStore store =
@@ -31,13 +33,24 @@ public class Billing {
                 .dataDirectory(Path.of("data", name))
                 .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1)))
                 .build());
-    Runtime.getRuntime().addShutdownHook(new Thread(store::close));
 
-    Candidacy candidacy = store.coordination().election("billing").join(name, new Announcer());
+    Candidacy candidacy =
+        store
+            .coordination()
+            .election("billing")
+            .join(name, new Announcer(), o -> o.handOverTimeout(Duration.ofSeconds(30)));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(candidacy, store)));
     while (true) {
-      candidacy.leadership().ifPresent(leadership -> sendBill(store, leadership));
+      synchronized (BILLING) {
+        candidacy.leadership().ifPresent(leadership -> sendBill(store, leadership));
+      }
       Thread.sleep(1_000);
     }
+  }
+
+  private static void stop(Candidacy candidacy, ReplicatedStore store) {
+    candidacy.close(); // the next leader starts when onRevoked has returned
+    store.close();
   }
 
   private static void sendBill(ReplicatedStore store, Leadership leadership) {
@@ -63,7 +76,9 @@ public class Billing {
 
     @Override
     public void onRevoked(LossReason reason) {
-      System.out.println("leadership lost: " + reason);
+      synchronized (BILLING) { // waits for the current bill
+        System.out.println("leadership lost: " + reason);
+      }
     }
   }
 }

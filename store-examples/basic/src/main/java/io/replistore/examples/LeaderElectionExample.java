@@ -8,6 +8,7 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Leader election among application nodes, with a failover. */
@@ -50,7 +51,7 @@ public final class LeaderElectionExample {
       this.name = name;
       this.store = store;
       this.session = store.coordination().openSession();
-      session.election("billing").join(name, this);
+      session.election("billing").join(name, this, o -> o.handOverTimeout(Duration.ofSeconds(30)));
     }
 
     @Override

@@ -69,6 +69,17 @@ final class Users implements AutoCloseable {
                 .build());
   }
 
+  void revoke(String role, String prefix) {
+    root()
+        .roleRevokePermission(
+            AuthPb.AuthRoleRevokePermissionRequest.newBuilder()
+                .setRole(role)
+                .setKey(ByteString.copyFromUtf8(prefix))
+                .setRangeEnd(
+                    ByteString.copyFrom(KeyRange.prefix(prefix).endExclusive().toByteArray()))
+                .build());
+  }
+
   void changePassword(String name, String password) {
     root()
         .userChangePassword(

@@ -8,15 +8,29 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.coordination.Candidacy;
+import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.HeldPartition;
+import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.Participation;
+import io.replistore.api.coordination.PartitionListener;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
+import io.replistore.api.registry.Registration;
+import io.replistore.api.topic.TopicBatch;
+import io.replistore.api.topic.TopicGap;
+import io.replistore.api.topic.TopicListener;
+import io.replistore.api.topic.TopicStart;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.NeedsSockets;
+import io.replistore.core.recipes.election.RecordingCandidate;
 import io.replistore.core.util.Closer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +38,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -194,5 +210,73 @@ class UsersTest {
     new Users(server).close();
 
     assertThat(client.kv().get("k").utf8()).isEqualTo("v");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "ETCD", mode = EnumSource.Mode.EXCLUDE) // etcd lets open watches continue
+  void permissionRevokedAndGranted_recipesRaiseAnAlarmAndResume_S7_23(Server.Kind kind) {
+    start(kind);
+    ReplicatedStore client = open(server.config().user("app", Users.PASSWORD::toCharArray));
+    Coordination recipes = client.coordination();
+    Candidacy candidacy = recipes.election("e").join("a", new RecordingCandidate());
+    Participation participation = recipes.partitions("g", 2).join("a", new Idle());
+    EphemeralKey key = recipes.ephemeralKey("/app/node", "up");
+    LiveView view = client.watch().view(KeyRange.prefix("/app/"));
+    List<String> messages = new CopyOnWriteArrayList<>();
+    var topic = recipes.topic("t", Codec.utf8());
+    var unused =
+        topic.subscribe(
+            TopicStart.oldest(),
+            new TopicListener<>() {
+              @Override
+              public void onMessages(TopicBatch<String> batch) {
+                batch.messages().forEach(message -> messages.add(message.value()));
+              }
+
+              @Override
+              public void onGap(TopicGap gap) {
+                messages.add("gap");
+              }
+            });
+    await()
+        .until(() -> candidacy.leadership().isPresent() && participation.partitions().size() == 2);
+
+    users.revoke("app", "/app/");
+    users.revoke("app", "/coordination/");
+    await()
+        .until(() -> client.cluster().localHealth().reason().contains("more recipes are blocked"));
+    assertThat(client.status().alarms()).containsExactly(Alarm.RECIPE_BLOCKED);
+    assertThat(client.cluster().localHealth().healthy()).isTrue();
+    assertThatThrownBy(client.watch().view(KeyRange.prefix("/app/")).ready()::join)
+        .hasCauseInstanceOf(NotPermittedException.class);
+
+    users.grant("app", "/app/");
+    users.grant("app", "/coordination/");
+    topic.publish("m");
+    key.update("again");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              assertThat(client.cluster().localHealth().reason()).isEmpty();
+              assertThat(candidacy.leadership()).isPresent();
+              assertThat(participation.partitions()).hasSize(2);
+              assertThat(key.state()).isEqualTo(Registration.State.REGISTERED);
+              assertThat(view.get("/app/node").map(entry -> entry.valueUtf8())).contains("again");
+              assertThat(messages).containsExactly("m");
+            });
+  }
+
+  private static final class Idle implements PartitionListener {
+    @Override
+    public void onAssigned(HeldPartition held) {}
+
+    @Override
+    public CompletionStage<?> onRevoked(HeldPartition held) {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void onLost(HeldPartition held, LossReason reason) {}
   }
 }

@@ -38,7 +38,11 @@ final class MemberMeters {
   /** Omits what a client does not know, because a constant 0 would look healthy. */
   void bindClient() {
     bindShared(
-        List.of(Alarm.CERTIFICATE_EXPIRING, Alarm.CERTIFICATE_EXPIRED, Alarm.CONFIG_REJECTED),
+        List.of(
+            Alarm.CERTIFICATE_EXPIRING,
+            Alarm.CERTIFICATE_EXPIRED,
+            Alarm.CONFIG_REJECTED,
+            Alarm.RECIPE_BLOCKED),
         List.of("client"));
   }
 

@@ -56,7 +56,7 @@ final class JoinedElection implements CandidateListener {
   private boolean leaving;
 
   @GuardedBy("this")
-  private boolean isPermanentlyRejected;
+  private boolean needsOperator;
 
   @GuardedBy("this")
   private boolean hasOtherLeader;
@@ -136,7 +136,7 @@ final class JoinedElection implements CandidateListener {
   }
 
   private synchronized boolean isUndecided() {
-    return !leaving && !hasOtherLeader && !isPermanentlyRejected && leadership().isEmpty();
+    return !leaving && !hasOtherLeader && !needsOperator && leadership().isEmpty();
   }
 
   private void end(FencedRun run) {
@@ -207,6 +207,9 @@ final class JoinedElection implements CandidateListener {
   @Override
   public void onElected(Leadership leadership) {
     won = leadership;
+    synchronized (this) {
+      needsOperator = false;
+    }
     decision.onDecided();
     // Unlike onRevoked, this is not delayed by a slow listener of the event.
     leadership.onLost(this::interruptDeposedRuns);
@@ -222,7 +225,7 @@ final class JoinedElection implements CandidateListener {
   @Override
   public void onJoinRejected(StoreException cause) {
     synchronized (this) {
-      isPermanentlyRejected = !(cause instanceof UnavailableException);
+      needsOperator = !(cause instanceof UnavailableException);
       decision.wake();
     }
     publish(new ElectionJoinRejected(election.name(), cause));

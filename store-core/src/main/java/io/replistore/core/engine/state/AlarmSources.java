@@ -8,6 +8,7 @@ import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.recipes.config.RejectedConfigs;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,6 +26,7 @@ public final class AlarmSources {
   private final LeaseMemory leases;
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs;
+  private final BlockedRecipes blockedRecipes = new BlockedRecipes();
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
 
   AlarmSources(
@@ -50,6 +52,7 @@ public final class AlarmSources {
   /** {@code health} with the explanations of {@code alarms} added to its reason. */
   public LocalHealth explained(LocalHealth health, Set<Alarm> alarms) {
     Map<Alarm, String> texts = new HashMap<>(host.alarms());
+    texts.put(Alarm.RECIPE_BLOCKED, blockedRecipes.describe());
     texts.put(Alarm.TOO_MANY_LEASES, leases.describe());
     Stream<String> added = alarms.stream().sorted().map(alarm -> texts.getOrDefault(alarm, ""));
     String reason =
@@ -57,6 +60,10 @@ public final class AlarmSources {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; "));
     return new LocalHealth(health.state(), health.ready(), health.healthy(), reason);
+  }
+
+  public BlockedRecipes blockedRecipes() {
+    return blockedRecipes;
   }
 
   public DataCheck dataCheck() {
@@ -72,6 +79,9 @@ public final class AlarmSources {
     }
     if (!rejectedConfigs.byPrefix().isEmpty()) {
       alarms.add(Alarm.CONFIG_REJECTED);
+    }
+    if (!blockedRecipes.isEmpty()) {
+      alarms.add(Alarm.RECIPE_BLOCKED);
     }
     if (leases.isLow()) {
       alarms.add(Alarm.TOO_MANY_LEASES);

@@ -1,76 +1,74 @@
 package io.replistore.core.recipes.election;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
+import io.replistore.api.coordination.ElectionOptions;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.error.UnavailableException;
 import io.replistore.core.recipes.lock.Acquisition;
 import io.replistore.core.recipes.lock.Predecessors;
 import io.replistore.core.recipes.lock.QueuedKey;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
-import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.BoundSession;
+import io.replistore.core.recipes.session.PendingDeletion;
+import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.recipes.session.SessionSource;
-import io.replistore.core.threads.CoalescingTask;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.threads.NeverBlocks;
-import io.replistore.core.time.Backoff;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A candidate in an election. It takes a place in the queue, and a new one whenever it loses the
- * last. It rejoins only after its listener was notified of the lost leadership, so at most two
- * listener calls can be pending.
+ * last. It rejoins only after its listener has returned from {@code onRevoked}.
  *
- * <p>No lock is held while anything else is called.
+ * <p>Only the {@link #loop} changes its state.
  */
-final class Candidate implements Candidacy {
-  private static final Logger log = LoggerFactory.getLogger(Candidate.class);
+final class Candidate implements Candidacy, RecipeLoop.Recipe {
+  private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+  private static final Duration ENTRY_POLL = Duration.ofMillis(250);
 
   private final String name;
   private final SessionSource sessions;
+  private final RecipeContext context;
   private final RecipeKeys keys;
   private final Bytes value;
   private final CandidateListener listener;
-  private final CoalescingTask turn;
+  private final Executor listeners;
+  private final Duration handOverTimeout;
+  private final RecipeLoop loop;
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private volatile boolean isClosed;
+  private volatile @Nullable QueueLeadership leadership;
 
-  /**
-   * Run in order by {@link #turn}, which must be signalled without the lock. They must not throw.
-   */
-  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  /** The place in the queue, until it leads or fails. */
+  private @Nullable Acquisition place;
 
-  private final Backoff attempts = new Backoff();
+  /** Whether no place was taken since the last rejection. */
+  private boolean isRejected;
 
-  private final Object lock = new Object();
+  /** Completes when the listener has returned from all calls so far. */
+  private CompletableFuture<Void> calls = DONE;
 
-  @GuardedBy("lock")
-  private @Nullable Acquisition acquisition;
+  /** Completes when the last hand-over is over, or has timed out. */
+  private CompletableFuture<Void> handedOver = DONE;
 
-  /** Written with the lock held. */
-  private volatile boolean closed;
-
-  /** Written with the lock held. */
-  private volatile @Nullable QueueLeadership currentLeadership;
-
-  /** Whether the listener was last notified of an election. Confined to the serial tasks. */
+  /** Whether the listener was last notified of an election. Confined to the listener's calls. */
   private boolean isNotifiedElected;
-
-  /** The type of the last rejection that was reported, so that retries do not repeat it. */
-  private volatile @Nullable Class<?> rejection;
 
   /** The thread that calls the listener, if one does. */
   private volatile @Nullable Thread caller;
@@ -80,199 +78,231 @@ final class Candidate implements Candidacy {
       SessionSource sessions,
       RecipeKeys keys,
       Bytes value,
-      CandidateListener listener) {
+      CandidateListener listener,
+      ElectionOptions options) {
     this.name = name;
     this.sessions = sessions;
     this.keys = keys;
     this.value = value;
     this.listener = listener;
-    this.turn = new CoalescingTask(sessions.context().listeners(), this::runTasks);
+    context = sessions.context();
+    listeners = task -> Tasks.executeOrRun(context.listeners(), task);
+    handOverTimeout = options.handOverTimeout();
+    loop = new RecipeLoop(context, context.blocked().add("a candidate of election", name), this);
   }
 
-  /** Joins the election, unless closed. Does not block. */
-  void stand() {
-    if (closed) {
-      return;
+  /** Joins the election. Does not block. */
+  void start() {
+    loop.signal();
+  }
+
+  @Override
+  public void step() {
+    if (!isClosed && leadership == null && !loop.isWaiting()) {
+      loop.awaitSession(sessions, this::enter);
     }
-    CompletableFuture<?> unused =
-        sessions
-            .next()
-            .whenComplete(
-                (session, failure) -> {
-                  if (failure == null) {
-                    enter(session);
-                  } else {
-                    onFailed(RequestFailures.asStoreException(failure));
-                  }
-                });
   }
 
   private void enter(BoundSession session) {
+    if (isClosed) {
+      return;
+    }
     Bytes key = keys.ticket(session.sessionLease());
     Predecessors predecessors = new Predecessors.All(keys.all());
     Acquisition taken =
         new Acquisition(new QueuedKey(session, key, value, predecessors), Mode.WAIT);
-    if (!adopt(taken)) {
-      taken.releaseTicket();
-      return;
-    }
-    CompletableFuture<?> unused =
-        taken
-            .outcome()
-            .whenComplete(
-                (held, failure) -> {
-                  if (failure == null) {
-                    onHeld(taken);
-                  } else {
-                    onFailed(RequestFailures.asStoreException(failure));
-                  }
-                });
+    place = taken;
+    loop.await(
+        taken.outcome(),
+        held -> lead(taken),
+        failure -> {
+          place = null;
+          loop.retry(failure);
+        });
     taken.enter();
-  }
-
-  private boolean adopt(Acquisition taken) {
-    synchronized (lock) {
-      acquisition = closed ? acquisition : taken;
-      return !closed;
+    if (isRejected) {
+      checkEntryLater(taken);
     }
   }
 
-  private void onFailed(StoreException failure) {
-    boolean isOver =
-        !(failure instanceof UnavailableException)
-            || (failure instanceof HoldLostException && isSessionGone());
-    if (closed) {
+  /** A candidate that waits for its turn works, but a place only signals that it leads or fails. */
+  private void checkEntryLater(Acquisition taken) {
+    context.ticker().schedule(ENTRY_POLL, () -> loop.post(() -> checkEntry(taken)));
+  }
+
+  private void checkEntry(Acquisition taken) {
+    if (taken != place) {
       return;
     }
-    report(failure);
-    if (!isOver) {
-      sessions.context().ticker().schedule(attempts.next(), this::stand);
+    if (taken.token().equals(Revision.ZERO)) {
+      checkEntryLater(taken);
+    } else {
+      onEntered();
     }
   }
 
-  private void report(StoreException failure) {
-    if (failure instanceof HoldLostException || failure instanceof StoreClosedException) {
-      rejection = null;
-      log.debug("a candidate has lost its session election={}", name, failure);
-    } else if (!RequestFailures.isUnreached(failure) && !failure.getClass().equals(rejection)) {
-      rejection = failure.getClass();
-      log.warn(
-          "a candidate cannot join election={} retrying={}",
-          name,
-          failure instanceof UnavailableException,
-          failure);
-      tasks.add(() -> notifyRejected(failure));
-      turn.signal();
-    }
+  private void onEntered() {
+    isRejected = false;
+    loop.onProgress();
+    loop.onWorking();
   }
 
-  private void notifyRejected(StoreException failure) {
-    if (!closed) {
-      call(() -> listener.onJoinRejected(failure));
-    }
-  }
-
-  private boolean isSessionGone() {
-    return !sessions.isReplaced() && sessions.next().isCompletedExceptionally();
-  }
-
-  private void onHeld(Acquisition held) {
-    attempts.reset();
-    rejection = null;
+  private void lead(Acquisition held) {
+    place = null;
+    onEntered();
     QueueLeadership won = new QueueLeadership(name, held, this);
-    boolean isLate;
-    synchronized (lock) {
-      isLate = closed;
-      if (!isLate) {
-        currentLeadership = won;
-        tasks.add(() -> notifyElected(won));
-      }
-    }
-    if (isLate) {
-      won.abandon();
-      return;
-    }
-    turn.signal();
-    won.onLost((LossListener & NeverBlocks) reason -> onLeadershipLost(won, reason));
+    leadership = won;
+    call(
+        () -> {
+          // A win just before close is not reported: the work would start only to be stopped.
+          if (!isClosed) {
+            isNotifiedElected = true;
+            listener.onElected(won);
+          }
+        });
+    won.onLost((LossListener & NeverBlocks) reason -> loop.post(() -> onLost(won, reason)));
   }
 
-  /** A win just before close is not reported, because the work would start only to be stopped. */
-  private void notifyElected(QueueLeadership won) {
-    if (!closed) {
-      isNotifiedElected = true;
-      call(() -> listener.onElected(won));
+  private void onLost(QueueLeadership lost, LossReason reason) {
+    BoundSession session = lost.acquisition().session();
+    if (reason != LossReason.DELETED && session.isAlive()) {
+      // The key could no longer be watched. It would lead for as long as the session lives.
+      PendingDeletion.remove(session, lost.acquisition().key(), PendingDeletion.Doubt.OTHER);
     }
+    if (lost == leadership) {
+      revoke(reason);
+      loop.await(calls, returned -> {}, loop::retry);
+    }
+  }
+
+  private void revoke(LossReason reason) {
+    leadership = null;
+    call(
+        () -> {
+          if (isNotifiedElected) {
+            isNotifiedElected = false;
+            listener.onRevoked(reason);
+          }
+        });
+  }
+
+  /** Called on the application's thread. Blocks for the release, unless it follows a hand-over. */
+  void resign(QueueLeadership held) {
+    if (handOverTimeout.isZero()) {
+      held.close();
+    }
+    loop.post(() -> stepDown(held));
+  }
+
+  private void stepDown(QueueLeadership held) {
+    if (held != leadership) {
+      return;
+    }
+    revoke(LossReason.CLOSED);
+    CompletableFuture<Void> returned = calls;
+    if (handOverTimeout.isZero()) {
+      held.abandon(); // if it was won during close
+    } else {
+      handedOver =
+          limited(returned)
+              .thenCompose(due -> limited(CompletableFuture.allOf(held.closeAsync(), returned)));
+    }
+    loop.await(CompletableFuture.allOf(handedOver, returned), over -> {}, loop::retry);
+  }
+
+  /** Completes with {@code wait}, or after the hand-over timeout. */
+  private CompletableFuture<Void> limited(CompletableFuture<Void> wait) {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    Ticker.Timer timeout = context.ticker().schedule(handOverTimeout, () -> over.complete(null));
+    CompletableFuture<?> unused = wait.whenComplete((done, failure) -> over.complete(null));
+    return over.thenRun(timeout::cancel);
   }
 
   private void call(Runnable call) {
-    caller = Thread.currentThread();
-    ListenerCall.run("a candidate listener", call);
-    caller = null;
+    calls =
+        calls.thenRunAsync(
+            () -> {
+              caller = Thread.currentThread();
+              ListenerCall.run("a candidate listener", call);
+              caller = null;
+            },
+            listeners);
   }
 
-  /** Notifies the listener once that {@code lost} has ended, then rejoins the election. */
-  private void onLeadershipLost(QueueLeadership lost, LossReason reason) {
-    synchronized (lock) {
-      if (currentLeadership != lost) {
-        return;
-      }
-      currentLeadership = null;
-      tasks.add(() -> notifyRevoked(reason));
+  @Override
+  public void onRejected(StoreException cause) {
+    isRejected = true;
+    call(
+        () -> {
+          if (!isClosed) {
+            listener.onJoinRejected(cause);
+          }
+        });
+  }
+
+  @Override
+  public void onStopped(StoreException cause) {
+    if (!(cause instanceof HoldLostException || cause instanceof StoreClosedException)) {
+      onRejected(cause);
     }
-    turn.signal();
+    leave();
   }
 
-  private void notifyRevoked(LossReason reason) {
-    if (isNotifiedElected) {
-      isNotifiedElected = false;
-      call(() -> listener.onRevoked(reason));
+  private void leave() {
+    QueueLeadership held = leadership;
+    if (held != null) {
+      stepDown(held);
+    } else if (place != null) {
+      new QueueLeadership(name, place, this).abandon();
     }
-    stand();
-  }
-
-  void resign(QueueLeadership held) {
-    held.close();
-    onLeadershipLost(held, LossReason.CLOSED);
+    loop.end();
+    // A listener that outlasts the hand-over has had its time.
+    CompletableFuture<Void> last =
+        handOverTimeout.isZero() ? calls : handedOver.isDone() ? limited(calls) : handedOver;
+    CompletableFuture<?> unused = last.whenComplete((done, failure) -> left.complete(null));
   }
 
   @Override
   public Optional<Leadership> leadership() {
-    QueueLeadership current = currentLeadership;
-    return current != null && current.isHeld() ? Optional.of(current) : Optional.empty();
-  }
-
-  @Override
-  public void close() {
-    Acquisition last;
-    QueueLeadership held;
-    synchronized (lock) {
-      closed = true;
-      last = acquisition;
-      held = currentLeadership;
-    }
-    if (held != null) {
-      resign(held);
-    } else if (last != null && !last.abandon(new HoldLostException(LossReason.CLOSED))) {
-      new QueueLeadership(name, last, this).abandon();
-    }
+    QueueLeadership current = leadership;
+    return current != null && !isClosed && !current.hasResigned() && current.isHeld()
+        ? Optional.of(current)
+        : Optional.empty();
   }
 
   @Override
   public CompletableFuture<Void> withdraw() {
-    close();
-    CompletableFuture<Void> reported = new CompletableFuture<>();
-    if (caller == Thread.currentThread()) {
-      reported.complete(null);
-    } else {
-      tasks.add(() -> reported.complete(null)); // after the last call, if there is one
-      turn.signal();
-    }
-    return reported;
+    beginLeaving();
+    return isInsideListener()
+        ? CompletableFuture.completedFuture(null)
+        : left.thenRunAsync(() -> {}, listeners);
   }
 
-  private void runTasks() {
-    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-      task.run();
+  @Override
+  public void close() {
+    beginLeaving();
+    // A store without threads has done by now what it can do before this call returns.
+    if (!handOverTimeout.isZero() && !isInsideListener() && !context.async().isInline()) {
+      try {
+        left.get();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (ExecutionException e) {
+        throw new AssertionError("leaving never fails", e);
+      }
     }
+  }
+
+  private void beginLeaving() {
+    isClosed = true;
+    QueueLeadership held = leadership;
+    if (held != null && handOverTimeout.isZero()) {
+      held.close();
+    }
+    loop.post(this::leave);
+  }
+
+  private boolean isInsideListener() {
+    return caller == Thread.currentThread();
   }
 }

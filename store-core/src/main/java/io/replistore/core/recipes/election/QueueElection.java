@@ -6,6 +6,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Election;
+import io.replistore.api.coordination.ElectionOptions;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.Leader;
 import io.replistore.api.coordination.LeaderListener;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** An election as a queue of keys, in which the oldest key leads. */
@@ -29,12 +31,20 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
     implements Election {
   @Override
   public Candidacy join(Bytes value, CandidateListener listener) {
+    return join(value, listener, UnaryOperator.identity());
+  }
+
+  @Override
+  public Candidacy join(
+      Bytes value, CandidateListener listener, UnaryOperator<ElectionOptions> options) {
     Objects.requireNonNull(value, "value");
     Objects.requireNonNull(listener, "listener");
+    ElectionOptions chosen =
+        Objects.requireNonNull(options.apply(ElectionOptions.DEFAULT), "options");
     sessions.checkPermitted("join");
     sessions.checkUsable();
-    Candidate candidate = new Candidate(name, sessions, keys, value, listener);
-    candidate.stand();
+    Candidate candidate = new Candidate(name, sessions, keys, value, listener, chosen);
+    candidate.start();
     return candidate;
   }
 

@@ -12,6 +12,7 @@ import io.replistore.core.recipes.lock.LockHandle;
 /** The leadership held by the oldest candidate in the queue. */
 final class QueueLeadership extends LockHandle implements Leadership {
   private final Candidate candidate;
+  private volatile boolean hasResigned;
 
   QueueLeadership(String name, Acquisition acquisition, Candidate candidate) {
     super(name, acquisition);
@@ -42,6 +43,12 @@ final class QueueLeadership extends LockHandle implements Leadership {
 
   @Override
   public void resign() {
+    hasResigned = true;
     candidate.resign(this);
+  }
+
+  /** It may still be held, for a hand-over. */
+  boolean hasResigned() {
+    return hasResigned;
   }
 }

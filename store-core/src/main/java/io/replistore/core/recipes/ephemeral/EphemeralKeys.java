@@ -3,6 +3,8 @@ package io.replistore.core.recipes.ephemeral;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
@@ -16,6 +18,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.core.recipes.request.RequestFailures;
 import java.util.Optional;
@@ -34,18 +37,21 @@ public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
   public EphemeralKey create(Bytes key, Bytes value, UnaryOperator<RegistrationOptions> options) {
     RegistrationOptions chosen = options.apply(RegistrationOptions.DEFAULT.ttl(context.ttl()));
     check(key, value, context.recipes().limits());
+    boolean isStarting = chosen.retries() && isMemberWithoutLeader();
     Optional<Session> session = Optional.empty();
     try {
       // Without the store's safety margin, because the key is not a lock.
       Session opened = store.coordination().openSession(o -> new SessionOptions(chosen.ttl()));
       session = Optional.of(opened);
       TxnResult result = put(key, value, opened, chosen.replaces());
-      if (!result.succeeded()) {
+      if (result.succeeded()) {
+        StoreEphemeralKey done = new StoreEphemeralKey(store, context, key, value, chosen, session);
+        done.start(opened, result.revision());
+        return done;
+      }
+      if (!chosen.retries() || !mayBeLeftOver(key, value, isStarting)) {
         throw new KeyExistsException(key);
       }
-      StoreEphemeralKey done = new StoreEphemeralKey(store, context, key, value, chosen, session);
-      done.start(opened, result.revision());
-      return done;
     } catch (RuntimeException e) {
       boolean isRetried = chosen.retries() && !Thread.currentThread().isInterrupted();
       if (!isRetried || !RequestFailures.isUnreached(e)) {
@@ -60,6 +66,24 @@ public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
     StoreEphemeralKey later = new StoreEphemeralKey(store, context, key, value, chosen, session);
     later.startLater();
     return later;
+  }
+
+  private boolean isMemberWithoutLeader() {
+    StoreStatus status = store.status();
+    return status.role() != Role.CLIENT && status.leader().isEmpty();
+  }
+
+  /**
+   * Whether the existing key may be that of this process before a crash: it has a lease, and either
+   * the same value, or this member has just started. Any other conflict is reported at once.
+   */
+  private boolean mayBeLeftOver(Bytes key, Bytes value, boolean isStarting) {
+    return store
+        .kv()
+        .get(key)
+        .find()
+        .map(old -> !old.lease().equals(LeaseId.NONE) && (isStarting || old.value().equals(value)))
+        .orElse(true);
   }
 
   private TxnResult put(Bytes key, Bytes value, Session session, boolean replaces) {

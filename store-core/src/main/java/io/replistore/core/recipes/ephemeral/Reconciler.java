@@ -8,280 +8,295 @@ import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SessionOptions;
+import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.error.LeaseNotFoundException;
-import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
-import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.api.registry.Registration.State;
 import io.replistore.api.registry.RegistrationOptions;
-import io.replistore.core.recipes.ephemeral.KeyState.Content;
-import io.replistore.core.recipes.ephemeral.KeyState.Desired;
-import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.threads.NeverBlocks;
-import io.replistore.core.time.Backoff;
-import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Makes sure that a key always has the wanted content, on the lease of a session that is alive:
+ * Makes sure that a key has the wanted value, on the lease of a session that is alive. An attempt
+ * waits for its turn in the {@link AttemptQueue}, opens a session if necessary, reads the key and
+ * puts it.
  *
- * <pre>
- *   is the session alive? --no--> open another ---+
- *     | yes  ^____________________________________|
- *   is it put with this session? --no--> look what is there, put it ---+
- *     | yes  ^_________________________________________________________|
- *   done, until it is lost or something else is wanted
- * </pre>
- *
- * <p>There is one step at a time, and no step blocks. The steps up to success or to the first
- * failure are one attempt, which waits for its turn in the {@link AttemptQueue}.
+ * <p>Only the {@link #loop} changes its state.
  */
-final class Reconciler {
-  private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
-  private static final CompletableFuture<Void> FINISHED = CompletableFuture.completedFuture(null);
+final class Reconciler implements RecipeLoop.Recipe {
+  /** The key can only be on the lease of one of the last two sessions. */
+  private static final int OWN_LEASES_MAX = 16;
 
   private final ReplicatedStore store;
   private final EphemeralContext context;
+  private final StoreEphemeralKey owner;
   private final Bytes key;
-  private final SessionOptions options;
-  private final Listener listener;
-  private final Supplier<Bytes> wanted;
-  private final KeyState state;
-  private final Backoff delay = new Backoff();
-  private volatile Ticker.@Nullable Timer retry;
-  private volatile boolean hasWarned; // since the last success
+  private final RegistrationOptions options;
+  private final RecipeLoop loop;
+  private final Set<LeaseId> ownLeases = new LinkedHashSet<>();
+  private final OwnerProbe probe = new OwnerProbe();
+  private @Nullable Session session;
 
-  /** Notified when the state of the key changes. Called on any thread of the store. */
-  interface Listener {
-    /** The key is registered with the wanted content. */
-    void onRegistered();
+  /** Completing it frees the slot in the queue. Null between attempts. */
+  private @Nullable CompletableFuture<Void> attempt;
 
-    /** The session is lost; it is being replaced. */
-    void onLost();
+  /** What the key has, as far as is known. */
+  private @Nullable Content stored;
 
-    /** Another client owns the key. */
-    void onTaken();
+  /** The revision of the last put. */
+  private Revision storedAt = Revision.ZERO;
 
-    /** The store was closed or has failed. */
-    void onStoreClosed();
-  }
+  /** The newest put on an own lease that the watcher has seen, until a step compares it. */
+  private @Nullable KeyValue watched;
 
-  /**
-   * Creates a reconciler for a key that is not known to be written.
-   *
-   * @param options the session TTL, and whether to take over a key written by another client
-   * @param session the first session, if one is open
-   */
+  private boolean wasEverPut;
+  private boolean isLostSinceRead;
+  private boolean hasReplacedSession; // since the last success
+
+  private record Content(LeaseId lease, Bytes value) {}
+
   Reconciler(
       ReplicatedStore store,
       EphemeralContext context,
-      Bytes key,
-      Listener listener,
-      Supplier<Bytes> wanted,
-      RegistrationOptions options,
-      Optional<Session> session) {
+      StoreEphemeralKey owner,
+      RegistrationOptions options) {
     this.store = store;
     this.context = context;
-    this.key = key;
-    this.listener = listener;
-    this.options = new SessionOptions(options.ttl());
-    this.wanted = wanted;
-    this.state = new KeyState(options.replaces(), session);
+    this.owner = owner;
+    this.options = options;
+    key = owner.key();
+    RecipeContext recipes = context.recipes();
+    loop = new RecipeLoop(recipes, recipes.blocked().add("the ephemeral key", key), this);
   }
 
-  KeyState state() {
-    return state;
+  /** Starts with a key that was put in {@code revision}. Called before any other method. */
+  void start(Session opened, Revision revision) {
+    confirm(new Content(opened.lease(), owner.value()), revision);
+    adopt(opened);
   }
 
-  /** Starts monitoring the session that the key is attached to. Called once, if the key was put. */
-  void start(Session opened) {
-    state.start(new Content(opened.lease(), wanted.get()));
-    follow(opened);
+  /** Prepares for a key that is not known to be put. Called before any other method. */
+  void prepare(Optional<Session> opened) {
+    opened.ifPresent(this::adopt);
   }
 
-  /** Starts putting the key. Called once, if it was not put. */
-  void startLater() {
-    state.session().ifPresent(this::follow);
-    reconcile();
+  /** The wanted value may have changed, or the key has ended. Any thread. */
+  void signal() {
+    loop.signal();
   }
 
-  /** Closes the session, which deletes the key. Blocks. */
-  void closeSession() {
-    state.session().ifPresent(Session::close);
+  /** The key is gone, or may be. Any thread. */
+  void onMissing() {
+    loop.post(this::lose);
   }
 
-  private void follow(Session opened) {
-    opened.onLost((LossListener & NeverBlocks) reason -> onLost(opened, reason));
+  /** The watcher has seen a put. Any thread. */
+  void onPut(KeyValue entry) {
+    loop.post(() -> compare(entry));
+  }
+
+  private void compare(KeyValue entry) {
+    if (ownLeases.contains(entry.lease())) {
+      // From a request whose response was lost, or from a client that kept the lease.
+      wasEverPut = true;
+      watched = entry;
+    } else if (entry.modRevision().isAfter(storedAt)) {
+      if (wasEverPut) {
+        owner.onTaken();
+      } else {
+        lose(); // the next attempt decides about that owner
+      }
+    }
+  }
+
+  private void lose() {
+    stored = null;
+    isLostSinceRead = true;
+    owner.moveTo(State.REJOINING);
+  }
+
+  @Override
+  public void step() {
+    if (owner.isEnded()) {
+      endAttempt();
+      loop.end();
+    } else if (!loop.isWaiting()) {
+      advance();
+    }
+  }
+
+  private void advance() {
+    if (watched != null && stored != null && watched.modRevision().isAfter(storedAt)) {
+      stored = new Content(watched.lease(), watched.value());
+    }
+    watched = null;
+    Content wanted = new Content(session == null ? LeaseId.NONE : session.lease(), owner.value());
+    if (wanted.equals(stored)) {
+      endAttempt();
+      hasReplacedSession = false;
+      loop.onProgress();
+      loop.onWorking();
+      owner.moveTo(State.REGISTERED);
+    } else if (attempt == null) {
+      beginAttempt();
+    } else if (session == null || !session.isAlive()) {
+      await(this::openSession, this::adopt);
+    } else {
+      isLostSinceRead = false;
+      await(() -> store.async().kv().get(key, o -> o), found -> onRead(wanted, found.find()));
+    }
+  }
+
+  private void beginAttempt() {
+    CompletableFuture<Boolean> admitted = new CompletableFuture<>();
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    attempt = over;
+    loop.await(admitted, turn -> {}, this::onFailure);
+    context
+        .attempts()
+        .submit(
+            () -> {
+              admitted.complete(true);
+              return over;
+            });
+  }
+
+  private void endAttempt() {
+    if (attempt != null) {
+      attempt.complete(null);
+      attempt = null;
+    }
+  }
+
+  private <T> void await(Supplier<CompletableFuture<T>> call, Consumer<T> then) {
+    // Composed, so that even an Error ends the attempt.
+    loop.await(
+        CompletableFuture.completedFuture(call).thenCompose(Supplier::get), then, this::onFailure);
+  }
+
+  /** The owner gets the session outside the loop, which drops a result once it has ended. */
+  private CompletableFuture<Session> openSession() {
+    return context.sessions().apply(new SessionOptions(options.ttl())).thenApply(owner::keep);
+  }
+
+  private void adopt(Session opened) {
+    session = opened;
+    ownLeases.add(opened.lease());
+    if (ownLeases.size() > OWN_LEASES_MAX) {
+      ownLeases.remove(ownLeases.iterator().next());
+    }
+    opened.onLost((LossListener & NeverBlocks) reason -> loop.post(() -> onLost(opened, reason)));
   }
 
   private void onLost(Session lost, LossReason reason) {
     if (reason == LossReason.STORE_CLOSED) {
-      listener.onStoreClosed();
-    } else if (state.needs(lost)) {
+      owner.end(State.CLOSED);
+    } else if (lost == session) {
       lose();
     }
   }
 
-  /** The key is gone, or may be. */
-  void lose() {
-    boolean begins = state.lose();
-    listener.onLost();
-    if (begins) {
-      attempt();
+  private void onRead(Content wanted, Optional<KeyValue> found) {
+    if (owner.isEnded()) {
+      return; // another client may have the key by now
     }
-  }
-
-  /** The wanted content may have changed. Starts a run if necessary. */
-  void reconcile() {
-    if (state.begin()) {
-      attempt();
-    }
-  }
-
-  private void attempt() {
-    context.attempts().submit(this::step);
-  }
-
-  /**
-   * Does the next step of a run, or ends it if nothing is left to do. Called by one thread at a
-   * time.
-   *
-   * @return completes when the attempt is over
-   */
-  private CompletableFuture<Void> step() {
-    Desired desired = state.desired(wanted);
-    if (!desired.isNeeded()) {
-      delay.reset();
-      hasWarned = false;
-      listener.onRegistered();
-      return FINISHED;
-    }
-    return desired.session().filter(Session::isAlive).isPresent()
-        ? then(() -> store.async().kv().get(key, o -> o), response -> put(desired, response.find()))
-        : then(() -> context.sessions().apply(options), this::adopt);
-  }
-
-  /** Continues with the result of {@code call}; a failure ends the attempt. */
-  private <T> CompletableFuture<Void> then(
-      Supplier<CompletableFuture<T>> call, Function<T, CompletableFuture<Void>> next) {
-    return Futures.of(call)
-        .thenCompose(next)
-        .exceptionally(
-            failure -> {
-              onFailure(failure);
-              return null;
-            });
-  }
-
-  private void onFailure(Throwable failure) {
-    Throwable cause = Futures.cause(failure);
-    if (RequestFailures.isFinal(cause)) {
-      listener.onStoreClosed();
-    } else if (cause instanceof LeaseNotFoundException) {
-      replaceSession();
+    KeyValue entry = found.orElse(null);
+    boolean overwrites = options.replaces() && !wasEverPut;
+    if (entry != null && !ownLeases.contains(entry.lease()) && !overwrites) {
+      onForeign(entry.lease());
+    } else if (entry != null && wanted.equals(new Content(entry.lease(), entry.value()))) {
+      confirm(wanted, entry.modRevision());
     } else {
-      warnIfRejected(cause);
-      attemptLater();
+      put(wanted, entry == null ? Revision.ZERO : entry.modRevision());
     }
   }
 
-  /** A rejection, unlike an outage or an overload, usually lasts until an operator acts. */
-  private void warnIfRejected(Throwable cause) {
-    if (!hasWarned && (cause instanceof NoSpaceException || !RequestFailures.isRetryable(cause))) {
-      hasWarned = true;
-      log.warn(
-          "the store rejected an ephemeral key; will retry key={} reason={}",
-          key,
-          StoreException.describe(RequestFailures.asStoreException(cause)));
+  /** Before the first put, the key may be that of this process's predecessor, and will expire. */
+  private void onForeign(LeaseId lease) {
+    if (wasEverPut || lease.equals(LeaseId.NONE)) {
+      owner.onTaken();
+      return;
     }
-  }
-
-  /**
-   * Replaces a session whose lease no longer exists, although the session has not noticed it yet.
-   * The first time this is done without a delay.
-   */
-  private void replaceSession() {
-    Optional<Session> dead = state.session();
-    boolean inline = state.replaceSession();
-    context.callLater(
-        () -> {
-          dead.ifPresent(Session::close);
-          if (inline) {
-            attempt();
+    loop.await(
+        Futures.of(() -> store.async().leases().timeToLive(lease))
+            .thenApply(status -> Map.entry(store.status().term(), status.remaining())),
+        seen -> {
+          if (probe.isRenewed(lease, seen.getKey(), seen.getValue())) {
+            owner.onTaken();
           } else {
-            attemptLater();
+            retry(new KeyExistsException(key));
+          }
+        },
+        failure ->
+            retry(
+                failure instanceof LeaseNotFoundException ? new KeyExistsException(key) : failure));
+  }
+
+  private void put(Content wanted, Revision expected) {
+    TxnRequest request =
+        TxnRequest.when(Compare.modRevision(key).isEqualTo(expected))
+            .then(Op.put(key, wanted.value(), o -> o.lease(wanted.lease())));
+    await(
+        () -> store.async().txn(request),
+        result -> {
+          if (result.succeeded()) {
+            confirm(wanted, result.revision());
+          } else { // The key has changed since it was read.
+            endAttempt();
+            loop.pause(() -> {});
           }
         });
   }
 
-  private void attemptLater() {
-    Ticker.Timer timer = context.ticker().schedule(delay.next(), this::attempt);
-    retry = timer;
-    if (state.isEnded()) {
-      timer.cancel();
+  private void confirm(Content content, Revision revision) {
+    stored = isLostSinceRead ? null : content;
+    storedAt = revision;
+    wasEverPut = true;
+  }
+
+  private void onFailure(StoreException failure) {
+    if (failure instanceof LeaseNotFoundException) {
+      replaceSession();
+    } else {
+      retry(failure);
     }
   }
 
-  private CompletableFuture<Void> adopt(Session opened) {
-    if (!state.adopt(opened)) {
-      context.callLater(opened::close);
-      return FINISHED;
-    }
-    follow(opened);
-    return step();
+  private void retry(StoreException failure) {
+    endAttempt();
+    loop.retry(failure);
   }
 
-  private CompletableFuture<Void> put(Desired desired, Optional<KeyValue> there) {
-    if (state.isEnded()) {
-      return FINISHED; // another client may have the key by now
+  /** The lease no longer exists, although its session has not noticed. The first time, at once. */
+  private void replaceSession() {
+    if (session != null) {
+      context.callLater(session::close);
+      session = null;
     }
-    boolean isForeign = there.isPresent() && !state.isOwn(there.get().lease());
-    if (isForeign && !state.overwrites()) {
-      listener.onTaken();
-      return FINISHED;
+    lose();
+    if (hasReplacedSession) {
+      endAttempt();
+      loop.pause(() -> {});
     }
-    LeaseId lease = desired.content().lease();
-    Bytes value = desired.content().value();
-    if (there.filter(e -> e.lease().equals(lease) && e.value().equals(value)).isPresent()) {
-      return confirm(desired, there.get().modRevision());
-    }
-    Revision expected = there.map(KeyValue::modRevision).orElse(Revision.ZERO);
-    TxnRequest request =
-        TxnRequest.when(Compare.modRevision(key).isEqualTo(expected))
-            .then(Op.put(key, value, o -> o.lease(lease)));
-    return then(() -> store.async().txn(request), result -> onPut(desired, result));
+    hasReplacedSession = true;
   }
 
-  private CompletableFuture<Void> onPut(Desired desired, TxnResult result) {
-    if (result.succeeded()) {
-      return confirm(desired, result.revision());
-    }
-    attemptLater(); // The key has changed in the meantime.
-    return FINISHED;
-  }
-
-  /** The key was put, which ends the run unless something has changed in the meantime. */
-  private CompletableFuture<Void> confirm(Desired desired, Revision revision) {
-    state.confirm(desired, revision);
-    return step();
-  }
-
-  /** Ends all activity. The session is not closed. */
-  void end() {
-    state.end();
-    Ticker.Timer last = retry;
-    if (last != null) {
-      last.cancel();
-    }
+  @Override
+  public void onStopped(StoreException cause) {
+    owner.end(State.CLOSED);
   }
 }

@@ -2,36 +2,34 @@ package io.replistore.core.recipes.ephemeral;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.error.UnavailableException;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.api.registry.RegistrationListener;
 import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.ListWatch;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.threads.ListenerNotifier;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A key that is watched, and put again when it is lost. No lock is held while other objects are
- * called.
- */
-final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
+/** The application's handle on a key that a {@link Reconciler} keeps, and the key's watcher. */
+final class StoreEphemeralKey implements EphemeralKey {
   private static final Logger log = LoggerFactory.getLogger(StoreEphemeralKey.class);
 
   private final EphemeralContext context;
@@ -40,8 +38,12 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
   private final ListWatch listWatch;
   private final List<StateNotifier> listeners = new CopyOnWriteArrayList<>();
 
-  private final Object lock = new Object();
-  private volatile State state = State.REJOINING; // written with lock held
+  private final BlockedRecipes.Status watchStatus;
+  private final AtomicReference<State> state = new AtomicReference<>(State.REJOINING);
+
+  /** The newest session. Closing it deletes the key. */
+  private volatile Optional<Session> session;
+
   private volatile Bytes value;
 
   /**
@@ -59,18 +61,20 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
     this.context = context;
     this.key = key;
     this.value = value;
-    this.reconciler = new Reconciler(store, context, key, this, this::value, options, session);
+    this.session = session;
+    this.reconciler = new Reconciler(store, context, this, options);
+    this.watchStatus = context.recipes().blocked().add("the watcher of ephemeral key", key);
     this.listWatch =
         new ListWatch(store::watch, KeyRange.single(key), context.ticker(), new OwnKeyWatch());
   }
 
   /**
-   * Begins to watch the key, which was put in {@code revision} on the lease of {@code session}.
+   * Begins to watch the key, which was put in {@code revision} on the lease of {@code opened}.
    * Called once. If it throws, this has ended, and the session is left to the caller.
    */
-  void start(Session session, Revision revision) {
-    reconciler.start(session);
-    onRegistered();
+  void start(Session opened, Revision revision) {
+    moveTo(State.REGISTERED);
+    reconciler.start(opened, revision);
     try {
       listWatch.watch(WatchOptions.DEFAULT.from(revision.next()));
     } catch (StoreException e) {
@@ -81,77 +85,67 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
 
   /** Begins to put the key, and to watch it. Called once instead of {@link #start}. */
   void startLater() {
+    reconciler.prepare(session);
     listWatch.start();
-    reconciler.startLater();
+    reconciler.signal();
   }
 
-  private boolean isEnded() {
+  /** Takes charge of closing {@code opened}. */
+  Session keep(Session opened) {
+    session = Optional.of(opened);
+    if (isEnded()) {
+      context.callLater(opened::close); // the end may not have seen it
+    }
+    return opened;
+  }
+
+  boolean isEnded() {
+    return isLast(state());
+  }
+
+  private static boolean isLast(State state) {
     return state == State.REPLACED || state == State.CLOSED;
   }
 
-  private void onPut(KeyValue entry) {
-    if (!reconciler.state().isForeign(entry)) {
-      if (reconciler.state().onPut(entry)) {
-        reconciler.reconcile();
-      }
-      return;
-    }
-    if (reconciler.state().overwrites()) {
-      reconciler.lose(); // the owner being replaced has come back
-    } else {
-      onTaken();
-    }
-  }
-
-  @Override
-  public void onRegistered() {
-    moveTo(State.REGISTERED);
-  }
-
-  @Override
-  public void onLost() {
-    moveTo(State.REJOINING);
-  }
-
-  @Override
-  public void onTaken() {
+  /** Another client owns the key. */
+  void onTaken() {
     if (end(State.REPLACED)) {
       log.info("an ephemeral key was taken over by another client key={}", key);
-      context.callLater(reconciler::closeSession);
+      context.callLater(this::closeSession);
     }
-  }
-
-  @Override
-  public void onStoreClosed() {
-    end(State.CLOSED);
   }
 
   @Override
   public void close() {
     if (end(State.CLOSED)) {
-      reconciler.closeSession();
+      closeSession();
     }
   }
 
-  /** Ends it, if it has not ended; true if this call did it. */
-  private boolean end(State last) {
+  private void closeSession() {
+    session.ifPresent(Session::close);
+  }
+
+  /** Ends it, if it has not ended; true if this call did it. The session stays open. */
+  boolean end(State last) {
     if (!moveTo(last)) {
       return false;
     }
-    reconciler.end();
     listWatch.close();
+    watchStatus.close();
+    reconciler.signal();
     return true;
   }
 
-  private boolean moveTo(State next) {
-    synchronized (lock) {
-      boolean isOutdated = next == State.REGISTERED && !reconciler.state().isUp();
-      if (isEnded() || isOutdated) {
-        return false;
-      }
-      state = next;
+  /** Returns false if it has ended. */
+  boolean moveTo(State next) {
+    State before = state.getAndUpdate(now -> isLast(now) ? now : next);
+    if (isLast(before)) {
+      return false;
     }
-    listeners.forEach(StateNotifier::signal);
+    if (before != next) {
+      listeners.forEach(StateNotifier::signal);
+    }
     return true;
   }
 
@@ -167,14 +161,14 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
 
   @Override
   public State state() {
-    return state;
+    return Objects.requireNonNull(state.get());
   }
 
   @Override
   public void update(Bytes changed) {
     EphemeralKeys.check(key, changed, context.recipes().limits());
     value = changed;
-    reconciler.reconcile();
+    reconciler.signal();
   }
 
   @Override
@@ -197,21 +191,19 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
 
     @Override
     public void onWatching() {
+      watchStatus.onWorking();
       if (hadGap) {
-        reconciler.lose();
+        reconciler.onMissing();
       }
     }
 
     @Override
     public boolean onFailure(StoreException failure) {
-      if (!(failure instanceof UnavailableException)) {
-        end(State.CLOSED); // the store was closed or has failed
+      if (RequestFailures.isFinal(failure)) {
+        end(State.CLOSED);
         return false;
       }
-      log.warn(
-          "cannot watch an ephemeral key; will retry key={} reason={}",
-          key,
-          StoreException.describe(failure));
+      watchStatus.onFailure(failure);
       hadGap = true;
       return true;
     }
@@ -220,9 +212,9 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
     public void onEvents(WatchSignal.Events signal) {
       for (Event event : signal.events()) {
         if (event.type() == Event.Type.PUT) {
-          onPut(event.keyValue());
+          reconciler.onPut(event.keyValue());
         } else {
-          reconciler.lose(); // deleted, or its lease has expired
+          reconciler.onMissing(); // deleted, or its lease has expired
         }
       }
     }
@@ -236,7 +228,7 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
     public void onClosed(WatchSignal.Closed signal) {
       if (!signal.isOrderly()) {
         hadGap = true;
-        listWatch.start();
+        listWatch.restart();
       }
     }
   }
@@ -257,7 +249,7 @@ final class StoreEphemeralKey implements EphemeralKey, Reconciler.Listener {
 
     @Override
     protected void report() {
-      State now = state;
+      State now = state();
       if (now != reported) {
         reported = now;
         call(() -> listener.onState(now));

@@ -47,6 +47,11 @@ public final class ListWatch {
   private final Ticker ticker;
   private final Handler handler;
   private final Backoff backoff = new Backoff();
+  private final Backoff restarts = new Backoff();
+
+  /** Whether no watcher has delivered anything since the last {@link #restart}. */
+  private volatile boolean isRestarted;
+
   private volatile boolean needsProgress;
   private volatile boolean closed;
 
@@ -74,6 +79,20 @@ public final class ListWatch {
         Futures.of(handler::list).thenAccept(this::watch).exceptionally(this::retry);
   }
 
+  /**
+   * Starts again after a watcher has failed: at once, and with backoff if that repeats. A server
+   * rejects a watch only after it seemed to have started.
+   */
+  public void restart() {
+    if (isRestarted) {
+      ticker.schedule(restarts.next(), this::start);
+    } else {
+      isRestarted = true;
+      restarts.reset();
+      start();
+    }
+  }
+
   /** Starts without a listing. If the watch is rejected, this throws and does not retry. */
   public void watch(WatchOptions options) {
     if (closed) {
@@ -95,6 +114,9 @@ public final class ListWatch {
   }
 
   private void onSignal(WatchSignal signal) {
+    if (isRestarted && !(signal instanceof WatchSignal.Closed)) {
+      isRestarted = false;
+    }
     handler.onSignal(signal);
     if (signal instanceof WatchSignal.Compacted) {
       start();

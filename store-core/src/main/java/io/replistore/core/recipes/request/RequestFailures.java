@@ -5,6 +5,7 @@ import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
@@ -39,6 +40,13 @@ public final class RequestFailures {
     return isRetryable(cause)
         && !(cause instanceof NoSpaceException)
         && !(cause instanceof OverloadedException);
+  }
+
+  /**
+   * Whether a read or a watch that failed may succeed later, if only after an operator's action.
+   */
+  public static boolean isTemporary(Throwable cause) {
+    return cause instanceof UnavailableException || cause instanceof NotPermittedException;
   }
 
   /** Whether no further request can succeed. */

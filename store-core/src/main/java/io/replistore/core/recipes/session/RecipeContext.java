@@ -3,6 +3,7 @@ package io.replistore.core.recipes.session;
 import io.replistore.api.StoreLimits;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.AsyncCalls;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
  * @param revision a recent committed revision, or 0; sends no request
  * @param epoch increases when a repair begins; revisions of different epochs are not comparable
  * @param stall how long this member has been unable to apply writes; zero if it can
+ * @param blocked where long-lived recipes report that they cannot work
  */
 public record RecipeContext(
     Executor listeners,
@@ -35,7 +37,8 @@ public record RecipeContext(
     MemoryBudget memory,
     LongSupplier revision,
     LongSupplier epoch,
-    Supplier<Duration> stall) {
+    Supplier<Duration> stall,
+    BlockedRecipes blocked) {
 
   /**
    * Runs a task that blocks, on the listener or the callback threads, whichever is free first.

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.session;
 
+import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.RequestFailures;
@@ -95,9 +96,18 @@ public final class RecipeLoop {
                       if (failure == null) {
                         onResult.accept(result);
                       } else {
-                        onFailure.accept(RequestFailures.asStoreException(failure));
+                        onFailure.accept(classify(Futures.cause(failure)));
                       }
                     }));
+  }
+
+  /** An OutOfMemoryError or a bug does not mean that the store has failed, so it is retried. */
+  private StoreException classify(Throwable cause) {
+    if (cause instanceof StoreException known) {
+      return known;
+    }
+    status.onFailure(RequestFailures.asStoreException(cause));
+    return new IndeterminateException("a request failed unexpectedly", cause);
   }
 
   /** Waits for the next session. Stops the recipe if the caller's own one has ended. */

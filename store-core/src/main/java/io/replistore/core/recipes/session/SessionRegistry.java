@@ -104,7 +104,7 @@ public final class SessionRegistry implements AutoCloseable {
 
   /** The recipes of the store that cannot work. */
   public BlockedRecipes blocked() {
-    return common(BlockedRecipes.class, BlockedRecipes::new);
+    return context().blocked();
   }
 
   public void checkOpen() {

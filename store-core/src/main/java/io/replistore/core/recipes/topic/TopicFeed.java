@@ -5,6 +5,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -18,6 +19,7 @@ import io.replistore.api.topic.TopicSubscription;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.ListWatch;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
@@ -48,6 +50,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   private final RecipeContext context;
   private final TopicListener<T> listener;
   private final ListWatch listWatch;
+  private final BlockedRecipes.Status status;
 
   /** The revision from which to look for the next message. Written by the delivering thread. */
   private volatile Revision next;
@@ -72,6 +75,9 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   /** Whether the last call was made. Written by the thread that delivers. */
   private boolean ended;
 
+  /** Stays set if the listener throws, which ends the watcher with that exception. */
+  private volatile boolean isDelivering;
+
   TopicFeed(
       ReplicatedStore store,
       TopicKeys keys,
@@ -83,6 +89,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     this.codec = codec;
     this.context = context;
     this.listener = listener;
+    this.status = context.blocked().add("a subscription to", keys.messages());
     this.next = Revision.ZERO;
     this.epoch = context.epoch().getAsLong();
     this.listWatch = new ListWatch(store::watch, keys.messages(), context.ticker(), this);
@@ -120,10 +127,11 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     return listed;
   }
 
-  /** Retries while this member cannot serve, as during its repair. */
+  /** Retries while this member cannot serve, as during its repair, or rejects the subscription. */
   @Override
   public boolean onFailure(StoreException failure) {
-    if (RequestFailures.isUnreached(failure)) {
+    if (RequestFailures.isUnreached(failure) || RequestFailures.isTemporary(failure)) {
+      status.onFailure(failure);
       return true;
     }
     endLater(failure instanceof StoreClosedException ? null : failure);
@@ -131,8 +139,15 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   }
 
   @Override
+  public void onWatching() {
+    status.onWorking();
+  }
+
+  @Override
   public void onEvents(WatchSignal.Events signal) {
+    isDelivering = true;
     deliver(signal.events().stream().map(Event::keyValue).toList(), signal.revision());
+    isDelivering = false;
   }
 
   @Override
@@ -142,7 +157,12 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
 
   @Override
   public void onClosed(WatchSignal.Closed signal) {
-    end(signal.cause());
+    Throwable cause = signal.cause();
+    if (cause != null && !isDelivering && RequestFailures.isTemporary(cause)) {
+      listWatch.restart();
+    } else {
+      end(cause);
+    }
   }
 
   /** Keeps the listener's last call off the ticker's thread. */
@@ -177,7 +197,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
         resumeAfterRepair();
       }
       kept = RetainedMessages.find(store, keys, next);
-    } catch (CompactedException | UnavailableException e) {
+    } catch (CompactedException | UnavailableException | NotPermittedException e) {
       listAgain(e, listed);
       return;
     }
@@ -228,7 +248,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     List<KeyValue> piece;
     try {
       piece = kept.next();
-    } catch (CompactedException | UnavailableException e) {
+    } catch (CompactedException | UnavailableException | NotPermittedException e) {
       listAgain(e, listed);
       return;
     }
@@ -270,6 +290,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     }
     ended = true;
     listWatch.close();
+    status.close();
     ListenerCall.run("a topic listener", () -> listener.onClosed(cause));
   }
 
@@ -281,5 +302,6 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   @Override
   public void close() {
     listWatch.close();
+    status.close();
   }
 }

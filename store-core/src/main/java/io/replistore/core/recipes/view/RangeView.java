@@ -4,12 +4,15 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.view.ViewSnapshot;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.ListWatch;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.util.Futures;
@@ -38,9 +41,11 @@ public final class RangeView implements LiveView {
   private final Consumer<RangeView> onEnd;
   private final ListWatch listWatch;
   private final List<ViewNotifier> listeners = new CopyOnWriteArrayList<>();
-  private final CompletableFuture<ViewSnapshot> ready = new CompletableFuture<>();
-
+  private final BlockedRecipes.Status status;
   private final Object lock = new Object();
+
+  /** Replaced, with the lock held, when a denied listing fails it. */
+  private volatile CompletableFuture<ViewSnapshot> ready = new CompletableFuture<>();
 
   /** Written with the lock held. */
   private volatile ViewState contents = ViewState.NONE;
@@ -57,6 +62,7 @@ public final class RangeView implements LiveView {
     this.context = context;
     this.range = range;
     this.onEnd = onEnd;
+    this.status = context.blocked().add("the live view of", range);
     this.listedEpoch = context.epoch().getAsLong();
     RangeLister lister = new RangeLister(context, range, options, this::snapshot);
     ViewUpdater updater = new ViewUpdater(this, lister, options, context.memory());
@@ -77,6 +83,40 @@ public final class RangeView implements LiveView {
           return now.listed(listed);
         });
     ready.complete(listed);
+  }
+
+  void onWatching() {
+    status.onWorking();
+  }
+
+  /** The listing or the watch has failed, and will be repeated. */
+  void onRetrying(StoreException failure) {
+    change(now -> now.listing(failure));
+    if (!(failure instanceof CompactedException)) {
+      status.onFailure(failure);
+    }
+    if (failure instanceof NotPermittedException) {
+      failWaiting(failure);
+    }
+  }
+
+  /** Callers do not wait for an operator to grant a permission. */
+  private void failWaiting(StoreException denial) {
+    CompletableFuture<ViewSnapshot> denied = ready;
+    Runnable notifyWaiters;
+    synchronized (lock) {
+      if (contents.isClosed()) {
+        return;
+      }
+      ready = denied.isDone() ? denied : new CompletableFuture<>();
+      notifyWaiters = waiters.failed(denial);
+    }
+    denied.completeExceptionally(denial);
+    notifyWaiters.run();
+  }
+
+  void restart() {
+    listWatch.restart();
   }
 
   /** Changes the contents, unless the view has ended, and notifies listeners and waiters. */
@@ -113,6 +153,7 @@ public final class RangeView implements LiveView {
       notifyWaiters = waiters.failed(reason);
     }
     listWatch.close();
+    status.close();
     if (failure != null && !RequestFailures.isFinal(failure)) {
       // Code that only reads the snapshot would not notice.
       log.warn(
@@ -153,10 +194,11 @@ public final class RangeView implements LiveView {
   @Override
   public CompletableFuture<ViewSnapshot> ready() {
     // Each waiter is completed in its own task, and gets its own copy of a failure.
+    CompletableFuture<ViewSnapshot> first = ready;
     CompletableFuture<ViewSnapshot> reported =
-        ready.isDone()
-            ? ready
-            : ready.whenCompleteAsync((listed, failure) -> {}, context.callbacks());
+        first.isDone()
+            ? first
+            : first.whenCompleteAsync((listed, failure) -> {}, context.callbacks());
     return reported.exceptionally(
         failure -> {
           throw asStoreException(failure).copy();

@@ -4,6 +4,7 @@ import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -20,6 +21,7 @@ import java.util.function.LongSupplier;
  * @param ticker schedules retries
  * @param memory limits the size of a view
  * @param epoch increases when a repair begins; revisions of different epochs are not comparable
+ * @param blocked where a view reports that it cannot work
  */
 public record ViewContext(
     KeyValueStore reads,
@@ -30,4 +32,5 @@ public record ViewContext(
     Executor background,
     Ticker ticker,
     MemoryBudget memory,
-    LongSupplier epoch) {}
+    LongSupplier epoch,
+    BlockedRecipes blocked) {}

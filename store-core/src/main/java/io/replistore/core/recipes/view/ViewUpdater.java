@@ -4,13 +4,13 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.error.UnavailableException;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.ListWatch;
+import io.replistore.core.recipes.request.RequestFailures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +31,17 @@ record ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, Memo
 
   @Override
   public boolean onFailure(StoreException failure) {
-    if (failure instanceof UnavailableException || failure instanceof CompactedException) {
-      view.change(now -> now.listing(failure));
+    if (RequestFailures.isTemporary(failure) || failure instanceof CompactedException) {
+      view.onRetrying(failure);
       return true;
     }
     view.end(failure);
     return false;
+  }
+
+  @Override
+  public void onWatching() {
+    view.onWatching();
   }
 
   @Override
@@ -78,6 +83,8 @@ record ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, Memo
   @Override
   public void onClosed(WatchSignal.Closed signal) {
     Throwable cause = signal.cause();
-    view.end(cause == null ? new StoreClosedException() : RangeView.asStoreException(cause));
+    if (onFailure(cause == null ? new StoreClosedException() : RangeView.asStoreException(cause))) {
+      view.restart();
+    }
   }
 }

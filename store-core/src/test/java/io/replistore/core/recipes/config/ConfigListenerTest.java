@@ -21,6 +21,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.view.RangeView;
 import io.replistore.core.recipes.view.ViewContext;
 import io.replistore.core.time.ManualTicker;
@@ -157,7 +158,8 @@ class ConfigListenerTest implements ConfigListener<Limits> {
                 background::add,
                 ticker,
                 MemoryBudget.onHeap(),
-                () -> 0),
+                () -> 0,
+                new BlockedRecipes()),
             KeyRange.prefix("/config/"),
             ViewOptions.DEFAULT,
             ended -> {});

@@ -3,16 +3,23 @@ package io.replistore.core.recipes.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.Candidacy;
+import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Election;
 import io.replistore.api.coordination.Leader;
 import io.replistore.api.coordination.Leadership;
+import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.core.recipes.RecipeContract;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -168,5 +175,76 @@ public abstract class ElectionContract extends RecipeContract {
     assertThat(reported.stream().map(leader -> value(leader).orElse("none")))
         .containsExactly("none", "a", "a2", "b", "none");
     assertThat(reported.stream().flatMap(Optional::stream).map(Leader::token)).isSorted();
+  }
+
+  /** Joins as the leader, with {@code finish} as the end of its work. */
+  private Candidacy leadUntil(Runnable finish, Duration handOverTimeout) {
+    CandidateListener finishing =
+        new CandidateListener() {
+          @Override
+          public void onElected(Leadership leadership) {
+            a.onElected(leadership);
+          }
+
+          @Override
+          public void onRevoked(LossReason reason) {
+            finish.run();
+            a.onRevoked(reason);
+          }
+        };
+    Candidacy first = election().join("a", finishing, o -> o.handOverTimeout(handOverTimeout));
+    eventually(a::leads);
+    return first;
+  }
+
+  @Test
+  void withdraw_withAHandOver_leadsUntilOnRevokedHasReturned() {
+    List<Boolean> writes = new CopyOnWriteArrayList<>();
+    Candidacy first = leadUntil(() -> writes.add(canWrite(a.leadership()) && !b.leads()), LONG);
+    Candidacy second = join(election(), "b", b, 2);
+
+    CompletableFuture<Void> left = first.withdraw();
+
+    assertThat(first.leadership()).isEmpty();
+    eventually(left::isDone);
+    assertThat(writes).containsExactly(true);
+    assertLost(a.leadership());
+    eventually(b::leads);
+    assertThat(a.calls()).containsExactly("elected", "revoked CLOSED");
+    second.close();
+  }
+
+  @Test
+  void resign_withAHandOver_leadsUntilOnRevokedHasReturnedAndRejoins() {
+    List<Boolean> writes = new CopyOnWriteArrayList<>();
+    Candidacy first = leadUntil(() -> writes.add(canWrite(a.leadership()) && !b.leads()), LONG);
+    Candidacy second = join(election(), "b", b, 2);
+
+    a.leadership().resign();
+    a.leadership().resign();
+
+    eventually(b::leads);
+    awaitQueue("election/e", 2);
+    second.close();
+    eventually(a::leads);
+    eventually(() -> b.calls().size() == 2);
+    first.close();
+    assertThat(writes).containsExactly(true, true);
+    assertThat(election().leader()).isEmpty();
+  }
+
+  @Test
+  void join_rejected_raisesTheAlarmUntilItIsClosed() {
+    Bytes tooLarge = Bytes.of(new byte[StoreLimits.DEFAULT.valueBytesMax() + 1]);
+    Candidacy candidacy = election().join(tooLarge, a);
+
+    eventually(() -> store().status().alarms().contains(Alarm.RECIPE_BLOCKED));
+    eventually(() -> store().cluster().localHealth().healthy());
+    assertThat(store().cluster().localHealth().reason())
+        .contains("a candidate of election \"e\" is blocked", "BytesMax");
+
+    candidacy.close();
+    eventually(() -> !store().status().alarms().contains(Alarm.RECIPE_BLOCKED));
+    assertThat(store().cluster().localHealth().reason()).isEmpty();
   }
 }

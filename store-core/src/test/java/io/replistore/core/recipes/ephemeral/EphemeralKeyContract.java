@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.KeyExistsException;
@@ -14,6 +15,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.core.recipes.RecipeContract;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees of ephemeral keys, on any store. */
@@ -102,6 +104,7 @@ public abstract class EphemeralKeyContract extends RecipeContract {
   @Test
   void secondOwner_isRejected() {
     try (EphemeralKey first = recipes().ephemeralKey(KEY, "first")) {
+      eventually(() -> store().status().leader().isPresent());
       assertThatThrownBy(() -> recipes().ephemeralKey(KEY, "second", o -> o.retrying()))
           .isInstanceOfSatisfying(
               KeyExistsException.class, e -> assertThat(e.key()).isEqualTo(first.key()));
@@ -135,6 +138,24 @@ public abstract class EphemeralKeyContract extends RecipeContract {
           .isInstanceOf(LimitExceededException.class)
           .hasMessageContaining("requestBytesMax");
       assertThat(key.value().utf8()).isEqualTo("up");
+    }
+  }
+
+  @Test
+  void keyOfACrashedProcess_retrying_isPutWhenItsLeaseHasEnded() {
+    LeaseId old = store().leases().grant(LONG).id();
+    store().kv().put(KEY, "up", o -> o.lease(old));
+
+    try (EphemeralKey key = recipes().ephemeralKey(KEY, "up", o -> o.retrying())) {
+      eventually(() -> store().status().alarms().contains(Alarm.RECIPE_BLOCKED));
+      assertThat(key.state()).isEqualTo(State.REJOINING);
+      assertThat(entry().lease()).isEqualTo(old);
+
+      store().leases().revoke(old);
+      letPass(Duration.ofSeconds(1));
+      eventually(() -> key.state() == State.REGISTERED);
+      assertThat(entry().lease()).isNotEqualTo(old);
+      assertThat(store().status().alarms()).doesNotContain(Alarm.RECIPE_BLOCKED);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.FaultyStore.Fault;
@@ -144,5 +145,36 @@ class EphemeralKeyFaultTest {
     store.close();
 
     assertThat(key.state()).isEqualTo(State.CLOSED);
+  }
+
+  @Test
+  void startAfterACrashOfAllMembers_waitsForItsOldKeyToExpire() {
+    LeaseId old = store.leases().grant(LONG).id();
+    store.kv().put("k", "busy", o -> o.lease(old));
+    process.network.setUnreachable(true);
+    EphemeralKey key = process.recipes().ephemeralKey("k", "idle", o -> o.retrying());
+    process.network.heal();
+
+    clock.advance(LONG.dividedBy(2));
+    assertThat(key.state()).isEqualTo(State.REJOINING);
+    assertThat(store.kv().get("k").utf8()).isEqualTo("busy");
+
+    clock.advance(LONG);
+    assertThat(key.state()).isEqualTo(State.REGISTERED);
+    assertThat(store.kv().get("k").utf8()).isEqualTo("idle");
+  }
+
+  @Test
+  void equalKeyOfALiveOwner_retrying_isLeftToIt() {
+    EphemeralKey first = store.coordination().ephemeralKey("k", "up");
+    EphemeralKey second = store.coordination().ephemeralKey("k", "up", o -> o.retrying());
+
+    clock.advance(LONG.multipliedBy(2));
+
+    assertThat(second.state()).isEqualTo(State.REPLACED);
+    assertThat(first.state()).isEqualTo(State.REGISTERED);
+    assertThat(store.kv().get("k").find().orElseThrow().version()).isEqualTo(1);
+    assertThat(store.leases().list().leases()).hasSize(1);
+    assertThat(store.status().alarms()).isEmpty();
   }
 }

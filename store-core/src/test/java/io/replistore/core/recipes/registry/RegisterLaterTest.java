@@ -166,6 +166,7 @@ class RegisterLaterTest {
     Registration other = others.register(INSTANCE);
 
     Registration polite = registerWithoutLeader(false);
+    clock.advance(Duration.ofMinutes(2)); // until it has seen the owner renew its lease
     assertThat(polite.state()).isEqualTo(State.REPLACED);
     assertThat(other.state()).isEqualTo(State.REGISTERED);
 

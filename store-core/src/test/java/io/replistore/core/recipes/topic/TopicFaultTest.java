@@ -7,6 +7,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
@@ -17,6 +18,7 @@ import io.replistore.api.topic.TopicGap;
 import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.topic.TopicSubscription;
+import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.ScriptedFixture;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -126,11 +128,27 @@ class TopicFaultTest extends ScriptedFixture implements TopicListener<String> {
   }
 
   @Test
-  void watchRejected_endsWithTheCauseAndDoesNotRetry() {
+  void watchRejected_isRetried() {
     script.reject("watch.watch", new OverloadedException("watchersMax", 1));
     subscribe();
-    assertThat(calls).containsExactly(OverloadedException.class);
-    assertNoLeaks();
+    publisher.publish("a");
+
+    clock.advance(BACKOFF);
+    assertThat(calls).containsExactly("a");
+  }
+
+  @Test
+  void permissionRevoked_isReportedAndMissesNothing() {
+    subscribe();
+    NotPermittedException denied = new NotPermittedException("watch", "a role");
+    script.reject("kv.get", denied);
+    script.endWatchers(new WatchSignal.Closed(denied));
+    publisher.publish("a");
+    assertThat(registry.blocked().describe()).contains("a subscription", "a role");
+
+    clock.advance(BACKOFF);
+    assertThat(calls).containsExactly("a");
+    assertThat(registry.blocked().isEmpty()).isTrue();
   }
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import io.replistore.api.view.LiveView.State;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.threads.StarvedExecutor;
 import io.replistore.core.time.ManualTicker;
 import java.lang.reflect.InvocationTargetException;
@@ -49,7 +50,8 @@ class RangeViewRetryTest {
               Runnable::run,
               ticker,
               MemoryBudget.onHeap(),
-              () -> 0),
+              () -> 0,
+              new BlockedRecipes()),
           KeyRange.prefix("/a/"),
           ViewOptions.DEFAULT,
           ended::add);
@@ -190,7 +192,8 @@ class RangeViewRetryTest {
             background,
             ticker,
             MemoryBudget.onHeap(),
-            () -> 0),
+            () -> 0,
+            new BlockedRecipes()),
         KeyRange.prefix("/a/"),
         ViewOptions.DEFAULT,
         ended::add);

@@ -47,10 +47,14 @@ public final class RecipesGuide {
 
           @Override
           public void onRevoked(LossReason reason) {
-            System.out.println("revoked"); // stop it
+            System.out.println("revoked"); // stop it, and wait until it has stopped
           }
         };
-    Candidacy candidacy = store.coordination().election("billing").join("node-a", listener);
+    Candidacy candidacy =
+        store
+            .coordination()
+            .election("billing")
+            .join("node-a", listener, o -> o.handOverTimeout(Duration.ofSeconds(30)));
     candidacy.withdraw().join();
   }
 

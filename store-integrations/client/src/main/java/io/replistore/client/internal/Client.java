@@ -39,6 +39,7 @@ import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.request.AsyncCalls;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.view.OpenViews;
@@ -75,6 +76,7 @@ public final class Client {
   private final LatencyRecorder timings;
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
+  private final BlockedRecipes blockedRecipes = new BlockedRecipes();
   private final RemoteCluster cluster;
   private final OpenViews views;
   private final SessionRegistry sessions;
@@ -123,7 +125,9 @@ public final class Client {
     calls = new Calls(loop, router, login, position, limits, memory);
     timings = new LatencyRecorder(loop);
     certificates = new CertificateMonitor(settings.name(), threads.ticker(), blocking);
-    cluster = new RemoteCluster(settings.name(), position, threads.events(), this::alarms);
+    cluster =
+        new RemoteCluster(
+            settings.name(), position, threads.events(), this::alarms, blockedRecipes);
     var unused =
         new ClusterFollower(
             settings.name(), loop, router, login, calls, position, cluster::publish);
@@ -148,7 +152,8 @@ public final class Client {
                 pools.background(),
                 threads.ticker(),
                 memory,
-                position::epoch));
+                position::epoch,
+                blockedRecipes));
     ClientStore inner = new ClientStore(this, keyValues, leases, ownWatches, ownCallbacks, null);
     store =
         new ClientStore(
@@ -176,7 +181,8 @@ public final class Client {
                 memory,
                 position::revision,
                 position::epoch,
-                () -> Duration.ZERO),
+                () -> Duration.ZERO,
+                blockedRecipes),
             settings.sessions());
     sessions.common(RejectedConfigs.class, () -> rejectedConfigs);
     position.onReset(() -> Tasks.executeOrRun(threads.dispatch(), sessions::loseAll));
@@ -211,6 +217,9 @@ public final class Client {
     Set<Alarm> alarms = new HashSet<>(certificates.alarms());
     if (!rejectedConfigs.byPrefix().isEmpty()) {
       alarms.add(Alarm.CONFIG_REJECTED);
+    }
+    if (!blockedRecipes.isEmpty()) {
+      alarms.add(Alarm.RECIPE_BLOCKED);
     }
     return alarms;
   }

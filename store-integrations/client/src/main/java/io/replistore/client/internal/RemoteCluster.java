@@ -17,6 +17,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.client.internal.route.Position;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.scope.Restriction;
 import io.replistore.core.threads.ListenerNotifier;
@@ -37,6 +38,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster as a client sees it, which it cannot change. Thread-safe. */
@@ -47,6 +50,7 @@ final class RemoteCluster implements Cluster {
   private final Position position;
   private final Executor events;
   private final Supplier<Set<Alarm>> alarms;
+  private final BlockedRecipes blockedRecipes;
   private final List<ListenerNotifier> listeners = new CopyOnWriteArrayList<>();
   private volatile ClusterFollower.State state;
   private volatile CompletableFuture<Void> changed = new CompletableFuture<>();
@@ -56,11 +60,17 @@ final class RemoteCluster implements Cluster {
   /** The term of the last leader that was counted. Only used on the loop. */
   private Term countedTerm = new Term(0);
 
-  RemoteCluster(MemberId self, Position position, Executor events, Supplier<Set<Alarm>> alarms) {
+  RemoteCluster(
+      MemberId self,
+      Position position,
+      Executor events,
+      Supplier<Set<Alarm>> alarms,
+      BlockedRecipes blockedRecipes) {
     this.self = self;
     this.position = position;
     this.events = events;
     this.alarms = alarms;
+    this.blockedRecipes = blockedRecipes;
     this.state = ClusterFollower.State.initial(self);
   }
 
@@ -154,9 +164,14 @@ final class RemoteCluster implements Cluster {
     }
     LocalHealth local = state.local();
     Optional<Alarm> critical = alarms.get().stream().filter(Alarm::isCritical).findFirst();
-    return local.healthy() && critical.isPresent()
-        ? new LocalHealth(local.state(), true, false, "it has the alarm " + critical.get())
-        : local;
+    boolean isAlarmed = local.healthy() && critical.isPresent();
+    String reason =
+        Stream.of(
+                isAlarmed ? "it has the alarm " + critical.get() : local.reason(),
+                blockedRecipes.describe())
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; "));
+    return new LocalHealth(local.state(), local.ready(), local.healthy() && !isAlarmed, reason);
   }
 
   @Override

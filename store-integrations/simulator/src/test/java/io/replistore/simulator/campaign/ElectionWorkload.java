@@ -12,17 +12,20 @@ import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An election has one leader at a time, and after the faults one that all observers report. */
 final class ElectionWorkload extends RecipeWorkload {
   private static final String NAME = "leader";
+  private static final Duration HAND_OVER = Duration.ofMinutes(2);
 
   private final Holders leaders = newHolders("the election", 1);
   private final Map<ReplicatedStore, Observer> observers = new IdentityHashMap<>();
@@ -30,6 +33,8 @@ final class ElectionWorkload extends RecipeWorkload {
 
   /** Not in every seed, because a new candidacy hides that the old one was stuck. */
   private final boolean withdraws = oneIn(3);
+
+  private final boolean handsOver = oneIn(2);
 
   ElectionWorkload(Simulation simulation) {
     super(simulation);
@@ -48,7 +53,7 @@ final class ElectionWorkload extends RecipeWorkload {
     }
   }
 
-  private record Term(Leadership leadership, Holders.Holder holder) {}
+  private record Term(Leadership leadership, Holders.Holder holder, AtomicBoolean isLost) {}
 
   private final class Candidate implements CandidateListener {
     @Nullable SessionRecipes session;
@@ -58,13 +63,32 @@ final class ElectionWorkload extends RecipeWorkload {
     @Override
     public void onElected(Leadership leadership) {
       check(term == null, "onElected was called twice in a row");
-      term = new Term(leadership, leaders.add(leadership, 1));
+      AtomicBoolean isLost = new AtomicBoolean();
+      leadership.onLost(reason -> isLost.set(true));
+      term = new Term(leadership, leaders.add(leadership, 1), isLost);
     }
 
     @Override
     public void onRevoked(LossReason reason) {
-      check(term != null && !term.leadership.isHeld(), "onRevoked without a lost leadership");
+      check(term != null, "onRevoked without onElected");
+      if (handsOver && reason == LossReason.CLOSED) {
+        finishWork(term);
+      } else {
+        check(!term.leadership.isHeld(), "onRevoked without a lost leadership");
+      }
       term = null;
+    }
+
+    /** The next leader cannot start during this work, unless a fault has deposed this one. */
+    private void finishWork(Term last) {
+      Duration began = simulation.elapsed();
+      pause(500);
+      boolean isHeld = last.holder.observe();
+      for (int i = 0; i < 100 && !isHeld && !last.isLost.get(); i++) {
+        simulation.sleep(Duration.ofMillis(100)); // a loss is reported on another thread
+      }
+      boolean isLate = simulation.elapsed().minus(began).compareTo(HAND_OVER.dividedBy(2)) > 0;
+      check(isHeld || last.isLost.get() || isLate, "the leadership was released during onRevoked");
     }
 
     void act(ReplicatedStore store, SessionRecipes current) {
@@ -76,7 +100,14 @@ final class ElectionWorkload extends RecipeWorkload {
           check(term == null, "withdraw completed before onRevoked");
         }
         candidacy =
-            own(store, current.election(NAME).join(store.cluster().self().toString(), this));
+            own(
+                store,
+                current
+                    .election(NAME)
+                    .join(
+                        store.cluster().self().toString(),
+                        this,
+                        o -> handsOver ? o.handOverTimeout(HAND_OVER) : o));
         session = current;
       }
       if (term != null) {

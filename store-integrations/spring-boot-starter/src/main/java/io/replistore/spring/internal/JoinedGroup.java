@@ -306,9 +306,7 @@ final class JoinedGroup implements PartitionListener {
 
   private synchronized void onOwners(Map<Integer, PartitionOwner> latest) {
     owners = latest;
-    if (rejection instanceof UnavailableException
-        && !owned.isEmpty()
-        && latest.size() == group.count()) {
+    if (!owned.isEmpty() && latest.size() == group.count()) {
       rejection = null; // A retried release ends without an onAssigned here.
     }
     if (!isUndecided()) {
@@ -321,10 +319,7 @@ final class JoinedGroup implements PartitionListener {
   public void onAssigned(HeldPartition held) {
     synchronized (this) {
       owned.put(held.number(), held);
-      if (rejection instanceof UnavailableException
-          || rejection instanceof PartitionCountMismatchException) {
-        rejection = null; // The participant has retried it. Any other is final.
-      }
+      rejection = null;
     }
     // Unlike onLost below, this also reports a loss during the hand-over.
     held.onLost(reason -> interrupt(run -> run.held().equals(held), "partition lost: " + reason));

@@ -1,0 +1,38 @@
+package io.replistore.api.coordination;
+
+import io.replistore.api.error.InvalidArgumentException;
+import java.time.Duration;
+
+/**
+ * Options for a candidate of an {@link Election}.
+ *
+ * <pre>{@code
+ * election.join("node-a", listener, o -> o.handOverTimeout(Duration.ofSeconds(30)));
+ * }</pre>
+ *
+ * @param handOverTimeout how long a leader that resigns or withdraws keeps the leadership while
+ *     {@link CandidateListener#onRevoked} finishes its work. Afterwards its guard is false, and the
+ *     next leader starts. With zero there is no hand-over: the leadership is released first
+ * @since 0.5.0
+ */
+public record ElectionOptions(Duration handOverTimeout) {
+  /** No hand-over. */
+  public static final ElectionOptions DEFAULT = new ElectionOptions(Duration.ZERO);
+
+  /**
+   * Checks the timeout.
+   *
+   * @throws InvalidArgumentException if it is negative or more than 24 hours
+   */
+  public ElectionOptions {
+    if (handOverTimeout.isNegative() || handOverTimeout.compareTo(Duration.ofHours(24)) > 0) {
+      throw new InvalidArgumentException(
+          "handOverTimeout", handOverTimeout.toString(), "must be from 0 to 24 hours");
+    }
+  }
+
+  /** Sets the hand-over timeout. */
+  public ElectionOptions handOverTimeout(Duration timeout) {
+    return new ElectionOptions(timeout);
+  }
+}
