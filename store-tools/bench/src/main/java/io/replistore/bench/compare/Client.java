@@ -63,6 +63,13 @@ interface Client extends AutoCloseable {
     throw new UnsupportedOperationException("addAndTake");
   }
 
+  /**
+   * Adds an item to a queue with that many background consumers, once its {@link Backlog} allows.
+   */
+  default void addForWorker(byte[] item, int consumers) throws Exception {
+    throw new UnsupportedOperationException("addForWorker");
+  }
+
   /** Whether this process holds the member that leads. */
   default boolean isOnLeader() {
     return false;

@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
  * }</pre>
  *
  * <p>The tables are those of {@link Table}, {@code DEPLOYMENT}, {@code DELAYED_DEPLOYMENT}, {@code
- * FOOTPRINT}, {@code OPEN_LOOP}, {@code REMOTE_STORE}, {@code TTL_KEYS}, {@code TTL_EXPIRY} and
- * {@code TTL_PUTS}; {@code ALL} stands for all of them. {@code TTL_UPGRADE} needs 0.4.0 as the
- * baseline. {@code DOCS} writes the latest results into the documentation: {@code -Dcompare="ALL
- * DOCS"} regenerates everything.
+ * FOOTPRINT}, {@code OPEN_LOOP}, {@code REMOTE_STORE}, {@code QUEUE_WORKERS}, {@code TTL_KEYS},
+ * {@code TTL_EXPIRY} and {@code TTL_PUTS}; {@code ALL} stands for all of them. {@code TTL_UPGRADE}
+ * needs 0.4.0 as the baseline. {@code DOCS} writes the latest results into the documentation:
+ * {@code -Dcompare="ALL DOCS"} regenerates everything.
  *
  * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
  * turns, which repeat until throughput stops rising, at most {@code turns=24} times; then {@code
@@ -30,12 +30,12 @@ import java.util.stream.Collectors;
  *
  * <p>The other tables take only options with their prefix: {@code DEPLOYMENT.settle=6} and {@code
  * DEPLOYMENT.turns=9}, both in turns, {@code DEPLOYMENT.time=1000}, and {@code
- * DEPLOYMENT.systems=}, a list of {@link Deployment.Kind}s; the same for {@code DELAYED_DEPLOYMENT}
- * and {@code TTL_PUTS}; {@code TTL_KEYS.keys=3000000}, {@code TTL_KEYS.rounds=5}, {@code
- * TTL_EXPIRY.keys=3000000}, {@code TTL_EXPIRY.after=400000} and {@code TTL_UPGRADE.keys=200000};
- * {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=6000}
- * and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000}, {@code
- * REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
+ * DEPLOYMENT.systems=}, a list of {@link Deployment.Kind}s; the same for {@code
+ * DELAYED_DEPLOYMENT}, {@code QUEUE_WORKERS} and {@code TTL_PUTS}; {@code TTL_KEYS.keys=3000000},
+ * {@code TTL_KEYS.rounds=5}, {@code TTL_EXPIRY.keys=3000000}, {@code TTL_EXPIRY.after=400000} and
+ * {@code TTL_UPGRADE.keys=200000}; {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000};
+ * {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000},
+ * {@code REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
  *
  * <p>On JDK 21 and later, {@code -Dbench.virtual=true} runs clients on virtual threads.
  */
@@ -79,6 +79,7 @@ public final class Compare {
         run(DeploymentTable.NAME);
         run(DeploymentTable.DELAYED);
         run(DeploymentTable.TTL);
+        run(DeploymentTable.WORKERS);
         run(TtlKeysTable.NAME);
         run(TtlExpiry.NAME);
         run(FootprintTable.NAME);
@@ -109,7 +110,8 @@ public final class Compare {
       case TtlExpiry.NAME ->
           save(word, TtlExpiry.measure(own(word, "keys", 3_000_000), own(word, "after", 400_000)));
       case TtlUpgrade.NAME -> save(word, TtlUpgrade.measure(own(word, "keys", 200_000)));
-      case DeploymentTable.NAME, DeploymentTable.TTL -> deploy(word, Duration.ZERO);
+      case DeploymentTable.NAME, DeploymentTable.TTL, DeploymentTable.WORKERS ->
+          deploy(word, Duration.ZERO);
       case DeploymentTable.DELAYED -> deploy(word, Duration.ofMillis(1));
       default -> measure(Table.valueOf(word));
     }
@@ -127,7 +129,7 @@ public final class Compare {
     save(
         table,
         new DeploymentTable(
-                table.equals(DeploymentTable.TTL) ? DeploymentTable.TTL_ROWS : DeploymentTable.ROWS,
+                DeploymentTable.rowsOf(table),
                 roundTrip,
                 own(table, "settle", 6),
                 own(table, "turns", 9),

@@ -33,6 +33,7 @@ record DeploymentTable(
   static final String NAME = "DEPLOYMENT";
   static final String DELAYED = "DELAYED_DEPLOYMENT";
   static final String TTL = "TTL_PUTS";
+  static final String WORKERS = "QUEUE_WORKERS";
 
   /** {@code callers} counts those of one instance. */
   record Row(Workload workload, int callers, boolean isEverywhere) {
@@ -48,6 +49,12 @@ record DeploymentTable(
           new Row(Workload.PUT, 64, false),
           new Row(Workload.PUT_TTL, 64, false));
 
+  static final List<Row> WORKER_ROWS =
+      List.of(
+          new Row(Workload.QUEUE, 1, false),
+          new Row(Workload.WORKER, 1, false),
+          new Row(Workload.WORKERS, 16, false));
+
   static final List<Row> ROWS =
       List.of(
           new Row(Workload.PUT, 1, false),
@@ -60,6 +67,14 @@ record DeploymentTable(
           new Row(Workload.PUT, 1, true),
           new Row(Workload.PUT, 21, true),
           new Row(Workload.SHARED_LOCK, 3, true));
+
+  static List<Row> rowsOf(String table) {
+    return switch (table) {
+      case TTL -> TTL_ROWS;
+      case WORKERS -> WORKER_ROWS;
+      default -> ROWS;
+    };
+  }
 
   /**
    * Returns the tables in Markdown. The ratios compare the first of {@code kinds} with the others.

@@ -5,6 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A member in this process, together with the rest of its cluster; or a client without data. */
@@ -30,6 +32,8 @@ final class ReplistoreClient implements Client {
   private final List<? extends AutoCloseable> others;
   private final Map<MemberId, ChildProcess> children;
   private final @Nullable MemberId leader;
+  private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
+  private final String workerQueue = "bench-" + ProcessHandle.current().pid() + "-";
   private @Nullable QueueConsumer consumer;
 
   /**
@@ -173,6 +177,21 @@ final class ReplistoreClient implements Client {
     SharedQueue queue = store.coordination().queue("bench");
     queue.add(Bytes.of(item));
     consumer(queue).take(LOCK_TIMEOUT).orElseThrow().complete();
+  }
+
+  @Override
+  public void addForWorker(byte[] item, int consumers) throws Exception {
+    SharedQueue queue = store.coordination().queue(workerQueue + consumers);
+    backlogs.computeIfAbsent(consumers, first -> startWorker(queue, consumers)).beforeAdd();
+    queue.add(Bytes.of(item));
+  }
+
+  /** The worker ends with the store. */
+  private static Backlog startWorker(SharedQueue queue, int consumers) {
+    Backlog backlog = new Backlog(consumers);
+    QueueWorker unused =
+        queue.worker(claim -> backlog.onProcessed(), o -> o.concurrency(consumers));
+    return backlog;
   }
 
   private synchronized QueueConsumer consumer(SharedQueue queue) {

@@ -31,6 +31,9 @@ enum Workload {
   SHARED_LOCK("one contended lock", (on, caller) -> () -> on.client().lockAndUnlock("shared")),
   COUNTER("counter increment", (on, caller) -> on.client()::increment),
   QUEUE("queue add + take", (on, caller) -> () -> on.client().addAndTake(on.value())),
+  WORKER("queue add + 1 consumer", (on, caller) -> () -> on.client().addForWorker(on.value(), 1)),
+  WORKERS(
+      "queue add + 16 consumers", (on, caller) -> () -> on.client().addForWorker(on.value(), 16)),
   /** Puts during a failover: the maximum latency is how long writes were unavailable. */
   FAIL_OVER("put, while the leader is killed", PUT.preparation),
   /** From opening a target to its first write; measured by {@link Restarts}. */

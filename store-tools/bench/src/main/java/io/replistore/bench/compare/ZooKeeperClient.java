@@ -5,7 +5,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.replistore.api.kv.ReadConsistency;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.BackgroundCallback;
@@ -29,6 +34,9 @@ final class ZooKeeperClient implements Client {
 
   private final ZooKeeperServers servers;
   private final CuratorFramework client;
+  private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
+  private final ExecutorService consumerThreads = Executors.newCachedThreadPool();
+  private final String workerQueue = "/queue-" + ProcessHandle.current().pid() + "-";
 
   /** Creates a client that owns {@code servers}. */
   ZooKeeperClient(ZooKeeperServers servers) throws InterruptedException {
@@ -205,6 +213,28 @@ final class ZooKeeperClient implements Client {
   }
 
   @Override
+  public void addForWorker(byte[] item, int consumers) throws Exception {
+    SimpleDistributedQueue queue = new SimpleDistributedQueue(client, workerQueue + consumers);
+    backlogs.computeIfAbsent(consumers, first -> startConsumers(queue, consumers)).beforeAdd();
+    queue.offer(item);
+  }
+
+  private Backlog startConsumers(SimpleDistributedQueue queue, int consumers) {
+    Backlog backlog = new Backlog(consumers);
+    for (int i = 0; i < consumers; i++) {
+      Future<?> unused =
+          consumerThreads.submit(
+              () -> {
+                while (true) {
+                  queue.take();
+                  backlog.onProcessed();
+                }
+              });
+    }
+    return backlog;
+  }
+
+  @Override
   public void killLeader() throws Exception {
     servers.killLeader();
   }
@@ -216,6 +246,7 @@ final class ZooKeeperClient implements Client {
 
   @Override
   public void close() throws Exception {
+    consumerThreads.shutdownNow();
     client.close();
     servers.close();
   }
