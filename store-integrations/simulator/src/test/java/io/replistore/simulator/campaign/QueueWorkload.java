@@ -8,6 +8,7 @@ import io.replistore.api.coordination.ItemQueue;
 import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueOptions;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
@@ -22,9 +23,9 @@ import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +33,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * Each acknowledged item is either completed once or a dead letter, and has one consumer at a time.
- * Its delivery count increases with each claim up to the limit, and no delay is cut short.
+ * Its delivery count increases with each claim up to the limit, and no delay is cut short. A
+ * finished item is never released, and a redrive neither loses nor duplicates one.
  */
 final class QueueWorkload extends RecipeWorkload {
   private static final String NAME = "jobs";
@@ -54,19 +57,35 @@ final class QueueWorkload extends RecipeWorkload {
     final Holders consumers = newHolders(name, 1);
     final boolean isPoison = deliveriesMax != QueueOptions.UNLIMITED && oneIn(6);
 
-    /** The delivery counts that consumers saw, by fencing token. */
-    final TreeMap<Long, Long> deliveries = new TreeMap<>();
-
-    /** When the delay of a release ends, by the delivery that was released. */
-    final Map<Long, Long> delayEnds = new HashMap<>();
+    /** By the revision that added it, which a redrive changes. */
+    final Map<Revision, Stay> stays = new HashMap<>();
 
     Outcome added = Outcome.UNKNOWN;
     long dueMillis;
     boolean wasDelivered;
     int completions;
 
-    /** Calls of {@link Claim#complete} with an unknown outcome. Transactions leave a key. */
+    /**
+     * Calls of {@link Claim#complete} with an unknown outcome. Workers report none. Transactions
+     * leave a key.
+     */
     int possibleCompletions;
+
+    Stay stay(Claim claim) {
+      return stays.computeIfAbsent(claim.added(), first -> new Stay());
+    }
+  }
+
+  /** The time of an item in the queue, from its addition or redrive. */
+  private static final class Stay {
+    /** The delivery counts that consumers saw, by fencing token. */
+    final TreeMap<Long, Long> deliveries = new TreeMap<>();
+
+    /** When the delay of a release ends, by the delivery that was released. */
+    final Map<Long, Long> delayEnds = new HashMap<>();
+
+    /** The deliveries for which {@link Claim#complete} was called. */
+    final Set<Long> finished = new HashSet<>();
   }
 
   private final Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
@@ -106,7 +125,14 @@ final class QueueWorkload extends RecipeWorkload {
     ItemQueue queue = queue(store.coordination());
     repeat(3_000, () -> produce(store, queue));
     Supplier<SessionRecipes> sessions = sessions(store);
-    repeat(500, () -> consume(store, queue(sessions.get())));
+    if (oneIn(2)) {
+      repeat(500, () -> consume(store, queue(sessions.get())));
+    } else {
+      repeat(500, () -> runWorker(store, queue(sessions.get())));
+    }
+    if (deliveriesMax != QueueOptions.UNLIMITED) {
+      repeat(6_000, () -> redrive(queue));
+    }
   }
 
   private void produce(ReplicatedStore store, ItemQueue queue) {
@@ -160,18 +186,82 @@ final class QueueWorkload extends RecipeWorkload {
           try (Claim claim = next.get()) {
             Item item = Objects.requireNonNull(items.get(claim.utf8()), claim.utf8());
             check(!completed.contains(item), item.name + " was delivered after its completion");
-            process(store, claim, item);
+            if (process(store, claim, item)) {
+              finish(store, claim, item);
+            }
           }
         }
       } while (next.isPresent());
     }
   }
 
-  private void process(ReplicatedStore store, Claim claim, Item item) {
+  private void runWorker(ReplicatedStore store, ItemQueue queue) {
+    QueueWorker worker =
+        queue.worker(
+            claim -> handle(store, claim),
+            o ->
+                o.concurrency(1 + random.nextInt(3))
+                    .backoff(Duration.ofMillis(100), Duration.ofSeconds(2))
+                    .itemTimeout(Duration.ofSeconds(oneIn(2) ? 2 : 60))
+                    .drainTimeout(Duration.ofSeconds(oneIn(3) ? 0 : 10)));
+    try (worker) {
+      rest(15_000);
+    }
+  }
+
+  private void handle(ReplicatedStore store, Claim claim) {
+    Item item = items.get(claim.utf8());
+    check(item != null, "an unknown item: " + claim.utf8());
+    boolean[] isLeftToWorker = {false};
+    attempt(
+        () -> {
+          if (!process(store, claim, item)) {
+            return;
+          }
+          isLeftToWorker[0] = !oneIn(3);
+          if (!isLeftToWorker[0]) {
+            finish(store, claim, item);
+          }
+        });
+    if (isLeftToWorker[0]) {
+      item.possibleCompletions++;
+    } else if (hasDelays) {
+      throw new IllegalStateException("the handler fails, unless it has ended the claim");
+    } else {
+      claim.release(); // a backoff needs synchronized clocks
+    }
+  }
+
+  private void redrive(ItemQueue queue) {
+    try (QueueConsumer consumer = queue.deadLetters().consumer()) {
+      Optional<Claim> next = isDraining ? Optional.empty() : consumer.poll();
+      if (next.isPresent()) {
+        try (Claim claim = next.get()) {
+          checkDeadLetter(claim);
+          if (!isDraining && attempt(claim::redrive) == Outcome.UNKNOWN) {
+            claim.redrive();
+          }
+        }
+      }
+    }
+  }
+
+  private void checkDeadLetter(Claim claim) {
+    claim
+        .deadLetter()
+        .ifPresent(
+            letter ->
+                check(
+                    letter.deliveries() >= deliveriesMax,
+                    claim.utf8() + " became a dead letter early: " + letter));
+  }
+
+  /** Returns whether the work has succeeded. */
+  private boolean process(ReplicatedStore store, Claim claim, Item item) {
     item.wasDelivered = true;
     check(System.currentTimeMillis() >= item.dueMillis, item.name + " was delivered early");
     checkDeliveries(claim, item);
-    checkDelay(store, claim, item);
+    checkPreviousDelivery(store, claim, item);
     Holders.Holder holder = item.consumers.add(claim, 1);
     holder.observe();
     if (!isDraining) {
@@ -182,50 +272,71 @@ final class QueueWorkload extends RecipeWorkload {
     if (item.isPoison || oneIn(6)) {
       if (hasDelays) {
         int delay = random.nextInt(3_000);
-        item.delayEnds.put(claim.deliveries(), System.currentTimeMillis() + delay);
+        item.stay(claim).delayEnds.put(claim.deliveries(), System.currentTimeMillis() + delay);
         claim.release(Duration.ofMillis(delay));
       }
-      return; // The item returns to the queue, or becomes a dead letter.
+      return false; // The item returns to the queue, or becomes a dead letter.
     }
+    return true;
+  }
 
+  private void finish(ReplicatedStore store, Claim claim, Item item) {
     if (oneIn(2) ? complete(claim, item) : completeInTransaction(store, claim, item)) {
       check(++item.completions == 1, item.name + " was completed twice");
     }
   }
 
   private void checkDeliveries(Claim claim, Item item) {
-    item.deliveries.put(claim.token().value(), claim.deliveries());
+    Map<Long, Long> deliveries = item.stay(claim).deliveries;
+    deliveries.put(claim.token().value(), claim.deliveries());
     long previous = 0;
-    for (long count : item.deliveries.values()) {
+    for (long count : deliveries.values()) {
       check(
           count > previous && count <= deliveriesMax,
-          item.name + " has the delivery counts " + item.deliveries.values());
+          item.name + " has the delivery counts " + deliveries.values());
       previous = count;
     }
   }
 
-  /** A delay is lost if the session ends first, so an early delivery is checked in the history. */
-  private void checkDelay(ReplicatedStore store, Claim claim, Item item) {
-    if (System.currentTimeMillis() >= item.delayEnds.getOrDefault(claim.deliveries() - 1, 0L)) {
-      return;
+  /** The end of a session cuts a delay short and undoes a completion, so the history decides. */
+  private void checkPreviousDelivery(ReplicatedStore store, Claim claim, Item item) {
+    long previous = claim.deliveries() - 1;
+    Stay stay = item.stay(claim);
+    long now = System.currentTimeMillis();
+    if (now < stay.delayEnds.getOrDefault(previous, 0L)) {
+      check(
+          !wasReleased(store, claim, notBefore -> notBefore > now),
+          item.name + " was delivered before the end of its delay");
     }
+    check(
+        !stay.finished.contains(previous) || !wasReleased(store, claim, notBefore -> true),
+        item.name + " was released after complete()");
+  }
+
+  /** Whether the previous delivery ended with a release whose delay {@code matches}. */
+  private boolean wasReleased(ReplicatedStore store, Claim claim, Predicate<Long> matches) {
     Revision before = Revision.of(claim.token().value() - 1);
+    String released = (claim.deliveries() - 1) + " ";
     try {
-      boolean wasDelayed =
-          store.kv().stream(
-                  KeyRange.prefix("/coordination/"), o -> o.serializable().atRevision(before))
-              .filter(key -> key.createRevision().equals(claim.added()))
-              .anyMatch(key -> key.value().utf8().startsWith((claim.deliveries() - 1) + " "));
-      check(!wasDelayed, item.name + " was delivered before the end of its delay");
+      return store.kv().stream(
+              KeyRange.prefix("/coordination/"), o -> o.serializable().atRevision(before))
+          .filter(key -> key.createRevision().equals(claim.added()))
+          .map(key -> key.value().utf8())
+          .filter(state -> state.startsWith(released))
+          .anyMatch(state -> matches.test(Long.parseLong(state.substring(released.length()))));
     } catch (CompactedException e) {
-      simulation.note("cannot check the delay of " + item.name);
+      simulation.note("cannot check the previous delivery of " + claim.utf8());
+      return false;
     }
   }
 
   private boolean complete(Claim claim, Item item) {
     item.possibleCompletions++;
     Outcome outcome = attempt(claim::complete);
-    for (int left = RETRIES_MAX; outcome == Outcome.UNKNOWN && left > 0; left--) {
+    if (outcome == Outcome.UNKNOWN && claim.isHeld()) { // so nothing has released it before
+      item.stay(claim).finished.add(claim.deliveries());
+    }
+    for (int left = oneIn(2) ? 0 : RETRIES_MAX; outcome == Outcome.UNKNOWN && left > 0; left--) {
       pause(2_000);
       outcome = attempt(() -> completeAgain(claim));
     }
@@ -260,6 +371,11 @@ final class QueueWorkload extends RecipeWorkload {
     ItemQueue queue = queue(store.coordination());
     List<Item> acknowledged =
         items.values().stream().filter(item -> item.added == Outcome.APPLIED).toList();
+    eventually(
+        "no redrive is under way",
+        () ->
+            store.kv().stream(KeyRange.prefix("/coordination/"))
+                .noneMatch(key -> key.keyUtf8().contains("/undeliverable/claim/")));
     eventually("the queue is empty", () -> queue.size() == 0);
     stop();
 
@@ -287,14 +403,21 @@ final class QueueWorkload extends RecipeWorkload {
     }
   }
 
-  private static List<String> drain(SharedQueue queue) {
-    List<String> names = new ArrayList<>();
+  /** A consumer that has just stopped may still hold a dead letter. */
+  private List<String> drain(SharedQueue queue) {
+    Map<Revision, String> names = new HashMap<>();
     try (QueueConsumer consumer = queue.consumer()) {
-      for (Optional<Claim> next = consumer.poll(); next.isPresent(); next = consumer.poll()) {
-        names.add(next.get().utf8());
-        next.get().complete();
-      }
+      eventually(
+          "the dead letters are drained",
+          () -> {
+            for (Optional<Claim> next = consumer.poll(); next.isPresent(); next = consumer.poll()) {
+              checkDeadLetter(next.get());
+              names.put(next.get().added(), next.get().utf8());
+              attempt(next.get()::complete);
+            }
+            return queue.size() == 0;
+          });
     }
-    return names;
+    return List.copyOf(names.values());
   }
 }
