@@ -3,45 +3,34 @@ package io.replistore.examples.guide;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.SharedQueue;
-import io.replistore.api.error.IndeterminateException;
-import io.replistore.api.error.UnavailableException;
-import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The consumer loop of docs/guide/recipes.md. */
+/** The worker and the redrive of docs/guide/recipes.md. */
 public final class OrderWorker {
-  private final Consumer<String> handler;
+  private OrderWorker() {}
 
-  /** Creates a worker that passes each order to {@code handler}, which must be idempotent. */
-  public OrderWorker(Consumer<String> handler) {
-    this.handler = handler;
+  /** Passes each order to {@code ship}, which must be idempotent, until the result is closed. */
+  public static QueueWorker start(ReplicatedStore store, Consumer<String> ship) {
+    SharedQueue orders = store.coordination().queue("orders", o -> o.deliveriesMax(5));
+    QueueWorker worker = orders.worker(claim -> ship.accept(claim.utf8()), o -> o.concurrency(8));
+    return worker;
   }
 
-  /** Processes orders until the thread is interrupted or the store is closed. */
-  public void run(ReplicatedStore store) throws InterruptedException {
-    SharedQueue orders = store.coordination().queue("orders", o -> o.deliveriesMax(5));
-    try (QueueConsumer consumer = orders.consumer()) {
-      while (!Thread.interrupted()) {
-        try {
-          consumer.take(Duration.ofSeconds(10)).ifPresent(this::process);
-        } catch (UnavailableException | IndeterminateException e) {
-          Thread.sleep(1_000); // no leader, or a lost session; the consumer stays usable
+  /** Returns the dead letters to {@code orders}. */
+  public static void redrive(SharedQueue orders) {
+    try (QueueConsumer dead = orders.deadLetters().consumer()) {
+      for (long left = orders.deadLetters().size(); left > 0; left--) {
+        Optional<Claim> next = dead.poll();
+        if (next.isPresent()) {
+          try (Claim claim = next.get()) {
+            claim.deadLetter().ifPresent(System.out::println); // deliveries, time and last error
+            claim.redrive();
+          }
         }
       }
-    }
-  }
-
-  private void process(Claim claim) {
-    try (claim) {
-      try {
-        handler.accept(claim.utf8());
-      } catch (RuntimeException e) {
-        System.err.println("delivery " + claim.deliveries() + " failed: " + e);
-        claim.release(Duration.ofSeconds(1L << claim.deliveries())); // 2, 4, 8 and 16 s
-        return;
-      }
-      claim.complete();
     }
   }
 }
