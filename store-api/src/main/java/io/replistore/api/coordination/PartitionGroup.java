@@ -18,7 +18,8 @@ import java.util.zip.CRC32C;
  *
  * <ul>
  *   <li>Balance: once the participants are stable, all partitions are owned, and any two
- *       participants differ by at most one.
+ *       participants differ by at most one, unless {@link PartitionListener#onAssigned} keeps
+ *       failing.
  *   <li>Movement: a join moves only the partitions that the new participant gets, and a leave only
  *       those of the leaver. Changes that overlap can move a partition twice.
  *   <li>Failover: the partitions of a crashed participant move after the TTL of its session.

@@ -2,22 +2,27 @@ package io.replistore.api.coordination;
 
 import io.replistore.api.error.InvalidArgumentException;
 import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options for a participant of a {@link PartitionGroup}.
  *
  * @param handOverTimeout how long a revoked partition stays held while its listener finishes.
  *     Afterwards its guard is false, and the next owner starts
+ * @param identity see {@link #identity(String)}; null for none
  * @since 0.4.0
  */
-public record PartitionOptions(Duration handOverTimeout) {
-  /** A hand-over timeout of 30 seconds. */
+public record PartitionOptions(Duration handOverTimeout, @Nullable String identity) {
+  /** A hand-over timeout of 30 seconds, and no identity. */
   public static final PartitionOptions DEFAULT = new PartitionOptions(Duration.ofSeconds(30));
 
   /**
-   * Checks the timeout.
+   * Checks the options.
    *
-   * @throws InvalidArgumentException unless it is positive and at most 24 hours
+   * @throws InvalidArgumentException unless the timeout is positive and at most 24 hours, or if the
+   *     identity is empty
+   * @since 0.5.0
    */
   public PartitionOptions {
     if (handOverTimeout.compareTo(Duration.ZERO) <= 0
@@ -25,10 +30,32 @@ public record PartitionOptions(Duration handOverTimeout) {
       throw new InvalidArgumentException(
           "handOverTimeout", handOverTimeout.toString(), "must be positive and at most 24 hours");
     }
+    if (identity != null && identity.isEmpty()) {
+      throw new InvalidArgumentException("identity", "\"\"", "must not be empty");
+    }
+  }
+
+  /** Creates options without an identity. */
+  public PartitionOptions(Duration handOverTimeout) {
+    this(handOverTimeout, null);
   }
 
   /** Sets the hand-over timeout. */
   public PartitionOptions handOverTimeout(Duration timeout) {
-    return new PartitionOptions(timeout);
+    return new PartitionOptions(timeout, identity);
+  }
+
+  /**
+   * Sets a name that is unique in the group and survives a restart, such as that of a pod. The
+   * participant replaces earlier ones with that identity, so an instance in a crash loop has one
+   * share instead of one per restart. Their partitions still move only when their sessions end.
+   *
+   * <p>If the earlier one is alive, it hands its partitions over, logs a warning, and joins again
+   * with a share of its own.
+   *
+   * @since 0.5.0
+   */
+  public PartitionOptions identity(String name) {
+    return new PartitionOptions(handOverTimeout, Objects.requireNonNull(name, "identity"));
   }
 }

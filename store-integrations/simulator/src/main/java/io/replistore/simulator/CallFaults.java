@@ -1,5 +1,6 @@
 package io.replistore.simulator;
 
+import io.replistore.api.coordination.Fenced;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.HeldPermits;
 import io.replistore.api.error.IndeterminateException;
@@ -10,6 +11,8 @@ import io.replistore.simulator.device.Tally;
 import io.replistore.simulator.device.World;
 import io.replistore.simulator.runtime.CodeHooks;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -75,13 +78,16 @@ final class CallFaults implements ApiBoundary.Interceptor {
     if (future.isDone() || !hits(call)) {
       return future;
     }
-    CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+    LateFuture result = new LateFuture();
     var unusedForward =
         future.whenComplete(
             (value, failure) -> {
               Throwable thrown = failure != null ? failure : inject(call).orElse(null);
               if (thrown != null) {
                 result.completeExceptionally(thrown);
+              } else if (isHold(value) && result.isAbandoned()) {
+                result.cancel(false);
+                release(value);
               } else if (!result.complete(value)) {
                 release(value);
               }
@@ -89,6 +95,30 @@ final class CallFaults implements ApiBoundary.Interceptor {
     // Cancelling an acquisition, or letting it time out, withdraws it.
     var unusedBackward = result.whenComplete((value, failure) -> future.cancel(false));
     return result;
+  }
+
+  /** Like the store's future of an acquisition, it knows when no stage would receive its value. */
+  private static final class LateFuture extends CompletableFuture<@Nullable Object> {
+    private final List<CompletableFuture<?>> stages = new ArrayList<>();
+
+    @Override
+    public <U> CompletableFuture<U> newIncompleteFuture() {
+      CompletableFuture<U> stage = new CompletableFuture<>();
+      stages.add(stage);
+      return stage;
+    }
+
+    /** The first stage is the one that withdraws the call. */
+    boolean isAbandoned() {
+      return stages.size() > 1
+          && getNumberOfDependents() <= stages.size()
+          && stages.stream().skip(1).allMatch(CompletableFuture::isDone);
+    }
+  }
+
+  private static boolean isHold(@Nullable Object value) {
+    return (value instanceof Optional<?> optional ? optional.orElse(null) : value)
+        instanceof Fenced;
   }
 
   /** As the store does with an acquisition whose future the application has completed. */

@@ -9,12 +9,15 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.core.recipes.view.DiffableSnapshot;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupState {
   private final PartitionKeys keys;
-  private final Map<String, Revision> members = new HashMap<>();
+  private final Map<String, Member> members = new HashMap<>();
 
   /** The fencing tokens of each owner's partitions. An owner that is leaving is no member. */
   private final Map<String, NavigableMap<Integer, Revision>> owned = new HashMap<>();
@@ -35,6 +38,11 @@ final class GroupState {
   private final BitSet free = new BitSet();
   private List<String> byRank = List.of();
   private @Nullable ViewSnapshot snapshot;
+
+  /**
+   * @param limit see {@link PartitionKeys#limitIn}
+   */
+  private record Member(Revision joinedAt, int limit) {}
 
   GroupState(PartitionKeys keys) {
     this.keys = keys;
@@ -57,7 +65,7 @@ final class GroupState {
     String member = keys.memberIn(entry.key());
     int partition = keys.partitionIn(entry.key());
     if (member != null) {
-      members.put(member, entry.createRevision());
+      members.put(member, new Member(entry.createRevision(), PartitionKeys.limitIn(entry)));
       byRank = List.of();
     } else if (partition >= 0) {
       owned
@@ -111,7 +119,28 @@ final class GroupState {
 
   /** The create revision of a member's key; null if it has none. */
   @Nullable Revision joinedAt(String member) {
-    return members.get(member);
+    Member found = members.get(member);
+    return found == null ? null : found.joinedAt();
+  }
+
+  /** The limit that a member has published. */
+  int limitOf(String member) {
+    return Objects.requireNonNull(members.get(member)).limit();
+  }
+
+  /** The names of the members with {@code identity}. */
+  List<String> membersWith(String identity) {
+    String suffix = PartitionKeys.suffixOf(identity);
+    return byRank().stream().filter(member -> member.endsWith(suffix)).toList();
+  }
+
+  boolean isFree(int partition) {
+    return free.get(partition);
+  }
+
+  /** The smallest quota if no member had a limit. */
+  int evenShare() {
+    return keys.count() / Math.max(1, members.size());
   }
 
   NavigableMap<Integer, Revision> ownedBy(String member) {
@@ -119,7 +148,22 @@ final class GroupState {
   }
 
   int quotaOf(String member) {
-    return Shares.quota(keys.count(), members.size(), byRank().indexOf(member));
+    int[] quotas = quotas();
+    return isShortOfCapacity(quotas) ? keys.count() : quotas[byRank().indexOf(member)];
+  }
+
+  /** Limits apply only if all members know them, or they would not agree on the shares. */
+  private int[] quotas() {
+    int[] limits = byRank().stream().mapToInt(this::limitOf).toArray();
+    if (IntStream.of(limits).anyMatch(limit -> limit < 0)) {
+      Arrays.fill(limits, Shares.UNLIMITED);
+    }
+    return Shares.quotas(keys.count(), limits);
+  }
+
+  /** If all members are at their limit, each keeps what it has and tries every free partition. */
+  private boolean isShortOfCapacity(int[] quotas) {
+    return IntStream.of(quotas).sum() < keys.count();
   }
 
   /** The free partitions that {@code member} is to claim. */
@@ -127,8 +171,12 @@ final class GroupState {
     if (free.isEmpty()) {
       return IntStream.empty();
     }
+    int[] quotas = quotas();
+    if (isShortOfCapacity(quotas)) {
+      return free.stream();
+    }
     int[] sizes = byRank().stream().mapToInt(one -> ownedBy(one).size()).toArray();
-    return Shares.share(keys.count(), sizes, byRank().indexOf(member), free);
+    return Shares.share(quotas, sizes, byRank().indexOf(member), free);
   }
 
   private List<String> byRank() {
@@ -136,7 +184,7 @@ final class GroupState {
       byRank =
           members.entrySet().stream()
               .sorted(
-                  Map.Entry.<String, Revision>comparingByValue()
+                  Map.Entry.<String, Member>comparingByValue(Comparator.comparing(Member::joinedAt))
                       .thenComparing(Map.Entry.comparingByKey()))
               .map(Map.Entry::getKey)
               .toList();

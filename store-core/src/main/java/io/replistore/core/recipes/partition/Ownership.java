@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * One partition, from its claim until its key is gone. Thread-safe.
  *
  * <pre>
+ * CLAIMED -- onAssigned is called --&gt; HELD
+ * CLAIMED -- revoke, lose --&gt; ENDED
  * HELD -- revoke --&gt; REVOKING -- the listener is done, or the timeout --&gt; ENDED
  * HELD, REVOKING -- lose --&gt; ENDED
  * </pre>
@@ -35,6 +37,7 @@ final class Ownership implements HeldPartition {
   private static final Logger log = LoggerFactory.getLogger(Ownership.class);
 
   private enum State {
+    CLAIMED,
     HELD,
     REVOKING,
     ENDED
@@ -45,9 +48,10 @@ final class Ownership implements HeldPartition {
   private final int number;
   private final Revision token;
   private final LossSignal loss;
-  private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
+  private final AtomicReference<State> state = new AtomicReference<>(State.CLAIMED);
   private volatile boolean isAssigned;
-  private volatile boolean wasRejected;
+  private volatile boolean hasStarted;
+  private volatile @Nullable Throwable rejection;
   private volatile Ticker.@Nullable Timer timeout;
 
   /**
@@ -67,30 +71,34 @@ final class Ownership implements HeldPartition {
   }
 
   void assign() {
-    context.calls().add(number, this::notifyAssigned);
+    context.calls().addAssignment(number, this::notifyAssigned);
   }
 
   /** Work that would be stopped at once is not started. */
   private void notifyAssigned(PartitionListener listener) {
-    if (isWanted() && session.isAlive()) {
+    if (session.isAlive() && state.compareAndSet(State.CLAIMED, State.HELD)) {
       isAssigned = true;
       try {
         listener.onAssigned(this);
       } catch (RuntimeException | Error e) {
         isAssigned = false;
-        wasRejected = true;
+        rejection = e;
         end(LossReason.CLOSED);
         throw e;
       }
+      hasStarted = true;
+      context.wake().run();
     }
   }
 
   /**
    * Starts the hand-over. The timeout also covers a listener that is still blocked in an earlier
-   * call.
+   * call. A partition whose assignment is still queued has nothing to hand over.
    */
   void revoke() {
-    if (state.compareAndSet(State.HELD, State.REVOKING)) {
+    if (state.compareAndSet(State.CLAIMED, State.ENDED)) {
+      context.wake().run();
+    } else if (state.compareAndSet(State.HELD, State.REVOKING)) {
       timeout = session.context().ticker().schedule(context.handOverTimeout(), this::onTimeout);
       context.calls().add(number, this::notifyEnd);
     }
@@ -159,7 +167,8 @@ final class Ownership implements HeldPartition {
 
   /** Whether the participant means to keep it. */
   boolean isWanted() {
-    return state.get() == State.HELD;
+    State now = state.get();
+    return now == State.CLAIMED || now == State.HELD;
   }
 
   boolean isAssigned() {
@@ -170,9 +179,14 @@ final class Ownership implements HeldPartition {
     return state.get() == State.ENDED;
   }
 
-  /** Whether {@link PartitionListener#onAssigned} has thrown. */
-  boolean wasRejected() {
-    return wasRejected;
+  /** Whether {@link PartitionListener#onAssigned} has returned normally. */
+  boolean hasStarted() {
+    return hasStarted;
+  }
+
+  /** What {@link PartitionListener#onAssigned} has thrown, if anything. */
+  @Nullable Throwable rejection() {
+    return rejection;
   }
 
   /** Deletes its key, unless that belongs to the next owner by now. */

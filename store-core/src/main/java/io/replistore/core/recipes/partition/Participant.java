@@ -45,6 +45,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
   private final SessionSource sessions;
   private final Ownership.Context context;
   private final Bytes value;
+  private final Identity identity;
   private final RecipeLoop loop;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile boolean isWithdrawing;
@@ -60,6 +61,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
       PartitionOptions options) {
     this.sessions = sessions;
     this.value = value;
+    identity = new Identity(keys.name(), options.identity());
     loop =
         new RecipeLoop(
             sessions.context(),
@@ -193,14 +195,14 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
   }
 
   private void takeSeat(BoundSession session) {
-    seat = new Seat(context, session, value);
+    seat = new Seat(context, session, value, identity);
     session.sessionLease().add(this);
   }
 
   private void send(Seat sender, Seat.Request request) {
     // Without the reserve, a rebalance in a full store would stop the work that frees space.
-    ReplicatedStore store =
-        request.kind() == Seat.Kind.CLAIM ? ReserveAccess.of(sessions.part()) : sessions.part();
+    boolean isRebalance = request.kind() == Seat.Kind.CLAIM || request.kind() == Seat.Kind.LIMIT;
+    ReplicatedStore store = isRebalance ? ReserveAccess.of(sessions.part()) : sessions.part();
     loop.await(
         Futures.of(() -> store.async().txn(request.txn())),
         result -> {

@@ -9,6 +9,9 @@ import io.replistore.api.coordination.PartitionOwner;
 import io.replistore.api.kv.Compare;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
+import io.replistore.core.recipes.session.SessionLease;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * transaction compare the count of all keys.
  *
  * <pre>
- * members/LEASE-NUMBER   header, the participant's value
- * owners/00042           header, LEASE-NUMBER, '/', the participant's value
- * header                 format (1), count (2), '/'
+ * members/NAME   header, '+', limit (2), the participant's value
+ * owners/00042   header, '/', NAME, '/', the participant's value
+ * header         format (1), count (2)
+ * NAME           LEASE-NUMBER; with an identity, '~' and its hash follow
  * </pre>
+ *
+ * <p>0.4.0 treats a name as opaque and reads only the header of a member's value. Its own member
+ * values have '/' and no limit after the header.
  */
 final class PartitionKeys {
   private static final byte FORMAT = 1;
@@ -90,8 +97,27 @@ final class PartitionKeys {
     return Bytes.of(FORMAT, (byte) (count >> 8), (byte) count, (byte) last);
   }
 
-  Bytes memberValue(Bytes value) {
-    return header('/').concat(value);
+  /** A key that has never been used. */
+  Bytes newMemberKey(SessionLease lease, @Nullable String identity) {
+    Bytes ticket = members.uniqueTicket(lease);
+    return identity == null ? ticket : ticket.concat(Bytes.utf8(suffixOf(identity)));
+  }
+
+  /** How the names of members with {@code identity} end. The hash is short and has no slash. */
+  static String suffixOf(String identity) {
+    return "~" + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
+  }
+
+  Bytes memberValue(int limit, Bytes value) {
+    return header('+').concat(Bytes.of((byte) (limit >> 8), (byte) limit)).concat(value);
+  }
+
+  /** The limit in a member's value; -1 if the member knows no limits. */
+  static int limitIn(KeyValue entry) {
+    byte[] value = UnsafeBytes.array(entry.value());
+    return value.length >= HEADER_BYTES + 2 && value[HEADER_BYTES - 1] == '+'
+        ? (value[HEADER_BYTES] & 0xff) << 8 | (value[HEADER_BYTES + 1] & 0xff)
+        : -1;
   }
 
   Bytes ownerValue(String member, Bytes value) {

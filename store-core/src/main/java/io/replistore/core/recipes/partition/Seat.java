@@ -11,18 +11,15 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
-import io.replistore.core.time.Backoff;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One member key of a participant, and the partitions that it owns under that key. The view decides
@@ -39,13 +36,11 @@ final class Seat {
   private final Bytes key;
   private final String name;
   private final Bytes value;
+  private final Identity identity;
   private final int batchMax;
   private final NavigableMap<Integer, Ownership> owned = new ConcurrentSkipListMap<>();
 
-  /** The partitions whose listener has thrown, which are claimed again after a backoff. */
-  private final Map<Integer, Backoff> backoffs = new HashMap<>();
-
-  private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
+  private final Capacity capacity;
 
   /** Every partition that it has tried to claim. A view that has failed may miss the last ones. */
   private final BitSet attempted = new BitSet();
@@ -57,17 +52,24 @@ final class Seat {
   enum Kind {
     JOIN,
     RELEASE,
+    LIMIT,
     CLAIM
   }
 
   record Request(Kind kind, TxnRequest txn) {}
 
-  Seat(Ownership.Context context, BoundSession session, Bytes value) {
+  Seat(Ownership.Context context, BoundSession session, Bytes value, Identity identity) {
     this.context = context;
     this.keys = context.keys();
     this.session = session;
     this.value = value;
-    key = keys.members().uniqueTicket(session.sessionLease());
+    this.identity = identity;
+    capacity =
+        new Capacity(
+            context,
+            session.context().ticker(),
+            session.registry().blocked().add("the listener of group", keys.name()));
+    key = keys.newMemberKey(session.sessionLease(), identity.name());
     name = Objects.requireNonNull(keys.memberIn(key));
     batchMax = Math.max(1, Math.min(BATCH_MAX, session.context().limits().txnOpsMax() / 3));
   }
@@ -98,14 +100,23 @@ final class Seat {
   /** Brings the partitions in line with {@code group}, and revokes those above the quota. */
   void follow(GroupState group) {
     boolean isMember = group.joinedAt(name) != null;
-    isLeaving |= hasJoined && !isMember;
-    hasJoined |= isMember;
+    if (hasJoined && !isMember && !isLeaving) {
+      isLeaving = true;
+      identity.onRemoved(group);
+    }
+    if (isMember) {
+      hasJoined = true;
+      identity.onJoined();
+    }
     NavigableMap<Integer, Revision> stored = group.ownedBy(name);
+    owned.values().stream()
+        .filter(Ownership::hasStarted)
+        .forEach(one -> capacity.onStarted(one.number()));
     for (Ownership one : List.copyOf(owned.values())) {
       if (!Revision.of(one.token().value()).equals(stored.get(one.number()))) {
         owned.remove(one.number());
         one.lose(LossReason.DELETED);
-        pauseIfRejected(one);
+        noteRejection(one);
       }
     }
     List<Ownership> claimed = new ArrayList<>();
@@ -123,30 +134,25 @@ final class Seat {
         .toList()
         .forEach(Ownership::revoke);
     claimed.forEach(Ownership::assign);
+    capacity.review(count(Ownership::hasStarted), group.evenShare(), group::isFree);
   }
 
-  private void pauseIfRejected(Ownership released) {
-    int partition = released.number();
-    if (!released.wasRejected()) {
-      backoffs.remove(partition);
-      return;
+  private void noteRejection(Ownership released) {
+    Throwable cause = released.rejection();
+    if (cause != null) {
+      int working = count(one -> one.rejection() == null && !capacity.hasFailed(one.number()));
+      capacity.onFailed(released.number(), cause, working);
     }
-    paused.add(partition);
-    session
-        .context()
-        .ticker()
-        .schedule(
-            backoffs.computeIfAbsent(partition, any -> new Backoff()).next(),
-            () -> {
-              paused.remove(partition);
-              context.wake().run();
-            });
+  }
+
+  private int count(Predicate<Ownership> which) {
+    return (int) owned.values().stream().filter(Ownership::isWanted).filter(which).count();
   }
 
   /** The next step; empty if there is none at this revision. */
   Optional<Request> next(GroupState group) {
     if (isJoining()) {
-      return Optional.of(new Request(Kind.JOIN, join()));
+      return Optional.of(new Request(Kind.JOIN, join(group)));
     }
     Revision joinedAt = group.joinedAt(name);
     List<Op> releases = new ArrayList<>();
@@ -163,14 +169,17 @@ final class Seat {
     if (joinedAt == null) {
       return Optional.empty();
     }
+    Compare isMember = Compare.createRevision(key).isEqualTo(joinedAt);
+    if (group.limitOf(name) != capacity.limit()) {
+      return Optional.of(new Request(Kind.LIMIT, TxnRequest.when(isMember).then(putMember())));
+    }
     Op[] claims =
         group
             .shareOf(name)
-            .filter(partition -> !paused.contains(partition))
+            .filter(partition -> !capacity.isPaused(partition))
             .limit(batchMax)
             .mapToObj(this::claim)
             .toArray(Op[]::new);
-    Compare isMember = Compare.createRevision(key).isEqualTo(joinedAt);
     Compare hasNoNewMember =
         Compare.createRevision(keys.members().all()).isLessThan(group.revision().next());
     return claims.length == 0
@@ -179,13 +188,25 @@ final class Seat {
             new Request(Kind.CLAIM, TxnRequest.when(isMember, hasNoNewMember).then(claims)));
   }
 
-  private TxnRequest join() {
+  private Op putMember() {
+    return Op.put(key, keys.memberValue(capacity.limit(), value), o -> o.lease(session.lease()));
+  }
+
+  /** Replaces its predecessors in the same revision, so that no quota changes in between. */
+  private TxnRequest join(GroupState group) {
     FenceKey fence = session.fenceKey();
-    Op put = Op.put(key, keys.memberValue(value), o -> o.lease(session.lease()));
+    Op put = putMember();
+    Op[] replace =
+        Stream.concat(
+                Stream.of(put),
+                identity.predecessorsIn(group).stream()
+                    .limit(batchMax)
+                    .map(old -> Op.delete(keys.members().key(old))))
+            .toArray(Op[]::new);
     TxnRequest ifSameCount =
         TxnRequest.when(Compare.notExists(keys.all()))
             .then(put)
-            .orElse(Op.nested(TxnRequest.when(keys.hasSameCount()).then(put)));
+            .orElse(Op.nested(TxnRequest.when(keys.hasSameCount()).then(replace)));
     return TxnRequest.when(fence.unmoved(fence.revision()), Compare.notExists(key))
         .then(Op.nested(ifSameCount))
         .orElse(fence.check());
@@ -219,6 +240,7 @@ final class Seat {
    * @param mayHaveKeys whether its keys are not known to be gone
    */
   void close(LossReason reason, boolean mayHaveKeys) {
+    capacity.close();
     owned.values().forEach(one -> one.lose(reason));
     // A join that arrived late would create a member that never claims its share.
     if (session.isAlive() && (mayHaveKeys || isJoinInDoubt)) {

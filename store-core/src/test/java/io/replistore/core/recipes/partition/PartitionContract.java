@@ -186,6 +186,39 @@ public abstract class PartitionContract extends RecipeContract {
   }
 
   @Test
+  void onAssigned_keepsFailing_theOthersTakeOverUntilItRecovers() {
+    a.failsFor = partition -> true;
+    join(group(6), "a", a, 0);
+    eventually(() -> a.count("failed") > 0);
+    joined.add(group(6).join("b", b));
+    eventuallyOverTime(() -> b.held.size() == 6);
+
+    a.failsFor = partition -> false;
+
+    eventuallyOverTime(() -> a.held.size() == 3 && b.held.size() == 3);
+  }
+
+  @Test
+  void identity_ofALiveParticipant_isReplacedOnceWithAHandOver() {
+    CompletableFuture<Void> stopped = new CompletableFuture<>();
+    a.handOver = held -> stopped;
+    track(group(4).join("a", a, o -> o.identity("pod/0")), a, 4);
+    HeldPartition old = a.held.get(0);
+    joined.add(group(4).join("b", b, o -> o.identity("pod/0")));
+    eventually(() -> a.count("revoked") == 4);
+    assertThat(queue("partitions/g/members")).hasSize(1);
+    assertThat(canWrite(old)).isTrue();
+    assertThat(b.calls).isEmpty();
+
+    stopped.complete(null);
+
+    eventually(() -> a.held.size() == 2 && b.held.size() == 2);
+    assertThat(queue("partitions/g/members")).hasSize(2);
+    assertThat(a.count("revoked")).isEqualTo(4);
+    assertLost(old);
+  }
+
+  @Test
   void ownSessionLost_theOthersTakeOverAndItEnds() {
     Session session = recipes().openSession();
     Participation first = join(session.partitions("g", 4), "a", a, 4);

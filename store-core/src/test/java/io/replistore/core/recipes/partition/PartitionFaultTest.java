@@ -193,7 +193,7 @@ class PartitionFaultTest extends ScriptedFixture {
           .kv()
           .put(
               Bytes.utf8("/coordination/partitions/g/owners/" + name),
-              keys.memberValue(Bytes.empty()));
+              keys.memberValue(Shares.UNLIMITED, Bytes.empty()));
     }
     assertThat(recipes.partitions("g", 300).owners()).containsOnlyKeys(299);
   }

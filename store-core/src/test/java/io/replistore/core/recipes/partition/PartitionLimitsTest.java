@@ -23,6 +23,7 @@ import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -175,9 +176,47 @@ class PartitionLimitsTest {
 
         store
             .kv()
-            .put(keysOf(group).members().key("other"), keysOf(group).memberValue(Bytes.empty()));
+            .put(
+                keysOf(group).members().key("other"),
+                keysOf(group).memberValue(Shares.UNLIMITED, Bytes.empty()));
 
         RecipeContract.eventually(() -> group.owners().size() == group.count() / 2);
+      } finally {
+        unblocked.complete(null);
+      }
+    }
+  }
+
+  @Test
+  void onAssignedBlocksInALargeGroup_delaysNoWatchAndNoHandOver() {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      CompletableFuture<Void> unblocked = new CompletableFuture<>();
+      AtomicInteger blocked = new AtomicInteger();
+      a.failsFor =
+          partition -> {
+            if (partition > 0) {
+              blocked.incrementAndGet();
+              unblocked.join();
+            }
+            return false;
+          };
+      PartitionGroup group = store.coordination().partitions("g", 2 * ElasticPool.BLOCKED_MAX);
+      try {
+        Participation joined = group.join("a", a, o -> o.handOverTimeout(Duration.ofHours(1)));
+        RecipeContract.eventually(
+            () ->
+                group.owners().size() == group.count()
+                    && blocked.get() >= ListenerCalls.CONCURRENCY);
+        AtomicInteger events = new AtomicInteger();
+        var unusedWatch =
+            store.watch().prefix("other", signal -> events.addAndGet(signal.events().size()));
+        store.kv().put("other", "");
+        RecipeContract.eventually(() -> events.get() == 1);
+
+        var unused = joined.withdraw();
+
+        RecipeContract.eventually(() -> group.owners().size() == ListenerCalls.CONCURRENCY);
+        assertThat(a.calls).containsExactly("assigned 0", "revoked 0");
       } finally {
         unblocked.complete(null);
       }

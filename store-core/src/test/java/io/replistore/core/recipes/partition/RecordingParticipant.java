@@ -11,17 +11,23 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /** Records the calls of a participant's listener. */
 class RecordingParticipant implements PartitionListener {
   final Map<Integer, HeldPartition> held = new ConcurrentSkipListMap<>();
   final List<String> calls = new CopyOnWriteArrayList<>();
   final List<StoreException> rejections = new CopyOnWriteArrayList<>();
+  volatile IntPredicate failsFor = partition -> false;
   volatile Function<HeldPartition, CompletionStage<?>> handOver =
       held -> CompletableFuture.completedFuture(null);
 
   @Override
   public void onAssigned(HeldPartition partition) {
+    if (failsFor.test(partition.number())) {
+      calls.add("failed " + partition.number());
+      throw new IllegalStateException("no disk");
+    }
     calls.add("assigned " + partition.number());
     held.put(partition.number(), partition);
   }

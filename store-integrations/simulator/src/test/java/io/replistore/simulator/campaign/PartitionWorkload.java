@@ -6,6 +6,7 @@ import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.PartitionListener;
+import io.replistore.api.coordination.PartitionOptions;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.SimulatedCluster;
@@ -20,11 +21,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Under faults, each partition has one owner at a time, and its listener calls alternate.
- * Afterwards the group is balanced, and a join and a leave move the minimum.
+ * Afterwards the group is balanced, a join and a leave move the minimum, and a broken worker keeps
+ * no partitions from the others.
  */
 final class PartitionWorkload extends RecipeWorkload {
   private static final String NAME = "work";
@@ -39,6 +42,11 @@ final class PartitionWorkload extends RecipeWorkload {
   /** Not in every seed, because a new participation hides that the old one was stuck. */
   private final boolean withdraws = oneIn(2);
 
+  /** Each member's name, one that all share by mistake, or none. */
+  private final boolean hasIdentities = !oneIn(3);
+
+  private final boolean sharesIdentity = hasIdentities && oneIn(3);
+
   PartitionWorkload(Simulation simulation) {
     super(simulation);
     count = new Dice(simulation).oneOf(1, 2, 7, 7, 12, 40);
@@ -50,6 +58,8 @@ final class PartitionWorkload extends RecipeWorkload {
   private final class Worker implements PartitionListener {
     final ReplicatedStore store;
     final Map<Integer, Holders.Holder> held = new TreeMap<>();
+    boolean isBroken;
+    int failures;
     @Nullable SessionRecipes session;
     @Nullable Participation participation;
 
@@ -59,7 +69,8 @@ final class PartitionWorkload extends RecipeWorkload {
 
     @Override
     public void onAssigned(HeldPartition partition) {
-      if (!areFaultsOver && oneIn(40)) {
+      if (isBroken || (!areFaultsOver && oneIn(40))) {
+        failures++;
         throw new IllegalStateException("the work cannot start");
       }
       Holders.Holder holder = partitions.get(partition.number()).add(partition, 1);
@@ -122,7 +133,14 @@ final class PartitionWorkload extends RecipeWorkload {
     Participation join(SessionRecipes recipes) {
       return recipes
           .partitions(NAME, count)
-          .join(store.cluster().self().name(), this, o -> o.handOverTimeout(TTL));
+          .join(store.cluster().self().name(), this, o -> identify(o.handOverTimeout(TTL)));
+    }
+
+    /** The extra worker of the verification must not replace another one. */
+    private PartitionOptions identify(PartitionOptions options) {
+      return hasIdentities && workers.containsValue(this)
+          ? options.identity(sharesIdentity ? "shared" : store.cluster().self().name())
+          : options;
     }
 
     int share() {
@@ -184,7 +202,25 @@ final class PartitionWorkload extends RecipeWorkload {
             + " has moved "
             + (assignments - before)
             + " partitions");
+    verifyBrokenWorker(member, all);
     stop();
+  }
+
+  /** The others take its share, and it gets that back when it has recovered. */
+  private void verifyBrokenWorker(SimulatedMember member, List<Worker> all) {
+    Worker broken = new Worker(storeOf(member));
+    broken.isBroken = true;
+    broken.participation = member.call(() -> broken.join(broken.store.coordination()));
+    eventually("the broken worker has failed", () -> broken.failures > 0 || count <= all.size());
+    eventually(
+        "the others own all partitions", () -> all.stream().mapToInt(Worker::share).sum() == count);
+    broken.isBroken = false;
+    awaitBalance(Stream.concat(all.stream(), Stream.of(broken)).toList());
+    member.call(
+        () -> {
+          broken.participation.close();
+          return null;
+        });
   }
 
   /** Returns the sessions of the members. */

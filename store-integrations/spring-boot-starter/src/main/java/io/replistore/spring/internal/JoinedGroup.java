@@ -78,7 +78,7 @@ final class JoinedGroup implements PartitionListener {
   private boolean leaving;
 
   /**
-   * @param self the value of the participant
+   * @param self the value and the identity of the participant
    * @param waitMax how long runs wait while the owners are undecided
    */
   JoinedGroup(PartitionGroup group, String self, Duration waitMax) {
@@ -100,7 +100,8 @@ final class JoinedGroup implements PartitionListener {
     try {
       Subscription observation = group.observe(this::onOwners);
       CompletableFuture<?> unused = drained.thenRun(observation::close);
-      participation.complete(group.join(self, this, o -> o.handOverTimeout(HAND_OVER_TIMEOUT)));
+      participation.complete(
+          group.join(self, this, o -> o.handOverTimeout(HAND_OVER_TIMEOUT).identity(self)));
     } catch (RuntimeException e) {
       participation.completeExceptionally(e);
       drained.complete(null);
