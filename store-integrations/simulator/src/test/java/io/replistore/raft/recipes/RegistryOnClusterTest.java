@@ -15,6 +15,7 @@ import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +99,21 @@ class RegistryOnClusterTest {
     host.kill();
     await().atMost(TIMEOUT).until(() -> registry(other).discover("orders").isEmpty());
     awaitSeen("down");
+  }
+
+  @Test
+  void allMembersKilled_retrying_registersWhenItsOldInstanceHasExpired() {
+    register(Duration.ofSeconds(4)).update(Map.of("state", "busy"));
+    await().until(() -> !registry(other).discover("orders").equals(List.of(INSTANCE)));
+    cluster.members().forEach(TestMember::kill);
+    other.restart();
+    host.restart();
+
+    Registration next = registry(host).register(INSTANCE, o -> o.retrying());
+
+    assertThat(next.state()).isEqualTo(State.REJOINING);
+    await().atMost(TIMEOUT.multipliedBy(2)).until(() -> next.state() == State.REGISTERED);
+    awaitBack(next);
   }
 
   @Test
