@@ -110,9 +110,11 @@ final class BarrierWorkload extends RecipeWorkload {
     isReleased = true;
     stop();
     Coordination recipes = storeOf(cluster.leader()).coordination();
-    assertThat(COUNT - recipes.latch("large").count().orElseThrow())
+    assertThat(COUNT - admitted(recipes.latch("large")::count).orElseThrow())
         .isBetween((long) acknowledged, (long) acknowledged + unknown);
     recipes.barrier("gate").release();
-    check(recipes.barrier("gate").await(WAIT), "the barrier blocks after its release");
+    check(
+        admitted(() -> recipes.barrier("gate").await(WAIT)),
+        "the barrier blocks after its release");
   }
 }

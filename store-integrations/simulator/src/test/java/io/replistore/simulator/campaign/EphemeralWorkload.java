@@ -87,7 +87,7 @@ final class EphemeralWorkload extends RecipeWorkload {
       key.close();
     }
     eventually("no lease is left", () -> leasesWithTtl(cluster, OWN_TTL).isEmpty());
-    check(matches(part, keys), "a key has outlived its lease");
+    check(admitted(() -> matches(part, keys)), "a key has outlived its lease");
   }
 
   private static boolean isOpen(EphemeralKey key) {

@@ -105,8 +105,9 @@ final class KeyTtlWorkload extends RecipeWorkload {
     ReplicatedStore store = storeOf(cluster.leader());
     eventually(
         "all keys expire", () -> store.kv().range(KeyRange.prefix("/expiring/")).count() == 0);
-    List<KeyValue> lasting = store.kv().range(KeyRange.prefix("/lasting/")).keyValues();
-    assertThat(leasesWithTtl(cluster, NEVER))
+    List<KeyValue> lasting =
+        admitted(() -> store.kv().range(KeyRange.prefix("/lasting/"))).keyValues();
+    assertThat(admitted(() -> leasesWithTtl(cluster, NEVER)))
         .containsExactlyInAnyOrderElementsOf(lasting.stream().map(KeyValue::lease).toList());
     eventually(
         "the keys are deleted",

@@ -91,7 +91,7 @@ final class NumberWorkload extends RecipeWorkload {
     int counted = acknowledged;
     eventually("both make progress", () -> ids.size() > issued && acknowledged > counted);
     stop();
-    assertThat(storeOf(cluster.leader()).coordination().counter("count").get().value())
+    assertThat(admitted(storeOf(cluster.leader()).coordination().counter("count")::get).value())
         .isBetween((long) acknowledged, (long) acknowledged + unknown);
   }
 }

@@ -380,7 +380,7 @@ final class QueueWorkload extends RecipeWorkload {
     stop();
 
     Map<String, Long> transactions = new HashMap<>();
-    store.kv().stream(KeyRange.prefix("/done/"))
+    admitted(() -> store.kv().stream(KeyRange.prefix("/done/")).toList())
         .forEach(done -> transactions.put(done.key().utf8(), done.version()));
     List<String> deadLetters = drain(queue.deadLetters());
     check(

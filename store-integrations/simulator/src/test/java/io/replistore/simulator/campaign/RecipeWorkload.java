@@ -345,6 +345,13 @@ abstract class RecipeWorkload {
     }
   }
 
+  /** The result of {@code request}, which is repeated while it is rejected as overload. */
+  final <T> T admitted(Supplier<T> request) {
+    List<T> result = new ArrayList<>();
+    eventually("a request is admitted", () -> result.add(request.get()));
+    return result.get(0);
+  }
+
   /** The other workloads may fill a small limit on pending requests. */
   private static boolean holds(BooleanSupplier condition) {
     try {
