@@ -31,7 +31,7 @@ import java.util.Optional;
  *     .succeeded(); // false: the claim was lost, and another consumer may have the item
  * }</pre>
  *
- * <p>Closing a claim that is not completed makes the item available again. So with
+ * <p>Closing a claim without calling {@link #complete} makes the item available again. So with
  * try-with-resources, an exception returns the item to the queue, where it is the next one to be
  * delivered. So that failing items do not occupy all consumers, use {@link #release(Duration)} and
  * {@link QueueOptions#deliveriesMax}. Thread-safe.
@@ -92,14 +92,14 @@ public interface Claim extends Fenced, AutoCloseable {
    * Removes the item permanently. If the response is lost, the outcome is looked up in the history
    * of the store. Completing a claim twice does nothing.
    *
-   * <p>From this call on, the item counts as finished: {@link #release} and {@link #close} do
-   * nothing, and a completion that fails is retried in the background while the claim is held. A
+   * <p>If it fails while the claim is held, call it again, or {@link #close} the claim, which then
+   * completes it in the background. To have the item redelivered instead, call {@link #release}. A
    * thread that is already interrupted waits at most two seconds, and keeps its interrupt flag.
    *
    * @throws HoldLostException if the claim is no longer held; nothing has changed
-   * @throws IndeterminateException if the removal is not confirmed yet. The item is redelivered
-   *     only if the session ends first. Another call determines the outcome, as long as the history
-   *     is not compacted
+   * @throws UnavailableException if the store could not be reached; the item was not removed
+   * @throws IndeterminateException if it is not known whether the item was removed; a retry
+   *     determines this, as long as the history is not compacted
    * @throws StoreClosedException if the store is closed
    */
   void complete();
@@ -114,7 +114,7 @@ public interface Claim extends Fenced, AutoCloseable {
    * Returns the item to its former position in the queue. {@link #isHeld} is false as soon as this
    * is called. Blocks for one write, at most for two seconds, and never throws: if the store cannot
    * be reached, the release is retried in the background until it succeeds or the session ends,
-   * which also releases the item. Does nothing after {@link #complete}, or if the claim was lost.
+   * which also releases the item. Does nothing if the claim was completed, closed or lost.
    *
    * <p>If this was the last delivery that {@link QueueOptions#deliveriesMax} allows, the item moves
    * to the {@linkplain ItemQueue#deadLetters dead-letter queue} instead.
@@ -149,7 +149,10 @@ public interface Claim extends Fenced, AutoCloseable {
     release(delay);
   }
 
-  /** The same as {@link #release()}. */
+  /**
+   * The same as {@link #release()}, unless {@link #complete} was called and has failed. The work is
+   * then done, so the completion is retried in the background while the claim is held.
+   */
   @Override
   default void close() {
     release();

@@ -166,6 +166,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                     /* isRemote= */ false,
                     state.timings()),
                 state.ticker(),
+                timeout,
                 state.limits(),
                 state.ages(),
                 state.memory(),

@@ -115,6 +115,18 @@ class FullStoreTest implements CandidateListener {
   }
 
   @Test
+  void deadLetter_isRedriven() {
+    SharedQueue queue = store.coordination().queue("q", o -> o.deliveriesMax(1));
+    queue.add("a");
+    queue.consumer().poll().orElseThrow().release();
+    fillWithKeys();
+
+    queue.deadLetters().consumer().poll().orElseThrow().redrive();
+
+    assertThat(queue.size()).isOne();
+  }
+
+  @Test
   void queue_isDrained_andAcceptsItemsAgain() {
     SharedQueue queue = store.coordination().queue("q");
     fill(i -> queue.add(""));

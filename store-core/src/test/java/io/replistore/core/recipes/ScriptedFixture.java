@@ -66,6 +66,7 @@ public abstract class ScriptedFixture {
         plain.own(),
         plain.async(),
         ticker,
+        plain.requestTimeout(),
         plain.limits(),
         plain.ages(),
         plain.memory(),

@@ -31,6 +31,7 @@ public final class TestContexts {
         own,
         new AsyncCalls(callbacks, () -> {}, true, false, new LatencyRecorder(ticker)),
         ticker,
+        Duration.ofSeconds(5),
         StoreLimits.DEFAULT,
         ages,
         MemoryBudget.onHeap(),

@@ -91,7 +91,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
   }
 
   private void fail(String error, String logged, @Nullable Throwable cause) {
-    claim.release(backoff(), error);
+    claim.close(backoff(), error);
     log.warn(
         "queue '{}': delivery {} of the item added at revision {} failed: {}",
         storage.name(),
@@ -150,7 +150,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
         claim.added().value(),
         thread.getName(),
         error);
-    claim.releaseInBackground(backoff(), error);
+    claim.closeInBackground(backoff(), error);
     onAbandoned.run();
   }
 }

@@ -48,7 +48,7 @@ record Piggyback(@Nullable StoreClaim finished) {
 
   /** Leaves the completion to the background, if it is not confirmed. */
   void leave() {
-    if (finished != null && finished.isFinished()) {
+    if (finished != null) {
       finished.completeInBackground();
     }
   }

@@ -85,9 +85,15 @@ record QueueKeys(RecipeKeys keys) {
   }
 
   /**
-   * Deletes {@link #added} if there is no item other than {@code mark}. A concurrent bounded add
-   * stays correct: the key's version then counts all bounded adds since the queue was empty.
+   * Deletes {@link #added} if there is no item. A concurrent bounded add stays correct: the key's
+   * version then counts all bounded adds since the queue was empty.
    */
+  TxnRequest cleanUp() {
+    return TxnRequest.when(Compare.exists(added()), Compare.notExists(items()))
+        .then(Op.delete(added()));
+  }
+
+  /** As {@link #cleanUp()}, only for the transaction that removes the item {@code mark}. */
   TxnRequest cleanUp(String mark) {
     Bytes item = item(mark);
     return TxnRequest.when(

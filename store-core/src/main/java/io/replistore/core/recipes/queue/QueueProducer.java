@@ -2,6 +2,7 @@ package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueOptions;
@@ -14,6 +15,8 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RequestTimeouts;
+import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.request.RevisionStamps;
 import io.replistore.core.recipes.request.Txns;
 import java.util.ArrayList;
@@ -44,11 +47,12 @@ final class QueueProducer {
   Revision add(String prefix, Bytes value) {
     queue.sessions().checkPermitted("add");
     String mark = newMark(prefix);
+    RequestTimeouts timing = queue.timeoutsOfCall();
     try {
-      return withinBound(guard -> commit(guard, puts(mark, value))).revision();
+      return withinBound(guard -> commit(queue.store(), guard, puts(mark, value))).revision();
     } catch (IndeterminateException e) {
       if (!Thread.currentThread().isInterrupted()) {
-        return find(mark, e).orElseThrow(() -> e);
+        return find(mark, timing, e).orElseThrow(() -> e);
       }
       throw e;
     }
@@ -84,17 +88,19 @@ final class QueueProducer {
   }
 
   /**
-   * Commits {@code request}, which creates one item if it succeeds.
+   * Commits {@code request}, which moves one item here if it succeeds. It uses the reserve, as the
+   * move to the dead-letter queue does, so that whatever could leave the queue can return.
    *
    * @throws QueueFullException if the queue is full
    */
-  TxnResult commit(TxnRequest request) {
-    TxnResult result = withinBound(guard -> commit(guard, List.of(Op.nested(request))));
+  TxnResult move(TxnRequest request) {
+    ReplicatedStore reserve = ReserveAccess.of(queue.store());
+    TxnResult result = withinBound(guard -> commit(reserve, guard, List.of(Op.nested(request))));
     return (TxnResult) result.results().get(0);
   }
 
-  private TxnResult commit(List<Compare> guard, List<Op> ops) {
-    return Txns.commit(queue.store(), new TxnRequest(guard, counted(ops), List.of()));
+  private TxnResult commit(ReplicatedStore store, List<Compare> guard, List<Op> ops) {
+    return Txns.commit(store, new TxnRequest(guard, counted(ops), List.of()));
   }
 
   private boolean isBounded() {
@@ -145,9 +151,15 @@ final class QueueProducer {
   /**
    * Looks up the item. Absence is inconclusive: it may have been consumed, or still be in flight.
    */
-  private Optional<Revision> find(String mark, IndeterminateException lost) {
+  private Optional<Revision> find(
+      String mark, RequestTimeouts timing, IndeterminateException lost) {
     try {
-      return queue.store().kv().get(keys.item(mark)).find().map(KeyValue::createRevision);
+      return queue
+          .store()
+          .kv()
+          .get(keys.item(mark), o -> timing.next().map(o::timeout).orElse(o))
+          .find()
+          .map(KeyValue::createRevision);
     } catch (StoreException e) {
       lost.addSuppressed(e);
       return Optional.empty();

@@ -18,6 +18,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.api.watch.Event;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.EventWait;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
@@ -107,7 +108,7 @@ public final class QueueStorage {
     List<Op> ops = new ArrayList<>(removal);
     ops.add(Op.put(keys.item(mark), Bytes.empty()));
     ops.add(Op.put(keys.value(mark), value));
-    return producer().commit(new TxnRequest(List.of(guard), ops, List.of()));
+    return producer().move(new TxnRequest(List.of(guard), ops, List.of()));
   }
 
   long deliveriesMax() {
@@ -153,6 +154,11 @@ public final class QueueStorage {
 
   Ticker ticker() {
     return sessions.context().ticker();
+  }
+
+  /** The timeouts for the requests of a call that starts now and has no timeout of its own. */
+  RequestTimeouts timeoutsOfCall() {
+    return RequestTimeouts.sharing(sessions.context().requestTimeout(), ticker(), store());
   }
 
   String name() {

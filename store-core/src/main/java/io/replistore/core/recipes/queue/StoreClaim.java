@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +50,6 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   /** Whether {@link #complete} may have removed the item without receiving the response. */
   private volatile boolean isInDoubt;
 
-  private final AtomicBoolean isRetrying = new AtomicBoolean();
   private volatile boolean isRedriving;
 
   /** The thread that claimed the item. */
@@ -82,8 +80,10 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   private enum State {
     HELD,
-    /** Still held, but the work is done, so the item must not be released. */
+    /** Still held, but the work is done, so only the application may release the item. */
     FINISHED,
+    /** Still held, and the completion is retried in the background. Nothing releases the item. */
+    COMPLETING,
     COMPLETED,
     RELEASED,
     LOST,
@@ -91,7 +91,11 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     GONE;
 
     boolean isHeld() {
-      return this == HELD || this == FINISHED;
+      return this == HELD || isFinished();
+    }
+
+    boolean isFinished() {
+      return this == FINISHED || this == COMPLETING;
     }
   }
 
@@ -192,9 +196,6 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     } catch (StoreException e) {
       throw notConfirmed(e);
     } finally {
-      if (state.get() == State.FINISHED) {
-        completeInBackground();
-      }
       if (isInterrupted) {
         Thread.currentThread().interrupt();
       }
@@ -202,8 +203,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   /**
-   * Records that the work is done, so that a release does nothing. Returns false if the claim has
-   * ended, or a completion has begun. Otherwise the caller must see to the completion.
+   * Records that the work is done. Returns false if the claim has ended, or a completion has begun.
+   * Otherwise the caller must see to the completion.
    */
   boolean finish() {
     return state.compareAndSet(State.HELD, State.FINISHED);
@@ -211,7 +212,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   /** Whether it is {@linkplain #finish finished}, but not yet known to be completed. */
   boolean isFinished() {
-    return state.get() == State.FINISHED;
+    return Objects.requireNonNull(state.get()).isFinished();
   }
 
   /** The completion, for a transaction that also does something else; see {@link #onCompletion}. */
@@ -243,14 +244,15 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
    * Safe to retry: if the item was already completed, the guard fails and the history shows why.
    */
   private void commitCompletionOrRetry() {
+    RequestTimeouts timing = storage.timeoutsOfCall();
     try {
-      commitCompletion(RequestTimeouts.DEFAULT);
+      commitCompletion(timing);
     } catch (IndeterminateException e) {
       isInDoubt = true;
-      if (Thread.currentThread().isInterrupted() || store.cluster().leader().isEmpty()) {
+      if (Thread.currentThread().isInterrupted()) {
         throw e;
       }
-      commitCompletion(RequestTimeouts.DEFAULT);
+      commitCompletion(timing);
     }
   }
 
@@ -263,23 +265,20 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private StoreException notConfirmed(StoreException cause) {
-    isInDoubt |= cause instanceof IndeterminateException;
-    if (RequestFailures.isFinal(cause) ? !isInDoubt : cause instanceof HoldLostException) {
+    if (cause instanceof IndeterminateException) {
+      isInDoubt = true;
       return cause;
     }
-    isInDoubt = true;
-    return new IndeterminateException(
-        isHeld() && !RequestFailures.isFinal(cause)
-            ? "the completion is not confirmed yet; it is retried in the background while the claim"
-                + " is held, and the item is redelivered only if the session ends first"
-            : "the claim has ended, and it is not known whether it completed the item",
-        cause);
+    return isInDoubt && !(cause instanceof HoldLostException)
+        ? new IndeterminateException(
+            "completion failed, but an earlier attempt may have completed the item", cause)
+        : cause;
   }
 
-  /** Completes a {@linkplain #finish finished} claim without waiting. */
+  /** Completes the claim without waiting, if it is {@linkplain #finish finished}. */
   void completeInBackground() {
-    isInDoubt = true;
-    if (isRetrying.compareAndSet(false, true)) {
+    if (state.compareAndSet(State.FINISHED, State.COMPLETING)) {
+      isInDoubt = true;
       LogThrottle warnings = new LogThrottle(storage.ticker()::nanos, Duration.ofSeconds(10));
       new ClaimWrite(
               storage,
@@ -382,7 +381,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     if (state.getAndUpdate(now -> now.isHeld() ? next : now).isHeld()) {
       untrack();
       // The application may have completed the item in a transaction of its own.
-      session.sendIfApplicable(storage.keys().cleanUp(mark()));
+      session.sendIfApplicable(storage.keys().cleanUp());
     }
   }
 
@@ -432,8 +431,20 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     beginRelease(delay, error).ifPresent(it -> it.commit(session, monitor, this::untrack));
   }
 
-  /** As {@link #release(Duration, String)}, without blocking. */
-  void releaseInBackground(Duration delay, String error) {
+  @Override
+  public void close() {
+    close(Duration.ZERO, "");
+  }
+
+  /** Releases the item, unless the work is done and only its completion has failed. */
+  void close(Duration delay, String error) {
+    completeInBackground();
+    release(delay, error);
+  }
+
+  /** As {@link #close(Duration, String)}, without blocking. */
+  void closeInBackground(Duration delay, String error) {
+    completeInBackground();
     beginRelease(delay, error).ifPresent(it -> it.send(session, this::untrack));
   }
 
@@ -457,7 +468,9 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private boolean beginRelease() {
-    if (session.sessionLease().retainsKeys() || !state.compareAndSet(State.HELD, State.RELEASED)) {
+    if (session.sessionLease().retainsKeys()
+        || !(state.compareAndSet(State.HELD, State.RELEASED)
+            || state.compareAndSet(State.FINISHED, State.RELEASED))) {
       return false;
     }
     loss.forget();

@@ -116,7 +116,7 @@ final class StoreConsumer implements QueueConsumer {
               storage,
               follower.monitor(),
               session,
-              RequestTimeouts.DEFAULT,
+              storage.timeoutsOfCall(),
               first.get(),
               Piggyback.NONE);
       Optional<StoreClaim> claim = claimer.claim();

@@ -157,6 +157,9 @@ final class StoreWorker implements QueueWorker {
             failure = e;
           }
         }
+        if (previous != null) {
+          previous.completeInBackground(); // the drain may have ended before its completion
+        }
       } finally {
         end();
       }
@@ -193,7 +196,7 @@ final class StoreWorker implements QueueWorker {
           health.onAbandonedHandlerReturned();
         }
       } catch (RuntimeException | Error e) {
-        claim.releaseInBackground(options.backoffMin(), e.getClass().getName());
+        claim.closeInBackground(options.backoffMin(), e.getClass().getName());
         throw e;
       } finally {
         call = null;

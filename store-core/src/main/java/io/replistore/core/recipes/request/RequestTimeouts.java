@@ -2,6 +2,7 @@ package io.replistore.core.recipes.request;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.time.Deadline;
+import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,6 +14,15 @@ public interface RequestTimeouts {
 
   /** The timeout of a request that is made now; empty for the store's default. */
   Optional<Duration> next();
+
+  /**
+   * Timeouts for requests that share one {@code timeout}, which starts now. As with {@link #until},
+   * a late request still gets a short time if there is a leader.
+   */
+  static RequestTimeouts sharing(Duration timeout, Ticker ticker, ReplicatedStore store) {
+    RequestTimeouts left = until(Deadline.after(timeout, ticker), store);
+    return () -> left.next().map(time -> time.compareTo(timeout) < 0 ? time : timeout);
+  }
 
   /** Timeouts that end at {@code deadline}. */
   static RequestTimeouts until(Deadline deadline, ReplicatedStore store) {

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  * @param own runs the library's own tasks
  * @param async completes the futures that the application receives
  * @param ticker the clock for renewals and timeouts
+ * @param requestTimeout how long a request without its own timeout may take
  * @param limits the limits of the store
  * @param ages the ages of the store's revisions
  * @param memory the memory budget of the store
@@ -32,6 +33,7 @@ public record RecipeContext(
     Executor own,
     AsyncCalls async,
     Ticker ticker,
+    Duration requestTimeout,
     StoreLimits limits,
     RevisionAges ages,
     MemoryBudget memory,

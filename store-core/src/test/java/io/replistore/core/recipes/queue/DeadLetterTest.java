@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.coordination.QueueConsumer;
@@ -87,6 +88,17 @@ class DeadLetterTest extends ScriptedFixture {
     plain.consumer().poll().orElseThrow().release(Duration.ZERO, "an error");
 
     assertThat(keys("queue/q/item").get(0).value().utf8()).isEqualTo("1 0");
+  }
+
+  @Test
+  void redrive_valueNearTheRequestLimit_fits() {
+    SharedQueue limited = store.coordination().queue("large", o -> o.deliveriesMax(1));
+    limited.add("x".repeat(StoreLimits.DEFAULT.requestBytesMax() - 300));
+    limited.consumer().poll().orElseThrow().release();
+
+    limited.deadLetters().consumer().poll().orElseThrow().redrive();
+
+    assertThat(limited.size()).isOne();
   }
 
   @Test

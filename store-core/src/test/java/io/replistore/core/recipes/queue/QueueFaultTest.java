@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.KeyValue;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.CompactedException;
@@ -16,6 +17,8 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.Attempt;
 import io.replistore.core.recipes.RecipeContract;
@@ -137,14 +140,66 @@ class QueueFaultTest extends ScriptedFixture {
   }
 
   @Test
-  void complete_inAnOutage_isRetried_andCloseDoesNotReturnTheItem() {
+  void complete_inAnOutage_hasNoEffect_soTheCallerMayRelease() {
+    Claim claim = claim("a");
+    script.reject("txn.commit", new NoLeaderException());
+    assertThatThrownBy(claim::complete).isInstanceOf(NoLeaderException.class);
+    clock.advance(BACKOFF.multipliedBy(3));
+    assertThat(claim.isHeld()).isTrue();
+
+    claim.release();
+    claim.close();
+
+    clock.advance(BACKOFF.multipliedBy(3));
+    assertThat(queue.size()).isOne();
+    assertCloses();
+  }
+
+  @Test
+  void complete_outcomeIsUnknown_theCallerMayRelease() {
+    Claim claim = claim("a");
+    Runnable late = script.delayRequest("txn.commit");
+    script.reject("txn.commit", new NoLeaderException());
+    assertThatThrownBy(claim::complete).isInstanceOf(IndeterminateException.class);
+
+    claim.release();
+    late.run();
+
+    assertThat(queue.size()).isOne();
+    assertCloses();
+  }
+
+  @Test
+  void close_completionFindsTheClaimLost_keepsTheBound() {
+    SharedQueue bounded = recipes.queue("q", o -> o.sizeMax(2));
+    bounded.add("a");
+    Claim claim = consumer.poll().orElseThrow();
+    QueueAddition addition = bounded.addition("late");
+    script.reject("txn.commit", new NoLeaderException());
+    assertThatThrownBy(claim::complete).isInstanceOf(NoLeaderException.class);
+    claim.close();
+    script.holdSignals();
+    store.kv().delete(keys("queue/q/claim").get(0).key());
+    clock.advance(BACKOFF);
+    script.deliverSignals();
+
+    bounded.add("b");
+    store
+        .txn()
+        .when(addition.guard().toArray(Compare[]::new))
+        .then(addition.operations().toArray(Op[]::new))
+        .commit();
+
+    assertThat(queue.size()).isEqualTo(2);
+  }
+
+  @Test
+  void close_afterAFailedCompletion_completesInTheBackground() {
     Claim claim = claim("a");
     script.reject("txn.commit", new NoLeaderException());
     script.reject("async.txn", new NoLeaderException());
 
-    assertThatThrownBy(claim::complete)
-        .isInstanceOf(IndeterminateException.class)
-        .hasMessageContaining("retried in the background");
+    assertThatThrownBy(claim::complete).isInstanceOf(NoLeaderException.class);
     claim.close();
     assertThat(keys("queue/q/claim")).hasSize(1);
 
@@ -159,7 +214,8 @@ class QueueFaultTest extends ScriptedFixture {
   void complete_isPendingWhenTheSessionEnds_reportsTheLoss() {
     Claim claim = claim("a");
     script.reject("txn.commit", new NoLeaderException());
-    assertThatThrownBy(claim::complete).isInstanceOf(IndeterminateException.class);
+    assertThatThrownBy(claim::complete).isInstanceOf(NoLeaderException.class);
+    claim.close();
 
     defaultSession().close();
 

@@ -17,6 +17,7 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.ScriptedFixture;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,6 +182,76 @@ class WorkerTest extends ScriptedFixture {
     advanceUntil(() -> begun.size() == 1);
 
     assertThat(registry.blocked().describe()).isEmpty();
+  }
+
+  @Test
+  void permissionIsRevokedAndGranted_healthShowsIt_andTheWorkerResumes() {
+    NotPermittedException denied = new NotPermittedException("range", "role");
+    start(1, o -> o, claim -> {});
+    awaitIdle();
+    script.reject("kv.get", denied);
+    script.reject("watch.watch", denied);
+    script.reject("txn.commit", denied);
+
+    script.endWatchers(new WatchSignal.Closed(denied));
+    eventually(() -> registry.blocked().describe().contains("not permitted"));
+    add("a");
+
+    advanceUntil(() -> queue.size() == 0 && registry.blocked().isEmpty());
+    assertThat(begun).containsExactly("a");
+  }
+
+  @Test
+  void sessionIsLostWithoutAPermission_theWorkerResumes() {
+    start(1, o -> o, claim -> {});
+    awaitIdle();
+    script.reject("async.leases.grant", new NotPermittedException("grant", "role"));
+
+    defaultSession().close();
+    advanceUntil(() -> registry.blocked().describe().contains("not permitted"));
+    add("a");
+
+    advanceUntil(() -> queue.size() == 0 && registry.blocked().isEmpty());
+  }
+
+  @Test
+  void handlersOwnCompletionFails_theItemDoesNotRepeat() {
+    add("a");
+    script.pass("txn.commit");
+    script.reject("txn.commit", new NoLeaderException());
+    start(5, o -> o, Claim::complete);
+
+    advanceUntil(() -> queue.size() == 0);
+
+    assertThat(begun).containsExactly("a");
+  }
+
+  @Test
+  void close_completionFailsUntilTheDrainTimeout_continuesInTheBackground() {
+    add("a");
+    QueueWorker worker =
+        start(
+            1,
+            o -> o.drainTimeout(Duration.ZERO),
+            claim -> {
+              gate.join();
+              workers.get(0).close(); // does not wait
+            });
+    eventually(() -> begun.size() == 1);
+    CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    script.before(
+        "txn.commit",
+        () -> {
+          closed.join();
+          throw new NoLeaderException();
+        });
+    gate.complete(true);
+    eventually(() -> script.count("txn.commit") == 2);
+
+    worker.close();
+    closed.complete(true);
+
+    advanceUntil(() -> queue.size() == 0);
   }
 
   @Test

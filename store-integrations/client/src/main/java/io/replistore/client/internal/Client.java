@@ -176,6 +176,7 @@ public final class Client {
                     /* isRemote= */ true,
                     timings),
                 threads.ticker(),
+                settings.requestTimeout(),
                 limits,
                 ages,
                 memory,

@@ -66,8 +66,8 @@ final class QueueWorkload extends RecipeWorkload {
     int completions;
 
     /**
-     * Calls of {@link Claim#complete} with an unknown outcome. Workers report none. Transactions
-     * leave a key.
+     * Calls of {@link Claim#complete} with an unknown outcome, or that closing retries. Workers
+     * report none. Transactions leave a key.
      */
     int possibleCompletions;
 
@@ -228,7 +228,7 @@ final class QueueWorkload extends RecipeWorkload {
     } else if (hasDelays) {
       throw new IllegalStateException("the handler fails, unless it has ended the claim");
     } else {
-      claim.release(); // a backoff needs synchronized clocks
+      claim.close(); // a backoff needs synchronized clocks
     }
   }
 
@@ -333,14 +333,14 @@ final class QueueWorkload extends RecipeWorkload {
   private boolean complete(Claim claim, Item item) {
     item.possibleCompletions++;
     Outcome outcome = attempt(claim::complete);
-    if (outcome == Outcome.UNKNOWN && claim.isHeld()) { // so nothing has released it before
+    if (outcome != Outcome.APPLIED && claim.isHeld()) { // so nothing has released it before
       item.stay(claim).finished.add(claim.deliveries());
     }
     for (int left = oneIn(2) ? 0 : RETRIES_MAX; outcome == Outcome.UNKNOWN && left > 0; left--) {
       pause(2_000);
       outcome = attempt(() -> completeAgain(claim));
     }
-    if (outcome != Outcome.UNKNOWN) {
+    if (outcome == Outcome.APPLIED || (outcome == Outcome.REJECTED && !claim.isHeld())) {
       item.possibleCompletions--;
     }
     return outcome == Outcome.APPLIED;
@@ -414,6 +414,7 @@ final class QueueWorkload extends RecipeWorkload {
               checkDeadLetter(next.get());
               names.put(next.get().added(), next.get().utf8());
               attempt(next.get()::complete);
+              next.get().close();
             }
             return queue.size() == 0;
           });
