@@ -61,7 +61,7 @@ public record RegistrationOptions(Duration ttl, boolean replaces, boolean retrie
    * expire, which may be that of this process before a crash. If that lease is being renewed, or
    * there is none, it ends with {@link Registration.State#REPLACED}. It waits in the same way,
    * instead of throwing, if the call finds the ID in use with an equal value, or began on a member
-   * without a leader. So listen to its state:
+   * without a leader, unless this store instance renews that lease. So listen to its state:
    *
    * <pre>{@code
    * Registration self = registry.register(instance, o -> o.retrying());

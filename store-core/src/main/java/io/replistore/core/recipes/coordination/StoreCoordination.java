@@ -122,6 +122,7 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
     SessionRegistry registry = sessions.registry();
     return new EphemeralContext(
         options -> registry.openLater(sessions.part(), options).thenApply(StoreSession::new),
+        registry::keeps,
         registry.common(AttemptQueue.class, () -> new AttemptQueue(context.own())),
         context,
         registry.defaults().ttl());

@@ -18,7 +18,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.api.lease.LeaseId;
 import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.core.recipes.request.RequestFailures;
 import java.util.Optional;
@@ -74,15 +73,17 @@ public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
   }
 
   /**
-   * Whether the existing key may be that of this process before a crash: it has a lease, and either
-   * the same value, or this member has just started. Any other conflict is reported at once.
+   * Whether the existing key may be that of this process before a crash: its lease is not renewed
+   * here, and either it has the same value, or this member has just started. Any other conflict is
+   * reported at once.
    */
   private boolean mayBeLeftOver(Bytes key, Bytes value, boolean isStarting) {
     return store
         .kv()
         .get(key)
         .find()
-        .map(old -> !old.lease().equals(LeaseId.NONE) && (isStarting || old.value().equals(value)))
+        .map(
+            old -> context.mayBeAbandoned(old.lease()) && (isStarting || old.value().equals(value)))
         .orElse(true);
   }
 

@@ -22,7 +22,6 @@ import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.threads.NeverBlocks;
 import io.replistore.core.util.Futures;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -231,11 +230,19 @@ final class Reconciler implements RecipeLoop.Recipe {
       owner.onTaken();
       return;
     }
+    long sentNanos = context.ticker().nanos();
     loop.await(
         Futures.of(() -> store.async().leases().timeToLive(lease))
-            .thenApply(status -> Map.entry(store.status().term(), status.remaining())),
+            .thenApply(
+                status ->
+                    new OwnerProbe.Sample(
+                        lease,
+                        store.status().term(),
+                        status.remaining(),
+                        sentNanos,
+                        context.ticker().nanos())),
         seen -> {
-          if (probe.isRenewed(lease, seen.getKey(), seen.getValue())) {
+          if (probe.isRenewed(seen)) {
             owner.onTaken();
           } else {
             retry(new KeyExistsException(key));

@@ -10,6 +10,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.ReserveAccess;
@@ -105,6 +106,11 @@ public final class SessionRegistry implements AutoCloseable {
   /** The recipes of the store that cannot work. */
   public BlockedRecipes blocked() {
     return context().blocked();
+  }
+
+  /** Whether a session of this store renews {@code lease}. Visits all of them. */
+  public boolean keeps(LeaseId lease) {
+    return kept.stream().anyMatch(session -> session.id().equals(lease));
   }
 
   public void checkOpen() {

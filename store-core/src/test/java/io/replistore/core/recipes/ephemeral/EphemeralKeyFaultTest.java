@@ -3,20 +3,29 @@ package io.replistore.core.recipes.ephemeral;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.EphemeralKey;
+import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.FaultyStore.Fault;
 import io.replistore.core.recipes.Process;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.Recipes;
+import io.replistore.core.recipes.session.SessionRegistry;
+import io.replistore.core.threads.StarvedExecutor;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -167,7 +176,7 @@ class EphemeralKeyFaultTest {
   @Test
   void equalKeyOfALiveOwner_retrying_isLeftToIt() {
     EphemeralKey first = store.coordination().ephemeralKey("k", "up");
-    EphemeralKey second = store.coordination().ephemeralKey("k", "up", o -> o.retrying());
+    EphemeralKey second = process.recipes().ephemeralKey("k", "up", o -> o.retrying());
 
     clock.advance(LONG.multipliedBy(2));
 
@@ -176,5 +185,65 @@ class EphemeralKeyFaultTest {
     assertThat(store.kv().get("k").find().orElseThrow().version()).isEqualTo(1);
     assertThat(store.leases().list().leases()).hasSize(1);
     assertThat(store.status().alarms()).isEmpty();
+  }
+
+  @Test
+  void equalKeyOfThisProcess_retrying_isRejectedAtOnce() {
+    store.coordination().ephemeralKey("k", "up");
+
+    assertThatThrownBy(() -> store.coordination().ephemeralKey("k", "up", o -> o.retrying()))
+        .isInstanceOf(KeyExistsException.class);
+    assertThat(store.leases().list().leases()).hasSize(1);
+  }
+
+  /** In etcd's whole seconds, a short TTL that is being renewed always has the same remainder. */
+  @Test
+  void equalKeyOfALiveOwner_remainingTtlLooksConstant_isLeftToIt() {
+    LeaseId lease = store.coordination().openSession().lease();
+    store.kv().put("k", "up", o -> o.lease(lease));
+    LeaseStatus constant = store.leases().timeToLive(lease);
+    AsyncLeases leases =
+        replacing(
+            AsyncLeases.class,
+            store.async().leases(),
+            "timeToLive",
+            CompletableFuture.completedFuture(constant));
+    AsyncStore async = replacing(AsyncStore.class, store.async(), "leases", leases);
+    EphemeralKey second =
+        process
+            .recipesOver(replacing(ReplicatedStore.class, store, "async", async))
+            .ephemeralKey("k", "up", o -> o.retrying());
+
+    clock.advance(LONG.multipliedBy(2));
+
+    assertThat(second.state()).isEqualTo(State.REPLACED);
+  }
+
+  private static <T> T replacing(Class<T> type, T target, String name, Object result) {
+    return Proxies.of(
+        type,
+        target,
+        (method, args) ->
+            method.getName().equals(name) ? result : Proxies.call(target, method, args));
+  }
+
+  @Test
+  void lostSession_noThreadAvailable_isReplaced() {
+    StarvedExecutor executor = new StarvedExecutor();
+    try (SessionRegistry starved = new SessionRegistry(store, TestContexts.of(executor, clock))) {
+      EphemeralKey key = new Recipes(starved).over(store).ephemeralKey("k", "up");
+      LeaseId lost = store.kv().get("k").find().orElseThrow().lease();
+
+      executor.failNext(Integer.MAX_VALUE);
+      store.leases().revoke(lost); // which the session has not noticed yet
+      clock.advance(Duration.ofSeconds(1));
+      executor.failNext(0);
+      clock.advance(Duration.ofSeconds(1));
+
+      assertThat(key.state()).isEqualTo(State.REGISTERED);
+      assertThat(store.leases().list().leases())
+          .containsExactly(store.kv().get("k").find().orElseThrow().lease())
+          .doesNotContain(lost);
+    }
   }
 }

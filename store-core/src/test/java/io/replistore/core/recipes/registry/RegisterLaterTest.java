@@ -96,6 +96,7 @@ class RegisterLaterTest {
     EphemeralContext context =
         new EphemeralContext(
             options -> openSession(seen, options.ttl()),
+            lease -> false,
             new AttemptQueue(Runnable::run),
             TestContexts.of(Runnable::run, clock),
             SessionOptions.DEFAULT.ttl());
