@@ -1,20 +1,25 @@
 package io.replistore.core.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.EphemeralKey;
+import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.election.RecordingCandidate;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.session.RecipeLoop;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Long-lived recipes retry until they are closed, and health shows while they cannot work. */
@@ -52,14 +57,96 @@ class BlockedRecipeTest extends ScriptedFixture {
   }
 
   @Test
-  void leader_mayNoLongerWatchItsKey_doesNotQueueBehindIt() {
-    Candidacy candidacy = recipes.election("e").join("a", a);
+  void candidate_deniedAndThenWaiting_doesNotPoll() {
+    store.coordination().election("e").join("b", new RecordingCandidate());
+    script.reject("async.txn", DENIED);
+    CompletableFuture<Void> response = script.delayResponse("async.txn");
+    recipes.election("e").join("a", a);
+    clock.advance(SOON);
+    assertThat(ticker.scheduled()).as("the session's renewal and expiry").isEqualTo(2);
+
+    response.complete(null);
+    assertThat(blocked.isEmpty()).isTrue();
+  }
+
+  @Test
+  void candidate_cannotWatchItsPredecessors_backsOffAndIsReported() {
+    store.coordination().election("e").join("b", new RecordingCandidate());
+    for (int i = 0; i < 7; i++) {
+      script.reject("watch.watch", new OverloadedException("watchersMax", 1));
+    }
+    recipes.election("e").join("a", a);
+    clock.advance(Duration.ofMillis(3_150));
+    assertThat(blocked.describe()).contains("election \"e\"", "watchersMax");
+
+    clock.advance(LONG);
+    assertThat(blocked.isEmpty()).isTrue();
+    assertThat(keys("election")).hasSize(2);
+  }
+
+  @Test
+  void leader_mayNotReadItsKey_keepsLeadingAndWatchesAgain() {
+    recipes.election("e").join("a", a);
     script.reject("kv.get", DENIED);
     script.endWatchers(new WatchSignal.Closed(DENIED));
-    clock.advance(SOON);
+    assertThat(blocked.describe()).contains("a role");
 
-    assertThat(candidacy.leadership()).isPresent();
-    assertThat(keys("election")).hasSize(1);
+    clock.advance(SOON);
+    assertThat(blocked.isEmpty()).isTrue();
+    assertThat(a.calls()).containsExactly("elected");
+
+    store.kv().delete(keys("election").get(0).key());
+    assertThat(a.calls()).containsExactly("elected", "revoked DELETED", "elected");
+  }
+
+  @Test
+  void lock_closedWhileItMayNotReadItsKey_isReleased() {
+    HeldLock held = recipes.lock("l").lock(LONG);
+    script.reject("kv.get", DENIED);
+    assertThat(held.isHeld()).isTrue();
+
+    held.close();
+    script.reject("kv.get", DENIED);
+    clock.advance(BACKOFF);
+
+    assertThat(keys("lock")).isEmpty();
+    assertThat(blocked.isEmpty()).isTrue();
+    assertNoLeaks();
+  }
+
+  @Test
+  void lock_watchIsRejectedAfterItStarted_backsOff() {
+    assertThat(recipes.lock("l").lock(LONG).isHeld()).isTrue();
+    WatchSignal rejected = new WatchSignal.Closed(new OverloadedException("watchersMax", 1));
+    script.endWatchers(rejected);
+    script.endWatchers(rejected);
+    assertThat(store.metrics().watchers()).isZero();
+
+    clock.advance(BACKOFF);
+    assertThat(store.metrics().watchers()).isOne();
+  }
+
+  @Test
+  void loop_stepThrows_isReportedAndRetried() {
+    AtomicInteger steps = new AtomicInteger();
+    RecipeLoop.Recipe recipe =
+        new RecipeLoop.Recipe() {
+          @Override
+          public void step() {
+            if (steps.incrementAndGet() == 1) {
+              throw new IllegalStateException("as if");
+            }
+          }
+
+          @Override
+          public void onStopped(StoreException cause) {}
+        };
+    RecipeLoop loop = new RecipeLoop(registry.context(), blocked.add("the recipe", "r"), recipe);
+
+    assertThatThrownBy(loop::signal).hasMessage("as if");
+    assertThat(blocked.describe()).contains("the recipe");
+    clock.advance(BACKOFF);
+    assertThat(steps).hasValue(2);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.election;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.Revision;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.ElectionOptions;
@@ -15,8 +14,8 @@ import io.replistore.core.recipes.lock.Acquisition;
 import io.replistore.core.recipes.lock.Predecessors;
 import io.replistore.core.recipes.lock.QueuedKey;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.BoundSession;
-import io.replistore.core.recipes.session.PendingDeletion;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeLoop;
@@ -25,6 +24,7 @@ import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.threads.NeverBlocks;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Candidate implements Candidacy, RecipeLoop.Recipe {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
-  private static final Duration ENTRY_POLL = Duration.ofMillis(250);
 
   private final String name;
   private final SessionSource sessions;
@@ -50,16 +49,14 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   private final CandidateListener listener;
   private final Executor listeners;
   private final Duration handOverTimeout;
+  private final BlockedRecipes.Status status;
   private final RecipeLoop loop;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile boolean isClosed;
   private volatile @Nullable QueueLeadership leadership;
 
   /** The place in the queue, until it leads or fails. */
-  private @Nullable Acquisition place;
-
-  /** Whether no place was taken since the last rejection. */
-  private boolean isRejected;
+  private volatile @Nullable Acquisition place;
 
   /** Completes when the listener has returned from all calls so far. */
   private CompletableFuture<Void> calls = DONE;
@@ -88,12 +85,18 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     context = sessions.context();
     listeners = task -> Tasks.executeOrRun(context.listeners(), task);
     handOverTimeout = options.handOverTimeout();
-    loop = new RecipeLoop(context, context.blocked().add("a candidate of election", name), this);
+    status = context.blocked().add("a candidate of election", name);
+    loop = new RecipeLoop(context, status, this);
   }
 
-  /** Joins the election. Does not block. */
+  /** Joins the election: with an open session at once, so in call order. Does not block. */
   void start() {
-    loop.signal();
+    CompletableFuture<BoundSession> session = Futures.of(sessions::next);
+    if (session.isDone() && !session.isCompletedExceptionally()) {
+      enter(session.join()); // no turn can begin before its request is sent
+    } else {
+      loop.awaitSession(sessions, session, this::enter);
+    }
   }
 
   @Override
@@ -119,37 +122,37 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
           place = null;
           loop.retry(failure);
         });
-    taken.enter();
-    if (isRejected) {
-      checkEntryLater(taken);
-    }
+    taken.enter(
+        new Acquisition.WaitListener() {
+          @Override
+          public void onWaiting() {
+            postIfCurrent(taken, Candidate.this::onWorking);
+          }
+
+          @Override
+          public void onRetrying(StoreException cause) {
+            postIfCurrent(taken, () -> status.onFailure(cause));
+          }
+        });
   }
 
-  /** A candidate that waits for its turn works, but a place only signals that it leads or fails. */
-  private void checkEntryLater(Acquisition taken) {
-    context.ticker().schedule(ENTRY_POLL, () -> loop.post(() -> checkEntry(taken)));
+  private void postIfCurrent(Acquisition taken, Runnable event) {
+    loop.post(
+        () -> {
+          if (taken == place) {
+            event.run();
+          }
+        });
   }
 
-  private void checkEntry(Acquisition taken) {
-    if (taken != place) {
-      return;
-    }
-    if (taken.token().equals(Revision.ZERO)) {
-      checkEntryLater(taken);
-    } else {
-      onEntered();
-    }
-  }
-
-  private void onEntered() {
-    isRejected = false;
+  private void onWorking() {
     loop.onProgress();
     loop.onWorking();
   }
 
   private void lead(Acquisition held) {
     place = null;
-    onEntered();
+    onWorking();
     QueueLeadership won = new QueueLeadership(name, held, this);
     leadership = won;
     call(
@@ -164,11 +167,6 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   }
 
   private void onLost(QueueLeadership lost, LossReason reason) {
-    BoundSession session = lost.acquisition().session();
-    if (reason != LossReason.DELETED && session.isAlive()) {
-      // The key could no longer be watched. It would lead for as long as the session lives.
-      PendingDeletion.remove(session, lost.acquisition().key(), PendingDeletion.Doubt.OTHER);
-    }
     if (lost == leadership) {
       revoke(reason);
       loop.await(calls, returned -> {}, loop::retry);
@@ -231,7 +229,6 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
 
   @Override
   public void onRejected(StoreException cause) {
-    isRejected = true;
     call(
         () -> {
           if (!isClosed) {
@@ -298,6 +295,10 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     QueueLeadership held = leadership;
     if (held != null && handOverTimeout.isZero()) {
       held.close();
+    }
+    Acquisition waiting = place;
+    if (waiting != null) { // at once, or it could still win when the caller closes the leader next
+      waiting.abandon(new HoldLostException(LossReason.CLOSED));
     }
     loop.post(this::leave);
   }

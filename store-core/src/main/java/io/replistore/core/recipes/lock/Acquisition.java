@@ -45,6 +45,17 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     ENDED
   }
 
+  /** Reports whether a place can wait for its turn. Called on any thread; must not block. */
+  public interface WaitListener {
+    WaitListener NONE = new WaitListener() {};
+
+    /** The place is taken, and its predecessors are being watched. */
+    default void onWaiting() {}
+
+    /** Its predecessors cannot be read or watched. The place is kept, and that is retried. */
+    default void onRetrying(StoreException cause) {}
+  }
+
   private final BoundSession session;
   private final QueuedKey queued;
   private final Mode mode;
@@ -73,6 +84,8 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   /** Written before the state is WAITING. */
   private volatile Revision token = Revision.ZERO;
 
+  private volatile WaitListener listener = WaitListener.NONE;
+
   /** A place that is not taken yet. */
   public Acquisition(QueuedKey queued, Mode mode) {
     this.queued = queued;
@@ -85,6 +98,12 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   /** Takes the place. Called once; does not block. */
   public void enter() {
     enter(RequestTimeouts.DEFAULT);
+  }
+
+  /** As {@link #enter()}, and reports to {@code progress} until the {@link #outcome}. */
+  public void enter(WaitListener progress) {
+    listener = progress;
+    enter();
   }
 
   void enter(RequestTimeouts timing) {
@@ -216,6 +235,12 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   }
 
   @Override
+  public void onWatched() {
+    checks.reset();
+    listener.onWaiting();
+  }
+
+  @Override
   public void onBehind() {
     retreat();
   }
@@ -223,6 +248,9 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   @Override
   public void onUnknown(@Nullable StoreException cause) {
     if (cause == null || RequestFailures.isRetryable(cause)) {
+      if (cause != null) {
+        listener.onRetrying(cause);
+      }
       session.context().ticker().schedule(checks.next(), this::check);
     } else {
       abandon(cause);
@@ -288,7 +316,6 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     } else if (!QueuedKey.stillExists(seen, token)) {
       lose(LossReason.DELETED);
     } else if (state.get() == State.WAITING) {
-      checks.reset();
       resume();
     }
   }

@@ -2,36 +2,37 @@ package io.replistore.core.recipes.lock;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.ListWatch;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.BoundSession;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
-/** Reports once that a key was deleted, as soon as this member has applied the deletion. */
+/**
+ * Ends an acquisition when its key was deleted, as soon as this member has applied the deletion. It
+ * retries for as long as the acquisition is held, and health shows while it is rejected.
+ */
 final class KeyWatch implements ListWatch.Handler {
+  private final Acquisition held;
   private final BoundSession session;
   private final Bytes key;
-  private final Revision created;
-  private final Consumer<LossReason> onGone;
   private final ListWatch listWatch;
+  private final BlockedRecipes.Status status;
   private final AtomicBoolean ended = new AtomicBoolean();
 
-  /** A watch of the {@code key} that was created at revision {@code created}. */
-  KeyWatch(BoundSession session, Bytes key, Revision created, Consumer<LossReason> onGone) {
-    this.session = session;
-    this.key = key;
-    this.created = created;
-    this.onGone = onGone;
-    this.listWatch =
+  KeyWatch(Acquisition held) {
+    this.held = held;
+    session = held.session();
+    key = held.key();
+    status = session.context().blocked().add("the watcher of held key", key);
+    listWatch =
         new ListWatch(
             session.part()::watch, KeyRange.single(key), session.context().ticker(), this);
   }
@@ -50,7 +51,7 @@ final class KeyWatch implements ListWatch.Handler {
   }
 
   private WatchOptions onRead(GetResult now) {
-    if (now.find().filter(found -> found.createRevision().equals(created)).isEmpty()) {
+    if (now.find().filter(found -> found.createRevision().equals(held.token())).isEmpty()) {
       end(LossReason.DELETED);
     }
     return WatchOptions.DEFAULT.from(now.revision().next()).withoutPuts();
@@ -58,10 +59,19 @@ final class KeyWatch implements ListWatch.Handler {
 
   @Override
   public boolean onFailure(StoreException failure) {
-    if (!RequestFailures.isRetryable(failure)) {
+    if (RequestFailures.isFinal(failure)) {
       end(LossReason.STORE_CLOSED);
+    } else if (held.isEnded()) {
+      end(LossReason.CLOSED);
+    } else {
+      status.onFailure(failure);
     }
     return !ended.get();
+  }
+
+  @Override
+  public void onWatching() {
+    status.onWorking();
   }
 
   @Override
@@ -71,13 +81,18 @@ final class KeyWatch implements ListWatch.Handler {
 
   @Override
   public void onClosed(WatchSignal.Closed signal) {
-    start(); // ends this watch if the store is closed
+    if (held.isEnded()) {
+      end(LossReason.CLOSED);
+    } else {
+      listWatch.restart(); // ends this watch if the store is closed
+    }
   }
 
   private void end(LossReason reason) {
     if (!ended.getAndSet(true)) {
       listWatch.close();
-      onGone.accept(reason);
+      status.close();
+      held.lose(reason);
     }
   }
 }

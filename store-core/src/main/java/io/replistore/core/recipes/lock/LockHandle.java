@@ -67,9 +67,7 @@ public abstract class LockHandle implements Fenced {
    */
   private void watchKey() {
     if (watch.get() == null && acquisition.isHeld()) {
-      KeyWatch next =
-          new KeyWatch(
-              acquisition.session(), acquisition.key(), acquisition.token(), acquisition::lose);
+      KeyWatch next = new KeyWatch(acquisition);
       if (watch.compareAndSet(null, next)) {
         next.start();
       }

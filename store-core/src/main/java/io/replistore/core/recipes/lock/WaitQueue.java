@@ -44,6 +44,9 @@ final class WaitQueue implements ListWatch.Handler {
   private boolean isRead;
 
   @GuardedBy("lock")
+  private boolean isWatching;
+
+  @GuardedBy("lock")
   private boolean ended;
 
   /** The queues of a store, one per key range. Scopes with the same keys are equal. */
@@ -90,13 +93,18 @@ final class WaitQueue implements ListWatch.Handler {
   /** False if the queue has ended. */
   private boolean join(Waiter waiter, boolean isImpatient) {
     boolean isFirst;
+    boolean isWatched;
     synchronized (lock) {
       if (ended) {
         return false;
       }
       isFirst = !isReading;
       isReading = true;
+      isWatched = isWatching;
       waiters.add(waiter, isImpatient);
+    }
+    if (isWatched) {
+      waiter.onWatched();
     }
     if (isFirst) {
       listWatch.start();
@@ -141,6 +149,16 @@ final class WaitQueue implements ListWatch.Handler {
     }
     resume(); // before the watch, which may be rejected: some waiters only need the current state
     return WatchOptions.DEFAULT.from(keys.revision().next());
+  }
+
+  @Override
+  public void onWatching() {
+    List<Waiter> watched;
+    synchronized (lock) {
+      isWatching = true;
+      watched = ended ? List.of() : waiters.all();
+    }
+    watched.forEach(Waiter::onWatched);
   }
 
   @Override

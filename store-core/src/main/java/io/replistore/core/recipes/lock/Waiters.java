@@ -41,6 +41,9 @@ final class Waiters {
     /** Its turn has come. This is the last call. */
     void onTurn();
 
+    /** The queue is being watched, so it will be notified of its turn. Perhaps called late. */
+    default void onWatched() {}
+
     /** It has to wait. Only called if it is impatient, and perhaps late. */
     void onBehind();
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The serial loop of a long-lived recipe. Each turn runs the posted events and then one step of the
  * recipe, so the recipe's state needs no lock. A turn runs on the library's threads and never
- * blocks. Only {@link #signal} and {@link #post} may be called from outside a turn.
+ * blocks. Only {@link #signal} and {@link #post} may be called from outside a turn, once the first
+ * one can have begun.
  *
  * <p>It has the one retry rule: every failure is retried with backoff, until the recipe is closed,
  * its store is closed, or the caller's own session has ended. Health shows a rejection until the
@@ -31,6 +32,9 @@ public final class RecipeLoop {
 
     /** The store has rejected the recipe. Called once for a series of equal rejections. */
     default void onRejected(StoreException cause) {}
+
+    /** The recipe works again after {@link #onRejected}. */
+    default void onRecovered() {}
 
     /** The store was closed or has failed, or the caller's own session has ended. */
     void onStopped(StoreException cause);
@@ -68,6 +72,22 @@ public final class RecipeLoop {
   }
 
   private void takeTurn() {
+    try {
+      runEventsAndStep();
+    } catch (RuntimeException | Error e) {
+      // Nothing else may signal this loop again, and then the recipe would stop unnoticed.
+      status.onFailure(RequestFailures.asStoreException(e));
+      if (!isEnded && !isWaiting) {
+        pause(() -> {});
+      }
+      if (!events.isEmpty()) {
+        turn.signal();
+      }
+      throw e;
+    }
+  }
+
+  private void runEventsAndStep() {
     for (Runnable event = events.poll(); event != null; event = events.poll()) {
       if (!isEnded) {
         event.run();
@@ -112,10 +132,13 @@ public final class RecipeLoop {
 
   /** Waits for the next session. Stops the recipe if the caller's own one has ended. */
   public void awaitSession(SessionSource sessions, Consumer<BoundSession> onOpen) {
-    await(
-        Futures.of(sessions::next),
-        onOpen,
-        sessions.isReplaced() ? this::retry : recipe::onStopped);
+    awaitSession(sessions, Futures.of(sessions::next), onOpen);
+  }
+
+  /** The same, for a session that was already requested from {@code sessions}. */
+  public void awaitSession(
+      SessionSource sessions, CompletableFuture<BoundSession> next, Consumer<BoundSession> onOpen) {
+    await(next, onOpen, sessions.isReplaced() ? this::retry : recipe::onStopped);
   }
 
   /** An attempt has failed. The recipe's next request follows after a backoff. */
@@ -163,8 +186,11 @@ public final class RecipeLoop {
 
   /** The recipe has reached the state that it wants, so health no longer shows it. */
   public void onWorking() {
-    rejection = null;
     status.onWorking();
+    if (rejection != null) {
+      rejection = null;
+      recipe.onRecovered();
+    }
   }
 
   /** Ends the loop: no further event or step runs. */

@@ -2,9 +2,11 @@ package io.replistore.core.recipes.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
+import io.replistore.api.coordination.Election;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.core.InMemoryStore;
@@ -96,5 +98,24 @@ class CandidateTest {
 
     assertThat(isDoneAtOnce).isTrue();
     assertThat(listener.calls()).containsExactly("revoked CLOSED");
+  }
+
+  @Test
+  void joinAndClose_libraryThreadsAreBusy_sendTheirWritesInTheOrderOfTheCalls() {
+    try (SessionRegistry busy =
+        new SessionRegistry(
+            store, TestContexts.of(waiting::add, waiting::add, Runnable::run, clock))) {
+      busy.shared().join();
+      Election election = new Recipes(busy).over(store).election("e");
+      KeyRange places = KeyRange.prefix("/coordination/election/");
+
+      election.join("a", listener);
+      Candidacy second = election.join("b", new RecordingCandidate());
+      assertThat(election.leader().orElseThrow().value().utf8()).isEqualTo("a");
+      assertThat(store.kv().range(places).keyValues()).hasSize(2);
+
+      second.close();
+      assertThat(store.kv().range(places).keyValues()).hasSize(1);
+    }
   }
 }
