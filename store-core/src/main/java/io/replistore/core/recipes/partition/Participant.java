@@ -252,6 +252,19 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
   }
 
   @Override
+  public void onRecovered() {
+    context
+        .calls()
+        .add(
+            NO_PARTITION,
+            listener -> {
+              if (listener instanceof RecoveryListener interested) {
+                interested.onRecovered();
+              }
+            });
+  }
+
+  @Override
   public void onStopped(StoreException cause) {
     boolean isStoreGone = RequestFailures.isFinal(cause);
     closeSeat(isStoreGone ? LossReason.STORE_CLOSED : LossReason.CLOSED, !isStoreGone);

@@ -6,11 +6,11 @@ import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.PartitionGroup;
-import io.replistore.api.coordination.PartitionListener;
 import io.replistore.api.coordination.PartitionOwner;
 import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.recipes.partition.RecoveryListener;
 import io.replistore.core.util.DaemonThreadFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * This instance's participation in one partition group, and the calls that depend on it. The
  * monitor is never held while calling the application or the store, or while waiting or logging.
  */
-final class JoinedGroup implements PartitionListener {
+final class JoinedGroup implements RecoveryListener {
   private static final Logger log = LoggerFactory.getLogger(JoinedGroup.class);
 
   /** The recipe's maximum. A slow call only delays the balance, but an overlap repeats work. */
@@ -307,9 +307,6 @@ final class JoinedGroup implements PartitionListener {
 
   private synchronized void onOwners(Map<Integer, PartitionOwner> latest) {
     owners = latest;
-    if (!owned.isEmpty() && latest.size() == group.count()) {
-      rejection = null; // A retried release ends without an onAssigned here.
-    }
     if (!isUndecided()) {
       decision.onDecided();
     }
@@ -320,7 +317,6 @@ final class JoinedGroup implements PartitionListener {
   public void onAssigned(HeldPartition held) {
     synchronized (this) {
       owned.put(held.number(), held);
-      rejection = null;
     }
     // Unlike onLost below, this also reports a loss during the hand-over.
     held.onLost(reason -> interrupt(run -> run.held().equals(held), "partition lost: " + reason));
@@ -348,5 +344,10 @@ final class JoinedGroup implements PartitionListener {
   public synchronized void onJoinRejected(StoreException cause) {
     rejection = cause;
     wake();
+  }
+
+  @Override
+  public synchronized void onRecovered() {
+    rejection = null;
   }
 }

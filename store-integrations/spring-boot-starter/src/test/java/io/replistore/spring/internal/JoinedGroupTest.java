@@ -6,11 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.PartitionGroup;
-import io.replistore.api.error.OverloadedException;
 import io.replistore.core.InMemoryStore;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,16 +23,24 @@ class JoinedGroupTest {
   }
 
   @Test
-  void status_releaseSucceedsAfterARejection_isNoLongerRejected() {
-    JoinedGroup first = new JoinedGroup(group, "a", Duration.ofSeconds(5));
-    first.join();
-    await().until(() -> first.status().owned().size() == 4 && first.status().unowned() == 0);
-    first.onJoinRejected(new OverloadedException("pendingRequestsMax", 1));
+  void status_recoversWithoutAPartition_isNoLongerRejected() {
+    try (ReplicatedStore small =
+        InMemoryStore.create(o -> o.limits(o.limits().toBuilder().quotaBytes(100_000).build()))) {
+      PartitionGroup single = small.coordination().partitions("g", 1);
+      JoinedGroup first = new JoinedGroup(single, "a", Duration.ofSeconds(5));
+      first.join();
+      await().until(() -> first.status().owned().size() == 1);
+      small.kv().put("filler", "x".repeat(98_700));
+      JoinedGroup second = new JoinedGroup(single, "b".repeat(1_000), Duration.ofSeconds(5));
+      second.join();
+      await().until(() -> second.status().rejection() != null);
 
-    new JoinedGroup(group, "b", Duration.ofSeconds(5)).join();
+      small.kv().delete("filler");
+      small.kv().compact(small.kv().put("next", "").revision());
 
-    await().until(() -> first.status().owners().equals(Map.of("a", 2, "b", 2)));
-    assertThat(first.status().rejection()).isNull();
+      await().atMost(Duration.ofSeconds(30)).until(() -> second.status().rejection() == null);
+      assertThat(second.status().owned()).isEmpty();
+    }
   }
 
   @Test
