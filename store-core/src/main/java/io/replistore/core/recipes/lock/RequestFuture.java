@@ -33,7 +33,10 @@ final class RequestFuture<T> extends CompletableFuture<T> {
    */
   static final Duration SUSPENDED_MAX = Duration.ofMinutes(1);
 
-  /** Has the same outcome. The library's own actions depend on it, and so are no consumers. */
+  /**
+   * Gets the outcome once this future has it, never earlier: its actions release a value that was
+   * not delivered. They are the library's own, and so are no consumers.
+   */
   private final CompletableFuture<T> twin = new CompletableFuture<>();
 
   private final Ticker ticker;
@@ -64,7 +67,6 @@ final class RequestFuture<T> extends CompletableFuture<T> {
   RequestFuture(Ticker ticker) {
     this.ticker = ticker;
     CompletableFuture<?> unused = super.whenComplete(this::settle);
-    unused = twin.whenComplete((value, failure) -> relay(this, value, failure));
   }
 
   /** Runs {@code action} with the outcome, without counting as a consumer. */
@@ -185,13 +187,17 @@ final class RequestFuture<T> extends CompletableFuture<T> {
 
   @Override
   public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
-    CompletableFuture<?> unused = twin.orTimeout(timeout, unit);
-    return toCompletableFuture();
+    return follow(twin.copy().orTimeout(timeout, unit));
   }
 
   @Override
   public CompletableFuture<T> completeOnTimeout(T value, long timeout, TimeUnit unit) {
-    CompletableFuture<?> unused = twin.completeOnTimeout(value, timeout, unit);
+    return follow(twin.copy().completeOnTimeout(value, timeout, unit));
+  }
+
+  private CompletableFuture<T> follow(CompletableFuture<T> limited) {
+    CompletableFuture<?> unused =
+        limited.whenComplete((value, failure) -> relay(this, value, failure));
     return toCompletableFuture();
   }
 

@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The consumers of an asynchronous request, its order, and its timeout. */
 class AsyncRequestTest extends ScriptedFixture {
@@ -145,5 +147,33 @@ class AsyncRequestTest extends ScriptedFixture {
 
     assertThat(failureOf(waiter)).isInstanceOf(DeadlineExceededException.class);
     assertThat(keys("semaphore")).hasSize(1);
+  }
+
+  /** The first outcome action releases the lock, so no delivery may succeed from then on. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void deliveryThatRacesWithTheTimeout_failsOnceTheLockIsReleased(boolean hasFallback) {
+    RequestFuture<String> request = new RequestFuture<>(clock);
+    CompletableFuture<Boolean> delivered = new CompletableFuture<>();
+    request.onOutcome((value, failure) -> delivered.complete(request.complete("released")));
+
+    var unused =
+        hasFallback
+            ? request.completeOnTimeout("fallback", 0, TimeUnit.SECONDS)
+            : request.orTimeout(0, TimeUnit.SECONDS);
+
+    assertThat(delivered.join()).isFalse();
+  }
+
+  @Test
+  void joinedAfterTheLockWasPassedOn_waitsForTheNextHolder() {
+    CompletableFuture<HeldLock> request = abandonedRequest();
+    busy.close();
+    HeldLock next = other.lock(LONG);
+    assertThat(request.getNow(null)).isNull();
+
+    next.close();
+    assertThat(request.join().isHeld()).isTrue();
+    assertThat(request.join().token()).isGreaterThan(next.token());
   }
 }
