@@ -77,7 +77,8 @@ public interface FencedLock {
 
   /**
    * Like {@link #lock}, but no thread waits. Threads and failures are as described in {@link
-   * io.replistore.api.AsyncStore}. The calls of one thread enter the queue in their order.
+   * io.replistore.api.AsyncStore}. The calls of one thread enter the queue in their order; on a
+   * client, consecutive readers enter in any order.
    *
    * <p>Cancelling the returned future leaves the queue, and releases the lock if it was just
    * acquired. So does completing it in any other way, such as {@code orTimeout}. If {@code cancel}

@@ -46,14 +46,18 @@ final class AsyncAcquirer<T> {
   /**
    * Waits for a place until {@code deadline}.
    *
+   * @param share see {@link CallOrder#WHOLE}
    * @param checks fails if the call is not allowed
    */
   CompletableFuture<T> acquire(
-      Supplier<CompletableFuture<?>> checks, Deadline deadline, Function<Acquisition, T> handle) {
+      long share,
+      Supplier<CompletableFuture<?>> checks,
+      Deadline deadline,
+      Function<Acquisition, T> handle) {
     request(
         () ->
             calls()
-                .asOneTxn(() -> enterWhenChecked(checks, deadline))
+                .asOneTxn(() -> enterWhenChecked(share, checks, deadline))
                 .thenCompose(place -> held(place, deadline)),
         place -> handle.apply(place.orElseThrow()));
     return result;
@@ -97,11 +101,11 @@ final class AsyncAcquirer<T> {
 
   /** Completes when the place is in the queue. */
   private CompletableFuture<Acquisition> enterWhenChecked(
-      Supplier<CompletableFuture<?>> checks, Deadline deadline) {
+      long share, Supplier<CompletableFuture<?>> checks, Deadline deadline) {
     CompletableFuture<BoundSession> ready =
         calls().step(checks).thenCompose(checked -> session(deadline));
     return CallOrder.of(sessions)
-        .inTurn(what, ready, deadline, session -> enterUntil(session, deadline));
+        .inTurn(what, share, ready, deadline, session -> enterUntil(session, deadline));
   }
 
   private CompletableFuture<Acquisition> enterUntil(BoundSession session, Deadline deadline) {
@@ -136,6 +140,7 @@ final class AsyncAcquirer<T> {
     return CallOrder.of(sessions)
         .inTurn(
             what,
+            CallOrder.SLIGHT,
             ready,
             now,
             session ->

@@ -17,20 +17,47 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the asynchronous calls for one lock or semaphore in the order in which they were made. What
  * they need first, such as the session, becomes ready in any order. The requests of a client can
- * also overtake each other, so there a call waits for the response to the previous one. No lock is
- * held while anything else is called.
+ * also overtake each other, so there a call waits for the responses to earlier ones, unless it
+ * could hold together with them. Entering is then never slower than being served. No lock is held
+ * while anything else is called.
  */
 record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
+  /** The share of a call that excludes all others. */
+  static final long WHOLE = 1L << 31;
+
+  /** The share of a reader, and of an attempt, which never waits in the queue. */
+  static final long SLIGHT = 1;
+
   /**
+   * @param share how much of the lock or semaphore it asks for
    * @param placed completes when no later call can overtake it
    */
   private record Call(
-      CompletableFuture<?> ready, CompletableFuture<Boolean> turn, CompletableFuture<?> placed) {}
+      long share,
+      CompletableFuture<?> ready,
+      CompletableFuture<Boolean> turn,
+      CompletableFuture<?> placed) {}
 
-  /** The calls that are not placed yet, and whether a thread is sending the first one. */
+  /** The calls from the first that is not placed yet, and whether a thread is sending one. */
   private static final class Line {
-    final Deque<Call> calls = new ArrayDeque<>();
+    final Deque<Call> sent = new ArrayDeque<>();
+    final Deque<Call> waiting = new ArrayDeque<>();
+    long sentShare;
     boolean isSending;
+
+    /** Removes the first waiting call if it is due. */
+    @Nullable Call next() {
+      while (!sent.isEmpty() && sent.element().placed().isDone()) {
+        sentShare -= sent.remove().share();
+      }
+      Call first = waiting.peek();
+      if (first == null || !first.ready().isDone() || sentShare + first.share() > WHOLE) {
+        return null;
+      }
+      sent.add(waiting.remove());
+      sentShare += first.share();
+      return first;
+    }
   }
 
   /** The lines of a store that are not empty. */
@@ -44,7 +71,7 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
     }
 
     private synchronized void add(Map.Entry<ReplicatedStore, String> key, Call call) {
-      all.computeIfAbsent(key, absent -> new Line()).calls.add(call);
+      all.computeIfAbsent(key, absent -> new Line()).waiting.add(call);
     }
 
     /** A loop, because thousands of calls that resume each other would overflow the stack. */
@@ -60,15 +87,12 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
       if (line == null || (line.isSending && !hasSent)) {
         return null;
       }
-      while (!line.calls.isEmpty() && line.calls.element().placed().isDone()) {
-        line.calls.remove();
-      }
-      Call first = line.calls.peek();
-      if (first == null) {
+      Call due = line.next();
+      line.isSending = due != null;
+      if (line.sent.isEmpty() && line.waiting.isEmpty()) {
         all.remove(key);
       }
-      line.isSending = first != null && first.ready().isDone() && !first.turn().isDone();
-      return line.isSending ? first : null;
+      return due;
     }
   }
 
@@ -78,11 +102,12 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
 
   /**
    * Calls {@code send} when {@code ready} has succeeded and all earlier calls for {@code name} are
-   * placed or have failed. A stalled call with a longer timeout is overtaken after {@code
-   * deadline}.
+   * placed, have failed, or leave room for {@code share}. A stalled call with a longer timeout is
+   * overtaken after {@code deadline}.
    */
   <S, R> CompletableFuture<R> inTurn(
       String name,
+      long share,
       CompletableFuture<S> ready,
       Deadline deadline,
       Function<S, CompletableFuture<R>> send) {
@@ -94,7 +119,7 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
     CompletableFuture<Boolean> turn = new CompletableFuture<>();
     CompletableFuture<R> sent = turn.thenCompose(due -> ready).thenCompose(send);
     CompletableFuture<?> placed = isRemote ? sent : turn;
-    lines.add(key, new Call(ready, turn, placed));
+    lines.add(key, new Call(share, ready, turn, placed));
     CompletableFuture<?> unused = placed.whenComplete((value, failure) -> lines.advance(key));
     unused =
         ready.whenComplete(

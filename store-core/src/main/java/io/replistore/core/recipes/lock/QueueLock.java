@@ -47,7 +47,8 @@ public record QueueLock(
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
     return new AsyncAcquirer<HeldLock>(
             sessions, "lock " + name, session -> newPlace(session, Mode.WAIT))
-        .acquire(() -> permitted("lock"), deadline, place -> new LockHandle.Lock(name, place));
+        .acquire(
+            share(), () -> permitted("lock"), deadline, place -> new LockHandle.Lock(name, place));
   }
 
   @Override
@@ -57,6 +58,11 @@ public record QueueLock(
         .tryAcquire(
             () -> permitted("tryLock"),
             held -> held.map(place -> new LockHandle.Lock(name, place)));
+  }
+
+  /** Readers do not wait for keys of their own kind. */
+  private long share() {
+    return predecessors.range().contains(keys.all().start()) ? CallOrder.WHOLE : CallOrder.SLIGHT;
   }
 
   private CompletableFuture<Boolean> permitted(String operation) {

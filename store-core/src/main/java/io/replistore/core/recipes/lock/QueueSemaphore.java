@@ -79,6 +79,7 @@ public final class QueueSemaphore implements FencedSemaphore {
     return new AsyncAcquirer<HeldPermits>(
             sessions, "semaphore " + name, session -> newPlace(session, wanted, Mode.WAIT))
         .acquire(
+            CallOrder.WHOLE * wanted / permits,
             () -> prepareAsync("acquire", RequestTimeouts.until(deadline, sessions.part())),
             deadline,
             place -> new LockHandle.Permits(name, place, wanted));

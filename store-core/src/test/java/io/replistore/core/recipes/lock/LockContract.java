@@ -448,8 +448,9 @@ public abstract class LockContract extends RecipeContract {
     assertThat(canWrite(request.join())).as("a later consumer still gets it").isTrue();
   }
 
+  /** Consecutive readers hold together, so a client sends them together. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "READ_LOCK")
   void requests_ofOneThread_enterInOrderFromTheFirst(AsyncHold kind) {
     List<CompletableFuture<FencingToken>> calls =
         Stream.generate(
