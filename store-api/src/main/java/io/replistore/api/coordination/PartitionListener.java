@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
  * <ul>
  *   <li>Order: for one partition, each {@link #onAssigned} that returns normally is followed by
  *       exactly one of {@link #onRevoked} and {@link #onLost}, one call at a time. Calls for
- *       different partitions may run concurrently: up to 64 of {@link #onAssigned}, and 64 others.
+ *       different partitions may run concurrently, up to 256 at once.
  *   <li>Thread: one of the store's listener threads. (In an in-memory store with a manual clock:
  *       the thread whose call caused the event.)
  *   <li>Blocking: allowed, but do the partition's work on your own thread, because the next call

@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.partition;
 
-import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.time.Backoff;
@@ -40,7 +39,7 @@ final class Capacity {
   /**
    * @param working how many partitions worked when it was set
    */
-  private record Limit(int working, Pause untilTrial, StoreException cause) {}
+  private record Limit(int working, Pause untilTrial, String reason) {}
 
   /** Wakes the participant when it is over. */
   private final class Pause {
@@ -95,11 +94,11 @@ final class Capacity {
     if (++failed.count >= FAILURES_MAX) {
       Pause untilTrial =
           limit == null || limit.untilTrial.isOver ? new Pause(trials.next()) : limit.untilTrial;
-      StoreException reason =
-          new InvalidArgumentException(
-              "onAssigned",
-              StoreException.describe(cause),
-              "keeps failing for partition " + partition);
+      String reason =
+          "onAssigned keeps failing for partition "
+              + partition
+              + ": "
+              + StoreException.describe(cause);
       limit = new Limit(working, untilTrial, reason);
     }
   }
@@ -107,7 +106,7 @@ final class Capacity {
   /**
    * Ends the limit if the seat has exceeded it, and reports to health.
    *
-   * @param started for how many of its partitions {@code onAssigned} has returned
+   * @param started how many of its partitions {@linkplain Ownership#hasStarted have started}
    * @param share how many it would own at least if no participant had a limit
    */
   void review(int started, int share, IntPredicate isFree) {
@@ -121,7 +120,7 @@ final class Capacity {
     if (limit == null) {
       status.onWorking();
     } else if (started < share || failures.keySet().stream().anyMatch(isFree::test)) {
-      status.onFailure(limit.cause);
+      status.onBlocked(limit.reason);
     } else if (limit.untilTrial.isOver) {
       status.onWorking(); // It has its share, and another participant works on the rest.
     }

@@ -12,6 +12,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Objects;
@@ -36,6 +37,9 @@ import org.slf4j.LoggerFactory;
 final class Ownership implements HeldPartition {
   private static final Logger log = LoggerFactory.getLogger(Ownership.class);
 
+  /** An {@code onAssigned} that lasts longer does the work itself; a connect gives up earlier. */
+  private static final Duration START_MAX = Duration.ofMinutes(5);
+
   private enum State {
     CLAIMED,
     HELD,
@@ -50,7 +54,8 @@ final class Ownership implements HeldPartition {
   private final LossSignal loss;
   private final AtomicReference<State> state = new AtomicReference<>(State.CLAIMED);
   private volatile boolean isAssigned;
-  private volatile boolean hasStarted;
+  private volatile boolean hasReturned;
+  private volatile @Nullable Deadline start;
   private volatile @Nullable Throwable rejection;
   private volatile Ticker.@Nullable Timer timeout;
 
@@ -77,6 +82,7 @@ final class Ownership implements HeldPartition {
   /** Work that would be stopped at once is not started. */
   private void notifyAssigned(PartitionListener listener) {
     if (session.isAlive() && state.compareAndSet(State.CLAIMED, State.HELD)) {
+      start = Deadline.after(START_MAX, session.context().ticker());
       isAssigned = true;
       try {
         listener.onAssigned(this);
@@ -86,7 +92,7 @@ final class Ownership implements HeldPartition {
         end(LossReason.CLOSED);
         throw e;
       }
-      hasStarted = true;
+      hasReturned = true;
       context.wake().run();
     }
   }
@@ -179,9 +185,10 @@ final class Ownership implements HeldPartition {
     return state.get() == State.ENDED;
   }
 
-  /** Whether {@link PartitionListener#onAssigned} has returned normally. */
+  /** Whether {@link PartitionListener#onAssigned} has returned normally, or keeps running. */
   boolean hasStarted() {
-    return hasStarted;
+    Deadline due = start;
+    return hasReturned || (isAssigned && due != null && due.isOver());
   }
 
   /** What {@link PartitionListener#onAssigned} has thrown, if anything. */

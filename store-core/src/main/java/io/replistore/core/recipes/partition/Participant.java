@@ -70,7 +70,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
     context =
         new Ownership.Context(
             keys,
-            new ListenerCalls(keys.name(), listener, sessions.context().listeners()),
+            new ListenerCalls(keys.name(), listener, sessions.registry()),
             options.handOverTimeout(),
             loop::signal);
     group = new GroupState(keys);
@@ -273,6 +273,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
 
   private void end() {
     loop.end();
+    context.calls().close();
     view.close();
     CompletableFuture<Void> returned = context.calls().returned();
     Ticker.Timer timeout =

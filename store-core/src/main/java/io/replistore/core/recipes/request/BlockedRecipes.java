@@ -66,17 +66,16 @@ public final class BlockedRecipes {
     return line.toString();
   }
 
-  private record Condition(@Nullable StoreException cause, int overloads, boolean isClosed) {
+  private record Condition(@Nullable String cause, int overloads, boolean isClosed) {
     static final Condition WORKING = new Condition(null, 0, false);
     static final Condition CLOSED = new Condition(null, 0, true);
 
-    Condition after(StoreException failure) {
+    Condition after(String reason, boolean isOverload) {
       if (isClosed) {
         return this;
       }
-      boolean isBurst =
-          cause == null && failure instanceof OverloadedException && overloads + 1 < OVERLOADS_MIN;
-      return isBurst ? new Condition(null, overloads + 1, false) : new Condition(failure, 0, false);
+      boolean isBurst = cause == null && isOverload && overloads + 1 < OVERLOADS_MIN;
+      return isBurst ? new Condition(null, overloads + 1, false) : new Condition(reason, 0, false);
     }
   }
 
@@ -93,13 +92,21 @@ public final class BlockedRecipes {
 
     /** An attempt has failed. An outage changes nothing, because health already shows it. */
     public void onFailure(StoreException failure) {
-      if (RequestFailures.isUnreached(failure)) {
-        return;
+      if (!RequestFailures.isUnreached(failure)) {
+        block(StoreException.describe(failure), failure instanceof OverloadedException);
       }
-      Condition before = condition.getAndUpdate(now -> now.after(failure));
-      if (before.cause() == null && before.after(failure).cause() != null) {
+    }
+
+    /** The recipe cannot work, although no request has failed. */
+    public void onBlocked(String reason) {
+      block(reason, false);
+    }
+
+    private void block(String reason, boolean isOverload) {
+      Condition before = condition.getAndUpdate(now -> now.after(reason, isOverload));
+      if (before.cause() == null && before.after(reason, isOverload).cause() != null) {
         blocked.add(this);
-        log.warn("a recipe is blocked recipe={} reason={}", recipe(), reason(failure));
+        log.warn("a recipe is blocked recipe={} reason={}", recipe(), printable(reason));
         if (condition().isClosed()) {
           blocked.remove(this); // close() may have come first
         }
@@ -129,13 +136,9 @@ public final class BlockedRecipes {
       return kind + " \"" + printable(name instanceof Bytes key ? key.utf8() : name + "") + '"';
     }
 
-    private String reason(StoreException cause) {
-      return printable(StoreException.describe(cause));
-    }
-
     private String describe() {
-      StoreException cause = condition().cause();
-      return cause == null ? "" : recipe() + " is blocked: " + reason(cause);
+      String cause = condition().cause();
+      return cause == null ? "" : recipe() + " is blocked: " + printable(cause);
     }
   }
 }

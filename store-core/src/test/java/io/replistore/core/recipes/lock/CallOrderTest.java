@@ -27,6 +27,7 @@ class CallOrderTest extends ScriptedFixture {
         member.own(),
         new AsyncCalls(Runnable::run, () -> {}, true, true, member.async().timings()),
         member.ticker(),
+        member.requestTimeout(),
         member.limits(),
         member.ages(),
         member.memory(),

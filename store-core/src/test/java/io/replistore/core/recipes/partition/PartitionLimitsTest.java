@@ -205,8 +205,7 @@ class PartitionLimitsTest {
         Participation joined = group.join("a", a, o -> o.handOverTimeout(Duration.ofHours(1)));
         RecipeContract.eventually(
             () ->
-                group.owners().size() == group.count()
-                    && blocked.get() >= ListenerCalls.CONCURRENCY);
+                group.owners().size() == group.count() && blocked.get() >= ElasticPool.BLOCKED_MAX);
         AtomicInteger events = new AtomicInteger();
         var unusedWatch =
             store.watch().prefix("other", signal -> events.addAndGet(signal.events().size()));
@@ -215,7 +214,7 @@ class PartitionLimitsTest {
 
         var unused = joined.withdraw();
 
-        RecipeContract.eventually(() -> group.owners().size() == ListenerCalls.CONCURRENCY);
+        RecipeContract.eventually(() -> group.owners().size() == ElasticPool.BLOCKED_MAX);
         assertThat(a.calls).containsExactly("assigned 0", "revoked 0");
       } finally {
         unblocked.complete(null);

@@ -9,7 +9,10 @@ import io.replistore.api.coordination.PartitionGroup;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.ScriptedFixture;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 /** Participants that crash in a loop, or whose listener keeps failing. */
@@ -132,5 +135,51 @@ class PartitionTroubleTest extends ScriptedFixture {
         .put(layout.members().key("old-1"), Bytes.of((byte) 1, (byte) 0, (byte) 12, (byte) '/'));
 
     assertThat(b.held).as("the share that 0.4.0 computes for it").hasSize(4);
+  }
+
+  @Test
+  void callsThatWaitForAThread_showInHealthUntilOneReturns() {
+    Queue<Runnable> running = new ArrayDeque<>();
+    listeners = running::add;
+    Participation joined = recipes.partitions("large", 300).join("a", a);
+    assertThat(running).as("as many as block in 0.4.0").hasSize(256);
+    clock.advance(LONG);
+    assertThat(registry.blocked().describe()).contains("group \"large\"", "256 calls");
+
+    listeners = Runnable::run;
+    running.forEach(Runnable::run);
+    assertThat(a.held).hasSize(300);
+    assertThat(registry.blocked().describe()).isEmpty();
+    joined.close();
+    assertNoLeaks();
+  }
+
+  @Test
+  void onAssignedThatDoesTheWorkItself_recoversFromFailures() {
+    Queue<Runnable> calls = new ArrayDeque<>();
+    List<String> health = new ArrayList<>();
+    listeners = calls::add;
+    a.failsFor =
+        partition -> {
+          if (a.count("failed") < 3) {
+            return true;
+          }
+          health.add(registry.blocked().describe());
+          pass(LONG.multipliedBy(6));
+          health.add(registry.blocked().describe());
+          return false;
+        };
+    var unused = recipes.partitions("one", 1).join("a", a);
+    for (int i = 0; i < 4; i++) {
+      calls.remove().run();
+      pass(Duration.ofSeconds(5));
+    }
+    listeners = Runnable::run;
+
+    assertThat(health.get(0))
+        .startsWith(
+            "the listener of group \"one\" is blocked: onAssigned keeps failing for partition 0: ")
+        .contains("no disk");
+    assertThat(health.get(1)).isEmpty();
   }
 }
