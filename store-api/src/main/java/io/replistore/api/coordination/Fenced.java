@@ -35,8 +35,9 @@ public interface Fenced {
 
   /**
    * Whether this is held, as far as this process knows: it was not released, its key was not
-   * deleted, and its {@link Session#isAlive session is alive}. Never blocks. Once false, it stays
-   * false.
+   * deleted, and its {@link Session#isAlive session is alive}. Once false, it stays false. Never
+   * blocks, except that on a client the first call reads the key, for at most 2 seconds, unless
+   * {@link #onLost} was called before.
    */
   boolean isHeld();
 

@@ -7,12 +7,17 @@ import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.HeldPermits;
 import io.replistore.api.coordination.LossListener;
+import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.PendingDeletion;
+import io.replistore.core.time.Deadline;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +62,33 @@ public abstract class LockHandle implements Fenced {
 
   @Override
   public boolean isHeld() {
+    if (watch.get() == null
+        && acquisition.isHeld()
+        && acquisition.session().context().async().isRemote()) {
+      readKey();
+    }
     watchKey();
     return acquisition.isHeld();
+  }
+
+  /**
+   * Nothing has watched the key so far, and on a client the watch reports only later. An
+   * application that checks once, after its work, would never learn of a deletion.
+   */
+  private void readKey() {
+    BoundSession session = acquisition.session();
+    Duration limit =
+        BlockingWaits.requestTimeout(
+            Deadline.after(Duration.ZERO, session.context().ticker()), session.part());
+    try {
+      GetResult now =
+          session.part().kv().get(acquisition.key(), o -> o.serializable().timeout(limit));
+      if (now.find().filter(key -> key.createRevision().equals(acquisition.token())).isEmpty()) {
+        acquisition.lose(LossReason.DELETED);
+      }
+    } catch (StoreException e) {
+      // The watch retries, and reports a rejection.
+    }
   }
 
   /**
