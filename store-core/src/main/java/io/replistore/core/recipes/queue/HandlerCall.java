@@ -20,6 +20,9 @@ final class HandlerCall implements LossListener, NeverBlocks {
 
   private static final Logger log = LoggerFactory.getLogger(HandlerCall.class);
 
+  /** A chain of causes can have a cycle. */
+  private static final int CAUSES_MAX = 20;
+
   private final QueueStorage storage;
   private final WorkerOptions options;
   private final StoreClaim claim;
@@ -77,11 +80,20 @@ final class HandlerCall implements LossListener, NeverBlocks {
     if (error != null) {
       fail(error, error, failure);
     } else if (failure != null) {
-      fail(failure.toString(), "the handler threw", failure);
+      fail(withRootCause(failure), "the handler threw", failure);
     } else {
       boolean unused = claim.finish();
     }
     return true;
+  }
+
+  private static String withRootCause(Throwable failure) {
+    Throwable root = failure;
+    for (int depth = 0; depth < CAUSES_MAX && root.getCause() != null; depth++) {
+      root = root.getCause();
+    }
+    String text = failure.toString();
+    return text.contains(root.toString()) ? text : text + "; caused by " + root;
   }
 
   private static void cancel(Ticker.@Nullable Timer timer) {

@@ -19,6 +19,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.ScriptedFixture;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,6 +108,24 @@ class WorkerTest extends ScriptedFixture {
     assertThat(script.count("txn.commit")).as("three claims and a place in the line").isEqualTo(4);
     worker.close();
     assertNoLeaks();
+  }
+
+  @Test
+  void deadLetter_namesTheRootCause() {
+    add("bad");
+    start(
+        1,
+        o -> o,
+        claim -> {
+          throw new IllegalStateException(
+              "no stock", new RuntimeException(new IOException("refused")));
+        });
+
+    eventually(() -> queue.size() == 0);
+
+    assertThat(deadLetter().error())
+        .contains(
+            "java.lang.IllegalStateException: no stock; caused by java.io.IOException: refused");
   }
 
   @Test

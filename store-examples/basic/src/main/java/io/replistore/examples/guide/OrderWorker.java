@@ -14,7 +14,8 @@ public final class OrderWorker {
 
   /** Passes each order to {@code ship}, which must be idempotent, until the result is closed. */
   public static QueueWorker start(ReplicatedStore store, Consumer<String> ship) {
-    SharedQueue orders = store.coordination().queue("orders", o -> o.deliveriesMax(5));
+    SharedQueue orders =
+        store.coordination().queue("orders", o -> o.sizeMax(1_000).deliveriesMax(5));
     QueueWorker worker = orders.worker(claim -> ship.accept(claim.utf8()), o -> o.concurrency(8));
     return worker;
   }
