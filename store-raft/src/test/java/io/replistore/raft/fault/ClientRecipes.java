@@ -72,7 +72,8 @@ final class ClientRecipes {
       case "RevisionAges" -> new RevisionAges(ticker, () -> {});
       case "MemoryBudget" -> MemoryBudget.onHeap();
       case "LongSupplier" -> (LongSupplier) () -> 0;
-      case "AsyncCalls" -> create(type, listeners, ticker);
+      case "Duration" -> Duration.ofSeconds(5);
+      case "AsyncCalls", "BlockedRecipes" -> create(type, listeners, ticker);
       case "Runnable" -> (Runnable) () -> {};
       case "boolean" -> false;
       case "RequestTimings" -> new LatencyRecorder(ticker);
