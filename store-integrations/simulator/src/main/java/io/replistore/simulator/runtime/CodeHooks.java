@@ -10,6 +10,7 @@ import java.util.Objects;
 public final class CodeHooks {
   private static final String OBJECT = "java.lang.Object";
   private static final String LOG_FORMATTER = "org.slf4j.helpers.MessageFormatter";
+  private static final String SHARED_EXECUTOR = "io.replistore.raft.internal.jraft.SharedExecutor";
 
   private CodeHooks() {}
 
@@ -46,6 +47,17 @@ public final class CodeHooks {
     if (me != null) {
       me.quiet--;
     }
+  }
+
+  /** A Raft group is registered only in the first run of a JVM. */
+  @Hook(value = BEFORE, type = SHARED_EXECUTOR, methods = "register", anyArguments = true)
+  public static void beginRegistration() {
+    beginQuiet();
+  }
+
+  @Hook(value = AFTER, type = SHARED_EXECUTOR, methods = "register", anyArguments = true)
+  public static void endRegistration() {
+    endQuiet();
   }
 
   public static void monitorEnter(Object object) {
