@@ -7,11 +7,14 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +32,32 @@ final class KeyTtlWorkload extends RecipeWorkload {
 
   @Override
   void start(ReplicatedStore store) {
-    repeat(2_500, () -> refreshOrDelete(store));
+    AtomicBoolean hasKeyLeases = new AtomicBoolean();
+    repeat(
+        2_500,
+        () -> {
+          if (hasKeyLeases.get() || endsLeaseWithKey(store)) {
+            hasKeyLeases.set(true);
+            refreshOrDelete(store);
+          }
+        });
     repeat(3_000, () -> outlive(store));
+  }
+
+  /**
+   * False until the leader has seen the release of every member: a put grants an ordinary lease.
+   */
+  private boolean endsLeaseWithKey(ReplicatedStore store) {
+    String key = "/expiring/" + expiring++;
+    TxnResult put = store.txn().then(Op.put(key, "1", o -> o.ttl(TTL)), Op.get(key)).commit();
+    LeaseId lease = Objects.requireNonNull(put.range(1).first()).lease();
+    boolean wasThere = store.kv().delete(key).deleted() == 1;
+    try {
+      store.leases().revoke(lease);
+      return false;
+    } catch (LeaseNotFoundException e) {
+      return wasThere;
+    }
   }
 
   private void refreshOrDelete(ReplicatedStore store) {
