@@ -356,8 +356,9 @@ public abstract class QueueContract extends ManyClientsContract {
     // No handler returns in these processes, so all items beside the poison are lost with it.
     for (int expected : new int[] {8, 1}) {
       begun.clear();
+      QueueWorker worker;
       try (Session process = client(0).openSession()) {
-        QueueWorker unused =
+        worker =
             process
                 .queue("q", options)
                 .worker(
@@ -368,6 +369,7 @@ public abstract class QueueContract extends ManyClientsContract {
                     o -> o.concurrency(8));
         await().atMost(TIMEOUT).until(() -> begun.contains("poison") && begun.size() >= expected);
       }
+      worker.close(); // until its threads have ended, they can reserve items in this process
       try (QueueConsumer observer = queue.consumer()) {
         await()
             .atMost(TIMEOUT)
