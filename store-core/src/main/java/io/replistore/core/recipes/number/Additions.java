@@ -6,6 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.error.ContendedException;
+import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.UnavailableException;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
@@ -61,6 +63,10 @@ final class Additions {
   @GuardedBy("lock")
   private boolean ended;
 
+  /** Whether the last request has failed. */
+  @GuardedBy("lock")
+  private boolean isFailing;
+
   /** The revision of the previous write; negative if there was none. Used by one step at a time. */
   private long lastWritten = -1;
 
@@ -83,6 +89,9 @@ final class Additions {
 
     /** Whether it arrived before the latest request, so that its response is fresh enough. */
     private boolean isCovered;
+
+    /** Whether its blocked caller has waited for the request timeout. */
+    private boolean isOverdue;
 
     Addition(long delta) {
       this(delta, false);
@@ -157,7 +166,7 @@ final class Additions {
   /** Blocks for the result. An interrupt withdraws the addition, unless it is being written. */
   CounterValue await(Addition addition) {
     try {
-      return addition.result.get();
+      return awaitResult(addition);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       synchronized (lock) {
@@ -173,6 +182,35 @@ final class Additions {
       }
       throw Rethrown.here(RequestFailures.asStoreException(e));
     }
+  }
+
+  /** In an outage, a caller must not wait for another caller's request and then for its own. */
+  private CounterValue awaitResult(Addition addition)
+      throws InterruptedException, ExecutionException {
+    try {
+      return addition.result.get(context.requestTimeout().toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      synchronized (lock) {
+        addition.isOverdue = true;
+      }
+      rejectOverdue();
+      return addition.result.get();
+    }
+  }
+
+  private void rejectOverdue() {
+    List<Addition> overdue;
+    synchronized (lock) {
+      if (!isFailing) {
+        return;
+      }
+      overdue = waiting.stream().filter(one -> one.isOverdue).toList();
+      waiting.removeIf(one -> one.isOverdue);
+    }
+    overdue.forEach(
+        one ->
+            one.result.completeExceptionally(
+                new DeadlineExceededException(context.requestTimeout())));
   }
 
   /** Reads the counter for the waiting additions, or ends if there are none. */
@@ -244,6 +282,7 @@ final class Additions {
     List<Addition> batch = new ArrayList<>();
     long sum = seen.number();
     synchronized (lock) {
+      isFailing = false;
       for (int left = waiting.size(); left > 0; left--) {
         Addition one = waiting.remove();
         boolean isRead = !one.changes(seen.number()) && (seen.exists() || one.stopsAtZero);
@@ -294,6 +333,10 @@ final class Additions {
 
   private void fail(List<Addition> additions, Throwable failure) {
     additions.forEach(one -> one.result.completeExceptionally(failure));
+    synchronized (lock) {
+      isFailing = true;
+    }
+    rejectOverdue();
     next(this::read);
   }
 
