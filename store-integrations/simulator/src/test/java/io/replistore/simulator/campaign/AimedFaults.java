@@ -74,6 +74,21 @@ final class AimedFaults {
         () -> requireFailure(leader, "a TTL query", store -> store.leases().timeToLive(lease)));
   }
 
+  /** Leaves the leader a learner, or one of several voters, whose requests must not confirm it. */
+  void atMinority() {
+    List<SimulatedMember> voters = operator.voters();
+    SimulatedMember leader = cluster.leader();
+    List<SimulatedMember> companions =
+        operator.othersThan(voters.size() > 3 ? List.of(leader) : voters);
+    if (companions.isEmpty()) {
+      return;
+    }
+    SimulatedMember companion = dice.pick(companions);
+    injector.execute(() -> network.partition(List.of(leader, companion)));
+    operator.inTime(() -> requireFailure(companion, "a read", store -> store.kv().get("?")));
+    injector.execute(cluster::heal);
+  }
+
   private void requireFailure(
       SimulatedMember member, String name, Consumer<ReplicatedStore> request) {
     if (operator.attempt(member, request)) {

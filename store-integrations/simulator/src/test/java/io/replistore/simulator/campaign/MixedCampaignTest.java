@@ -164,6 +164,9 @@ class MixedCampaignTest {
     if (operator.voters().size() >= 3) {
       // These are last, because a restart would hide a recipe that they have left stuck.
       disturb(aimed::atReplication);
+      if (cluster.members().size() > 3) {
+        disturb(aimed::atMinority);
+      }
       if (plan.tuning().clocks() == Clocks.DRIFTING_WITH_MARGIN) {
         disturb(aimed::atSlowHolder);
       }

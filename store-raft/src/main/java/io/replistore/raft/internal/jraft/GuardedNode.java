@@ -4,6 +4,7 @@ import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.internal.read.VoteGuard;
+import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
@@ -38,7 +39,7 @@ public final class GuardedNode extends NodeImpl {
   private final ReceivedEntries received =
       new ReceivedEntries(
           index -> logManager().getTerm(index),
-          () -> ballotBox().getLastCommittedIndex(),
+          this::committedIndex,
           index -> ballotBox().setLastCommittedIndex(index));
   private final LeaderLease lease;
   private final ThreadFailures failures = ThreadFailures.current();
@@ -419,6 +420,19 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
+   * Requests a read index for this member. A request that it only relays keeps its sender's term.
+   */
+  void requestReadIndex(ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+    readLock.lock();
+    try {
+      handleReadIndexRequest(
+          isLeader(false) ? request : PairRead.request(request, currentTerm()), done);
+    } finally {
+      readLock.unlock();
+    }
+  }
+
+  /**
    * Rejects reads while this node is the leader but no longer a voter: jraft still counts it toward
    * the quorum, while the others may already have elected a new leader without it.
    */
@@ -429,12 +443,25 @@ public final class GuardedNode extends NodeImpl {
     try {
       if (isLeader(false) && !listPeers().contains(getServerId())) {
         done.run(new Status(RaftError.EPERM, "The leader is no longer a voter."));
+      } else if (isConfirmedBy(request)) {
+        done.setResponse(PairRead.response(new CommitPoint(committedIndex(), currentTerm())));
+        done.run(Status.OK());
       } else {
         readUnlessTooEarly(request, done);
       }
     } finally {
       readLock.unlock();
     }
+  }
+
+  private boolean isConfirmedBy(ReadIndexRequest request) {
+    return isLeader(false)
+        && PairRead.confirms(request, getServerId(), currentTerm(), configuration())
+        && !isTooEarly(committedIndex());
+  }
+
+  private long committedIndex() {
+    return ballotBox().getLastCommittedIndex();
   }
 
   /**

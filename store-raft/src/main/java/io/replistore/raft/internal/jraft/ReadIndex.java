@@ -146,7 +146,7 @@ final class ReadIndex {
     void query() {
       querying = Thread.currentThread();
       try {
-        node.handleReadIndexRequest(request, this);
+        node.requestReadIndex(request, this);
       } catch (LogEntryCorruptedException e) {
         // This error also stops the member.
         run(new Status(-1, "the log cannot be read"));
@@ -173,6 +173,9 @@ final class ReadIndex {
                   && isPlausible(response.getIndex())
               ? response.getIndex()
               : NONE;
+      if (index != NONE) {
+        PairRead.commitIn(response).ifPresent(node.received()::commit);
+      }
       if (Thread.currentThread() == querying) {
         // A single member responds synchronously. Starting the next round from here would recurse
         // without bound.

@@ -3,13 +3,14 @@ package io.replistore.raft.internal.jraft;
 import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Commits a follower's entries when the response to a forwarded write reports them as committed.
- * jraft would wait for a heartbeat or the next entry.
+ * Commits a follower's entries when the response to a forwarded write or a read reports them as
+ * committed. jraft would wait for a heartbeat or the next entry.
  *
  * <p>Only entries that the leader of a term has sent in that term count. By the Log Matching
  * Property, this log equals that leader's up to any of them, and by Leader Completeness, that
@@ -23,8 +24,9 @@ final class ReceivedEntries {
   /** The end of the last accepted append, and the term of its leader. */
   private volatile LogId last = new LogId();
 
-  /** The last response's commit point, which may have overtaken its entry. */
-  private volatile CommitPoint reported = new CommitPoint(0, 0);
+  /** The highest commit point of any response, which may have overtaken its entry. */
+  private final AtomicReference<CommitPoint> reported =
+      new AtomicReference<>(new CommitPoint(0, 0));
 
   ReceivedEntries(LongUnaryOperator termAt, LongSupplier committedIndex, LongConsumer onCommitted) {
     this.termAt = termAt;
@@ -35,12 +37,12 @@ final class ReceivedEntries {
   /** The node has accepted the entries of {@code append}, and is writing them. */
   void onAccepted(AppendEntriesRequest append) {
     last = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
-    advanceTo(reported);
+    advanceTo(reported.get());
   }
 
   /** The leader has reported {@code commit} in a response. */
   void commit(CommitPoint commit) {
-    reported = commit;
+    reported.updateAndGet(known -> known.index() > commit.index() ? known : commit);
     advanceTo(commit);
   }
 

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Starts an extra round alongside a slow one: a hedged request.
  *
  * <p>This helps not only when messages are lost. A follower may not have acknowledged the newest
- * entry yet when the leader responds. It then only learns that the entry is committed from the
- * leader's next message, which can take a whole heartbeat interval. A second round makes the leader
- * send that message immediately.
+ * entry yet when the leader responds. If the round uses heartbeats, it then only learns that the
+ * entry is committed from the leader's next message, which can take a whole heartbeat interval. A
+ * second round makes the leader send that message immediately.
  */
 final class HedgedRounds {
   /** After this long a follower begins another round. The delay doubles each time. */

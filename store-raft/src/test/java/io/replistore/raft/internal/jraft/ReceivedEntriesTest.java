@@ -49,6 +49,15 @@ class ReceivedEntriesTest {
     assertThat(committed).isEqualTo(4);
   }
 
+  @Test
+  void commit_olderResponseFollowsBeforeTheEntry_stillTakesEffect() {
+    entries.commit(new CommitPoint(4, 2));
+    entries.commit(new CommitPoint(3, 2));
+    accept(2, 4);
+
+    assertThat(committed).isEqualTo(4);
+  }
+
   /** The next leader may have committed other entries at these indexes. */
   @Test
   void commit_ofALaterTerm_isIgnored() {
