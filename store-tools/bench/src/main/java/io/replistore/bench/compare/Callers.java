@@ -15,7 +15,7 @@ final class Callers {
   static final ExecutorService THREADS =
       Boolean.getBoolean(VIRTUAL) ? virtual() : Executors.newCachedThreadPool(Callers::daemon);
 
-  private static Thread daemon(Runnable task) {
+  static Thread daemon(Runnable task) {
     Thread thread = new Thread(task, "caller");
     thread.setDaemon(true);
     return thread;

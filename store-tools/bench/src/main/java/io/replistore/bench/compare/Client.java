@@ -3,6 +3,7 @@ package io.replistore.bench.compare;
 import io.replistore.api.kv.ReadConsistency;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 
 /**
  * The operations that workloads need from a store. Thread-safe; calls block until the response
@@ -68,6 +69,27 @@ interface Client extends AutoCloseable {
    */
   default void addForWorker(byte[] item, int consumers) throws Exception {
     throw new UnsupportedOperationException("addForWorker");
+  }
+
+  /**
+   * Creates and deletes {@code count} keys in the {@link #range} of {@code listed}, as many waiters
+   * of each of {@link Workload#LOCKS}, and as many items of the queue, which must not have been
+   * used yet. It writes their keys in batches, because the recipes would take hours.
+   */
+  default void age(byte[] listed, long count) throws Exception {
+    throw new UnsupportedOperationException("age");
+  }
+
+  /** The names for {@link #age}, in batches that fit a transaction. They sort before new items. */
+  static List<List<String>> agedNames(long count) {
+    int batch = 100;
+    return LongStream.iterate(0, from -> from < count, from -> from + batch)
+        .mapToObj(
+            from ->
+                LongStream.range(from, Math.min(count, from + batch))
+                    .mapToObj("%032x"::formatted)
+                    .toList())
+        .toList();
   }
 
   /** Whether this process holds the member that leads. */

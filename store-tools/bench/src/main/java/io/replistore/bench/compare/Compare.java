@@ -2,7 +2,6 @@ package io.replistore.bench.compare;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,11 +15,11 @@ import java.util.stream.Collectors;
  * ./mvnw -q -pl store-tools/bench -am compile exec:exec -Dcompare="WRITES READS rounds=3"
  * }</pre>
  *
- * <p>The tables are those of {@link Table}, {@code DEPLOYMENT}, {@code DELAYED_DEPLOYMENT}, {@code
- * FOOTPRINT}, {@code OPEN_LOOP}, {@code REMOTE_STORE}, {@code QUEUE_WORKERS}, {@code TTL_KEYS},
- * {@code TTL_EXPIRY} and {@code TTL_PUTS}; {@code ALL} stands for all of them. {@code TTL_UPGRADE}
- * needs 0.4.0 as the baseline. {@code DOCS} writes the latest results into the documentation:
- * {@code -Dcompare="ALL DOCS"} regenerates everything.
+ * <p>The tables are those of {@link Table} and {@link Scenario}, {@code FIRST_MINUTE}, {@code
+ * FOOTPRINT}, {@code OPEN_LOOP}, {@code REMOTE_STORE}, {@code TTL_KEYS} and {@code TTL_EXPIRY};
+ * {@code ALL} stands for all of them. {@code TTL_UPGRADE} needs 0.4.0 as the baseline. {@code DOCS}
+ * writes the latest results into the documentation: {@code -Dcompare="ALL DOCS"} regenerates
+ * everything.
  *
  * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
  * turns, which repeat until throughput stops rising, at most {@code turns=24} times; then {@code
@@ -28,10 +27,15 @@ import java.util.stream.Collectors;
  * targets=}, a comma-separated subset of the table's targets. With a table's name as its prefix, as
  * in {@code READS.turns=3}, an option applies to that table only.
  *
- * <p>The other tables take only options with their prefix: {@code DEPLOYMENT.settle=6} and {@code
- * DEPLOYMENT.turns=9}, both in turns, {@code DEPLOYMENT.time=1000}, and {@code
- * DEPLOYMENT.systems=}, a list of {@link Deployment.Kind}s; the same for {@code
- * DELAYED_DEPLOYMENT}, {@code QUEUE_WORKERS} and {@code TTL_PUTS}; {@code TTL_KEYS.keys=3000000},
+ * <p>{@code FIRST_MINUTE} and the scenarios share their JVMs if they follow each other. Their
+ * options have the table's name as a prefix: {@code systems=}, a list of {@link Deployment.Kind}s,
+ * for all tables if it has no prefix; {@code rows=}, such as {@code GET:1,PUT:3x21}; {@code
+ * load=100000} (16000 if cold), the milliseconds of load that warm up each system, earlier tables
+ * included; then {@code settle=1} and {@code turns=9}, both in turns, with {@code time=1000} for
+ * each run; {@code AGED_DEPLOYMENT.keys=100000}, for each prefix; {@code FIRST_MINUTE.time=60000}.
+ * etcd cannot be aged.
+ *
+ * <p>The other tables also take only options with their prefix: {@code TTL_KEYS.keys=3000000},
  * {@code TTL_KEYS.rounds=5}, {@code TTL_EXPIRY.keys=3000000}, {@code TTL_EXPIRY.after=400000} and
  * {@code TTL_UPGRADE.keys=200000}; {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000};
  * {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000},
@@ -43,10 +47,12 @@ public final class Compare {
   private final Results results = new Results(Path.of("target", "compare"));
   private final Map<String, String> options;
   private final Comparison comparison;
+  private final Deployments deployments;
 
-  private Compare(Map<String, String> options, Comparison comparison) {
+  private Compare(Map<String, String> options, Comparison comparison, Deployments deployments) {
     this.options = options;
     this.comparison = comparison;
+    this.deployments = deployments;
   }
 
   public static void main(String[] args) throws Exception {
@@ -55,11 +61,14 @@ public final class Compare {
             .filter(word -> word.contains("="))
             .map(word -> word.split("=", 2))
             .collect(Collectors.toMap(word -> word[0], word -> word[1]));
-    try (Comparison comparison = new Comparison()) {
-      Compare compare = new Compare(options, comparison);
+    try (Comparison comparison = new Comparison();
+        Deployments deployments = new Deployments()) {
+      Compare compare = new Compare(options, comparison, deployments);
       for (String word : args) {
         if (!word.contains("=")) {
+          long begin = System.nanoTime();
           compare.run(word);
+          System.out.printf("%s took %.0f s%n", word, (System.nanoTime() - begin) / 1e9);
         }
       }
     } catch (Exception e) {
@@ -70,16 +79,28 @@ public final class Compare {
   }
 
   private void run(String word) throws Exception {
+    if (word.equals(FirstMinuteTable.NAME)) {
+      comparison.select(List.of());
+      save(word, FirstMinuteTable.measure(deployments, systems(word), own(word, "time", 60_000)));
+    } else if (Arrays.stream(Scenario.values()).map(Scenario::name).anyMatch(word::equals)) {
+      deploy(Scenario.valueOf(word));
+    } else {
+      deployments.stopAll();
+      runWithoutDeployments(word);
+    }
+  }
+
+  private void runWithoutDeployments(String word) throws Exception {
     switch (word) {
       case "DOCS" -> Document.write(Path.of("../.."), results);
       case "ALL" -> {
         for (Table table : Table.values()) {
           measure(table);
         }
-        run(DeploymentTable.NAME);
-        run(DeploymentTable.DELAYED);
-        run(DeploymentTable.TTL);
-        run(DeploymentTable.WORKERS);
+        run(FirstMinuteTable.NAME);
+        for (Scenario scenario : Scenario.values()) {
+          deploy(scenario);
+        }
         run(TtlKeysTable.NAME);
         run(TtlExpiry.NAME);
         run(FootprintTable.NAME);
@@ -110,31 +131,38 @@ public final class Compare {
       case TtlExpiry.NAME ->
           save(word, TtlExpiry.measure(own(word, "keys", 3_000_000), own(word, "after", 400_000)));
       case TtlUpgrade.NAME -> save(word, TtlUpgrade.measure(own(word, "keys", 200_000)));
-      case DeploymentTable.NAME, DeploymentTable.TTL, DeploymentTable.WORKERS ->
-          deploy(word, Duration.ZERO);
-      case DeploymentTable.DELAYED -> deploy(word, Duration.ofMillis(1));
       default -> measure(Table.valueOf(word));
     }
   }
 
-  private void deploy(String table, Duration roundTrip) throws Exception {
+  private void deploy(Scenario scenario) throws Exception {
     comparison.select(List.of());
-    String systems =
-        options.getOrDefault(table + ".systems", "EMBEDDED,BASELINE,ZOOKEEPER,ETCD,CLIENT");
-    List<Deployment.Kind> kinds =
-        Arrays.stream(systems.split(",", -1))
-            .map(Deployment.Kind::valueOf)
-            .filter(Deployment.Kind::isAvailable)
-            .toList();
-    save(
-        table,
+    String name = scenario.name();
+    String rows = options.get(name + ".rows");
+    DeploymentTable table =
         new DeploymentTable(
-                DeploymentTable.rowsOf(table),
-                roundTrip,
-                own(table, "settle", 6),
-                own(table, "turns", 9),
-                own(table, "time", 1_000))
-            .measure(kinds));
+            scenario,
+            rows == null
+                ? scenario.rows()
+                : Arrays.stream(rows.split(",", -1)).map(scenario::row).toList(),
+            own(name, "load", scenario == Scenario.COLD_DEPLOYMENT ? 16_000 : 100_000),
+            own(name, "keys", 100_000),
+            own(name, "settle", 1),
+            own(name, "turns", 9),
+            own(name, "time", 1_000));
+    List<Deployment.Kind> kinds = new ArrayList<>(systems(name));
+    if (scenario == Scenario.AGED_DEPLOYMENT) {
+      kinds.remove(Deployment.Kind.ETCD);
+    }
+    save(name, table.measure(deployments, kinds));
+  }
+
+  private List<Deployment.Kind> systems(String table) {
+    String all = options.getOrDefault("systems", "EMBEDDED,BASELINE,ZOOKEEPER,ETCD,CLIENT");
+    return Arrays.stream(options.getOrDefault(table + ".systems", all).split(",", -1))
+        .map(Deployment.Kind::valueOf)
+        .filter(Deployment.Kind::isAvailable)
+        .toList();
   }
 
   private void save(String table, String markdown) throws IOException {

@@ -11,19 +11,36 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** Adds network latency to loopback connections, through proxies that need no privileges. */
 final class DelayedLink implements AutoCloseable {
   private static final int CHUNK_BYTES = 64 << 10;
 
-  private final Duration oneWay;
+  private static final int CALIBRATION_PROBES = 500;
+
+  private final Duration roundTrip;
   private final List<ServerSocket> listeners = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
+  /** One thread for all connections, because it waits actively. */
+  private final ExecutorService writer = Executors.newSingleThreadExecutor(Callers::daemon);
+
+  private volatile long holdNanos;
+
   DelayedLink(Duration roundTrip) {
-    oneWay = roundTrip.dividedBy(2);
+    this.roundTrip = roundTrip;
+  }
+
+  /** Switches the delay on, less the time that the proxy's own threads take. */
+  void calibrate() throws IOException, InterruptedException {
+    holdNanos = 0;
+    holdNanos = Math.max(0, roundTrip.toNanos() - measuredNanos()) / 2;
+    System.out.printf("round trip without load: %.2f ms%n", measuredNanos() / 1e6);
+  }
+
+  private long measuredNanos() throws IOException, InterruptedException {
+    return RoundTripProbe.measure(this, 0, all -> all.getTotalCount() == CALIBRATION_PROBES)
+        .getValueAtPercentile(50);
   }
 
   /** Returns a port whose connections are forwarded to {@code port}. */
@@ -57,7 +74,6 @@ final class DelayedLink implements AutoCloseable {
 
   /** Keeps reading while earlier chunks wait, so that the delay does not limit the throughput. */
   private void forward(Socket from, Socket to) {
-    ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
     try {
       to.setTcpNoDelay(true);
       byte[] buffer = new byte[CHUNK_BYTES];
@@ -65,13 +81,12 @@ final class DelayedLink implements AutoCloseable {
           length >= 0;
           length = from.getInputStream().read(buffer)) {
         byte[] chunk = Arrays.copyOf(buffer, length);
-        later(writer, () -> to.getOutputStream().write(chunk));
+        later(() -> to.getOutputStream().write(chunk));
       }
     } catch (IOException e) {
       // A reset ends the connection like a close.
     } finally {
-      later(writer, to::close);
-      writer.shutdown();
+      later(to::close);
     }
   }
 
@@ -79,15 +94,19 @@ final class DelayedLink implements AutoCloseable {
     void run() throws IOException;
   }
 
-  private void later(ScheduledExecutorService writer, Write write) {
+  /** Does not sleep, because some virtual machines round a sleep up to a whole millisecond. */
+  @SuppressWarnings("ThreadPriorityCheck")
+  private void later(Write write) {
+    long due = System.nanoTime() + holdNanos;
     Future<?> unused =
-        writer.schedule(
+        writer.submit(
             () -> {
+              while (System.nanoTime() < due) {
+                Thread.yield();
+              }
               write.run();
               return true;
-            },
-            oneWay.toNanos(),
-            TimeUnit.NANOSECONDS);
+            });
   }
 
   @Override

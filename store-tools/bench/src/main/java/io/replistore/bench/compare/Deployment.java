@@ -1,15 +1,17 @@
 package io.replistore.bench.compare;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.replistore.bench.compare.Instance.Command;
 import io.replistore.bench.engine.ScratchDirectory;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
 
 /** Three {@link Instance}s of an application, and the three servers that they need, if any. */
 final class Deployment implements AutoCloseable {
@@ -56,7 +58,11 @@ final class Deployment implements AutoCloseable {
   private final ScratchDirectory scratch = new ScratchDirectory();
   private final DelayedLink link;
   private final List<ChildProcess> instances = new ArrayList<>();
-  private final Servers servers;
+  private final Kind kind;
+  private Scenario scenario;
+  private Servers servers =
+      new Servers(List.of("", "", ""), List.of(), this::leadingInstance, () -> {});
+  private long loadMillis;
 
   private record Servers(
       List<String> addresses,
@@ -64,31 +70,58 @@ final class Deployment implements AutoCloseable {
       Callable<Integer> leader,
       AutoCloseable owner) {}
 
-  /** Starts all processes, and loads the data. {@code roundTrip} is added to every connection. */
-  Deployment(Kind kind, Duration roundTrip) throws Exception {
-    link = new DelayedLink(roundTrip);
-    Place direct = Place.in(scratch.path());
-    Place place = roundTrip.isZero() ? direct : direct.behind(link);
-    servers =
-        switch (kind) {
-          case EMBEDDED, BASELINE ->
-              new Servers(List.of("", "", ""), List.of(), this::leadingInstance, () -> {});
-          case CLIENT -> of(EtcdServers.replistore(place, SIZE));
-          case ETCD -> of(EtcdServers.etcd(place, SIZE));
-          case ZOOKEEPER -> of(new ZooKeeperServers(place));
-        };
+  /** Starts all processes, and loads the data. */
+  Deployment(Kind kind, Scenario scenario, DelayedLink link) throws Exception {
+    this.kind = kind;
+    this.scenario = scenario;
+    this.link = link;
     for (int i = 0; i < SIZE; i++) {
-      List<String> args =
-          List.of(
-              kind.name(),
-              JSON.writeValueAsString(place),
-              Integer.toString(i),
-              servers.addresses.get(i));
-      List<String> command = ChildProcess.javaCommand(List.of(), Instance.class, args);
+      List<String> command = ChildProcess.javaCommand(List.of(), Instance.class, List.of());
       instances.add(ChildProcess.interactive(kind.withClassPath(command)));
     }
+    openStore();
+  }
+
+  /** Replaces the store if necessary. The JVMs stay warm, except those of {@code store-server}. */
+  void changeTo(Scenario next) throws Exception {
+    boolean isReplaced = scenario.needsOwnStore() || next.needsOwnStore();
+    scenario = next;
+    if (isReplaced) {
+      runOnAll(Command.CLOSE, i -> "");
+      openStore();
+    }
+  }
+
+  private void openStore() throws Exception {
+    Place direct = Place.in(Files.createTempDirectory(scratch.path(), "store"));
+    Place place = scenario == Scenario.DELAYED_DEPLOYMENT ? direct.behind(link) : direct;
+    servers = serversAt(place);
+    runOnAll(Command.OPEN, i -> new Instance.Location(kind, place, i, servers.addresses.get(i)));
     for (ChildProcess instance : instances) {
-      instance.query(Instance.LEADS);
+      Command.LOAD.query(instance, place); // one at a time, so only the first writes
+    }
+  }
+
+  private Servers serversAt(Place place) throws Exception {
+    if (servers.owner instanceof ZooKeeperServers zooKeeper) {
+      zooKeeper.moveTo(place);
+      return of(zooKeeper);
+    }
+    stopServers();
+    return switch (kind) {
+      case EMBEDDED, BASELINE -> servers;
+      case CLIENT -> of(EtcdServers.replistore(place, SIZE));
+      case ETCD -> of(EtcdServers.etcd(place, SIZE));
+      case ZOOKEEPER -> of(new ZooKeeperServers(place));
+    };
+  }
+
+  private void runOnAll(Command command, IntFunction<Object> argument) throws IOException {
+    for (int i = 0; i < SIZE; i++) {
+      command.send(instances.get(i), argument.apply(i));
+    }
+    for (ChildProcess instance : instances) {
+      instance.receive();
     }
   }
 
@@ -113,7 +146,7 @@ final class Deployment implements AutoCloseable {
 
   private int leadingInstance() throws IOException {
     for (int i = 0; i < SIZE; i++) {
-      if (Boolean.parseBoolean(instances.get(i).query(Instance.LEADS))) {
+      if (Boolean.parseBoolean(Command.LEADS.query(instances.get(i), ""))) {
         return i;
       }
     }
@@ -121,19 +154,25 @@ final class Deployment implements AutoCloseable {
   }
 
   /** The instance that embeds a follower or is connected to one. */
-  List<ChildProcess> follower() throws Exception {
-    return List.of(instances.get((servers.leader.call() + 1) % SIZE));
+  ChildProcess follower() throws Exception {
+    return instances.get((servers.leader.call() + 1) % SIZE);
   }
 
-  List<ChildProcess> all() {
-    return List.copyOf(instances);
+  /** How long {@link #measure} has kept these JVMs busy. */
+  long loadMillis() {
+    return loadMillis;
   }
 
-  /** Runs the callers of {@code run} in each of {@code callers}; empty if that is unsupported. */
-  Optional<Sample> measure(List<ChildProcess> callers, Run run, long millis) throws IOException {
+  /** Runs the callers of {@code row}; empty if that is unsupported. */
+  Optional<Sample> measure(Scenario.Row row, long millis) throws Exception {
+    loadMillis += millis;
+    Run run = new Run(row.workload(), row.callers(), Instance.SHAPE);
+    List<ChildProcess> callers = row.isEverywhere() ? instances : List.of(follower());
     List<Activity> before = activities();
-    for (ChildProcess instance : callers) {
-      instance.send(JSON.writeValueAsString(new Order(run, 0, millis)));
+    for (int i = 0; i < callers.size(); i++) {
+      boolean hasWriter = i == 0 && scenario == Scenario.AGED_DEPLOYMENT;
+      Command command = hasWriter ? Command.MEASURE_BESIDE_WRITER : Command.MEASURE;
+      command.send(callers.get(i), new Order(run, 0, millis));
     }
     double perSecond = 0;
     double operations = 0;
@@ -176,9 +215,12 @@ final class Deployment implements AutoCloseable {
     for (ChildProcess instance : instances) {
       instance.kill();
     }
+    stopServers();
+    scratch.close();
+  }
+
+  private void stopServers() throws Exception {
     servers.processes.forEach(ProcessHandle::destroyForcibly);
     servers.owner.close();
-    link.close();
-    scratch.close();
   }
 }

@@ -2,7 +2,7 @@ package io.replistore.bench.compare;
 
 import io.replistore.bench.compare.Deployment.Kind;
 import io.replistore.bench.compare.Deployment.Sample;
-import java.time.Duration;
+import io.replistore.bench.compare.Scenario.Row;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
@@ -13,105 +13,89 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
 
 /**
  * Compares {@link Deployment}s, with callers on one follower and on all instances at once. All
  * systems stay up, and take turns at each row in an order that rotates.
  *
  * @param rows what is measured
- * @param roundTrip the added network latency
- * @param settleTurns how many turns warm up the JVMs
+ * @param loadMillis how much load each system must have had first, earlier tables included
+ * @param agedKeys the number of keys for {@link Client#age}, if the scenario is aged
+ * @param settleTurns how many further turns warm up the JVMs
  * @param turns how many are measured
  * @param millis the length of each run
  */
 record DeploymentTable(
-    List<Row> rows, Duration roundTrip, long settleTurns, long turns, long millis) {
-  static final String NAME = "DEPLOYMENT";
-  static final String DELAYED = "DELAYED_DEPLOYMENT";
-  static final String TTL = "TTL_PUTS";
-  static final String WORKERS = "QUEUE_WORKERS";
-
-  /** {@code callers} counts those of one instance. */
-  record Row(Workload workload, int callers, boolean isEverywhere) {
-    String title() {
-      return workload.title() + ", " + (isEverywhere ? "3 x " : "") + callers;
-    }
-  }
-
-  static final List<Row> TTL_ROWS =
-      List.of(
-          new Row(Workload.CREATE, 64, false),
-          new Row(Workload.CREATE_TTL, 64, false),
-          new Row(Workload.PUT, 64, false),
-          new Row(Workload.PUT_TTL, 64, false));
-
-  static final List<Row> WORKER_ROWS =
-      List.of(
-          new Row(Workload.QUEUE, 1, false),
-          new Row(Workload.WORKER, 1, false),
-          new Row(Workload.WORKERS, 16, false));
-
-  static final List<Row> ROWS =
-      List.of(
-          new Row(Workload.PUT, 1, false),
-          new Row(Workload.PUT, 64, false),
-          new Row(Workload.GET, 1, false),
-          new Row(Workload.LOCK, 1, false),
-          new Row(Workload.SHARED_LOCK, 8, false),
-          new Row(Workload.COUNTER, 8, false),
-          new Row(Workload.QUEUE, 1, false),
-          new Row(Workload.PUT, 1, true),
-          new Row(Workload.PUT, 21, true),
-          new Row(Workload.SHARED_LOCK, 3, true));
-
-  static List<Row> rowsOf(String table) {
-    return switch (table) {
-      case TTL -> TTL_ROWS;
-      case WORKERS -> WORKER_ROWS;
-      default -> ROWS;
-    };
-  }
+    Scenario scenario,
+    List<Row> rows,
+    long loadMillis,
+    long agedKeys,
+    long settleTurns,
+    long turns,
+    long millis) {
+  private static final long PROBE_PAUSE_MILLIS = 50;
 
   /**
    * Returns the tables in Markdown. The ratios compare the first of {@code kinds} with the others.
    */
-  String measure(List<Kind> kinds) throws Exception {
+  String measure(Deployments deployments, List<Kind> kinds) throws Exception {
     Map<Kind, Deployment> running = new EnumMap<>(Kind.class);
-    Samples samples = new Samples(kinds);
-    try {
-      for (Kind kind : kinds) {
-        running.put(kind, new Deployment(kind, roundTrip));
+    for (Kind kind : kinds) {
+      long begin = System.nanoTime();
+      Deployment deployment = deployments.prepare(kind, scenario);
+      if (scenario == Scenario.AGED_DEPLOYMENT) {
+        Instance.Command.AGE.query(deployment.follower(), agedKeys);
       }
-      List<Kind> order = new ArrayList<>(kinds);
-      for (long turn = -settleTurns; turn < turns; turn++) {
-        Collections.rotate(order, 1);
-        for (Row row : rows) {
-          for (Kind kind : order) {
-            Optional<Sample> sample = run(Objects.requireNonNull(running.get(kind)), row);
-            System.out.printf("turn %d: %s, %s: %s%n", turn, kind, row.title(), sample);
-            if (turn >= 0) {
-              sample.ifPresent(samples.of(row, kind)::add);
-            }
+      warmUp(deployment);
+      running.put(kind, deployment);
+      System.out.printf(
+          "%s: prepared %s in %.0f s%n", scenario, kind, (System.nanoTime() - begin) / 1e9);
+    }
+    if (scenario != Scenario.DELAYED_DEPLOYMENT) {
+      return takeTurns(kinds, running);
+    }
+    deployments.link().calibrate();
+    Future<String> tables = Callers.THREADS.submit(() -> takeTurns(kinds, running));
+    Histogram nanos =
+        RoundTripProbe.measure(deployments.link(), PROBE_PAUSE_MILLIS, all -> tables.isDone());
+    return tables.get()
+        + String.format(
+            Locale.ROOT,
+            "\nThe round trip measured during these turns was %.2f ms (p50) and %.2f ms (p90).\n",
+            nanos.getValueAtPercentile(50) / 1e6,
+            nanos.getValueAtPercentile(90) / 1e6);
+  }
+
+  /** Uses all rows of the scenario, so that a selection does not change what gets compiled. */
+  private void warmUp(Deployment deployment) throws Exception {
+    List<Row> all = scenario.rows();
+    for (int i = 0; deployment.loadMillis() < loadMillis; i++) {
+      deployment.measure(all.get(i % all.size()), millis);
+    }
+  }
+
+  private String takeTurns(List<Kind> kinds, Map<Kind, Deployment> running) throws Exception {
+    Samples samples = new Samples(kinds);
+    List<Kind> order = new ArrayList<>(kinds);
+    for (long turn = -settleTurns; turn < turns; turn++) {
+      Collections.rotate(order, 1);
+      for (Row row : rows) {
+        for (Kind kind : order) {
+          Optional<Sample> sample = Objects.requireNonNull(running.get(kind)).measure(row, millis);
+          System.out.printf("turn %d: %s, %s: %s%n", turn, kind, row.title(), sample);
+          if (turn >= 0) {
+            sample.ifPresent(samples.of(row, kind)::add);
           }
         }
       }
-    } finally {
-      for (Deployment deployment : running.values()) {
-        deployment.close();
-      }
     }
     return samples.markdown();
-  }
-
-  private Optional<Sample> run(Deployment deployment, Row row) throws Exception {
-    return deployment.measure(
-        row.isEverywhere ? deployment.all() : deployment.follower(),
-        new Run(row.workload, row.callers, Instance.SHAPE),
-        millis);
   }
 
   /** The samples of each row and system, in the order of the turns. */

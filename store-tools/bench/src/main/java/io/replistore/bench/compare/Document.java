@@ -36,19 +36,25 @@ final class Document {
         text = replace(text, table.name(), Report.markdown(table, measurements));
       }
     }
-    for (String table : List.of(DeploymentTable.NAME, DeploymentTable.DELAYED)) {
+    for (Scenario scenario : Scenario.values()) {
+      String table = scenario.name();
       Optional<String> markdown = results.loadMarkdown(table);
       if (markdown.isPresent()) {
-        // The first of the three tables has the rates, the second the ratios, the third the costs.
-        String[] parts = markdown.get().split("(?<=\\n)\\n", 3);
+        // The rates, the ratios, the costs, and the measured round trip if there is a delay.
+        String[] parts = markdown.get().split("(?<=\\n)\\n", 4);
         text = replace(text, table, parts[0] + "\n" + parts[2]);
-        rewrite(page, table, parts[1]);
+        rewrite(page, table, parts[1] + (parts.length > 3 ? "\n" + parts[3] : ""));
       }
     }
     Files.writeString(all, text);
 
     for (String table :
-        List.of(FootprintTable.NAME, OpenLoopTable.NAME, TtlKeysTable.NAME, TtlExpiry.NAME)) {
+        List.of(
+            FirstMinuteTable.NAME,
+            FootprintTable.NAME,
+            OpenLoopTable.NAME,
+            TtlKeysTable.NAME,
+            TtlExpiry.NAME)) {
       Optional<String> markdown = results.loadMarkdown(table);
       if (markdown.isPresent()) {
         rewrite(page, table, markdown.get());

@@ -4,59 +4,128 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process of the application in a {@link Deployment}. It embeds a member or connects to one
- * server, and responds to each line of its input: to {@link #LEADS}, or to an {@link Order} as a
- * {@link Host} does.
+ * server, and responds with one line to each {@link Command}.
  */
 final class Instance {
-  /** The command that returns whether the embedded member is the leader. */
-  static final String LEADS = "leads";
-
   static final Shape SHAPE = Shape.USUAL.keys(10_000);
 
+  private static final int WRITER_PUTS_PER_SECOND = 50;
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** A line of the input, followed by its argument as JSON. */
+  enum Command {
+    /** Opens a member or a connection at a {@link Location}. */
+    OPEN,
+    /** Loads the data if it is missing. */
+    LOAD,
+    /** Returns whether the embedded member is the leader. */
+    LEADS,
+    /** Calls {@link Client#age} with a number of keys. */
+    AGE,
+    /** Returns the {@link Measurement} of an {@link Order}, or nothing if it is unsupported. */
+    MEASURE,
+    /** The same while one of the listed keys is overwritten at a fixed rate. */
+    MEASURE_BESIDE_WRITER,
+    /** Returns a column of the {@link FirstMinuteTable}, after a number of milliseconds. */
+    FIRST_MINUTE,
+    CLOSE;
+
+    void send(ChildProcess instance, Object argument) throws IOException {
+      instance.send(this + " " + JSON.writeValueAsString(argument));
+    }
+
+    String query(ChildProcess instance, Object argument) throws IOException {
+      send(instance, argument);
+      return instance.receive();
+    }
+  }
+
+  /** {@code server} is the address to connect to, and empty for an embedded member. */
+  record Location(Deployment.Kind kind, Place place, int index, String server) {
+    Client open() throws Exception {
+      return switch (kind) {
+        case EMBEDDED, BASELINE -> Replistore.member(place, index);
+        case CLIENT -> ReplistoreClient.remote(List.of(server));
+        case ZOOKEEPER -> new ZooKeeperClient(new ZooKeeperServers(server));
+        case ETCD -> new EtcdClient(new EtcdServers(place, List.of(server)));
+      };
+    }
+  }
+
+  private @Nullable Client client;
+  private @Nullable Stage stage;
 
   private Instance() {}
 
-  /**
-   * Runs until the input ends.
-   *
-   * @param args the {@link Deployment.Kind}, the {@link Place} as JSON, the index of this instance,
-   *     and the address of its server
-   */
-  public static void main(String[] args) throws Exception {
-    Deployment.Kind kind = Deployment.Kind.valueOf(args[0]);
-    Place place = JSON.readValue(args[1], Place.class);
-    try (Client client =
-        switch (kind) {
-          case EMBEDDED, BASELINE -> Replistore.member(place, Integer.parseInt(args[2]));
-          case CLIENT -> ReplistoreClient.remote(List.of(args[3]));
-          case ZOOKEEPER -> new ZooKeeperClient(new ZooKeeperServers(args[3]));
-          case ETCD -> new EtcdClient(new EtcdServers(place, List.of(args[3])));
-        }) {
-      BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-      // The first command comes to one instance at a time, so only one loads the data.
-      String line = input.readLine();
-      Stage stage = new Stage(Target.FOLLOWER, client, place, SHAPE);
-      for (; line != null; line = input.readLine()) {
-        System.out.println(response(stage, line));
+  /** Runs until the input ends. */
+  public static void main(String[] args) {
+    Instance instance = new Instance();
+    try (BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
+      for (String line = input.readLine(); line != null; line = input.readLine()) {
+        String[] words = line.split(" ", 2);
+        System.out.println(instance.response(Command.valueOf(words[0]), words[1]));
       }
+    } catch (Exception e) {
+      e.printStackTrace();
+      System.exit(1);
     }
     System.exit(0); // third-party clients leave threads running
   }
 
-  private static String response(Stage stage, String line) throws Exception {
+  private String response(Command command, String argument) throws Exception {
+    String response = "";
+    switch (command) {
+      case OPEN -> client = JSON.readValue(argument, Location.class).open();
+      case LOAD ->
+          stage =
+              new Stage(Target.FOLLOWER, client(), JSON.readValue(argument, Place.class), SHAPE);
+      case LEADS -> response = Boolean.toString(client().isOnLeader());
+      case AGE -> client().age(stage().listedKey(), Long.parseLong(argument));
+      case MEASURE -> response = measure(argument);
+      case MEASURE_BESIDE_WRITER -> response = measureBesideWriter(argument);
+      case FIRST_MINUTE -> response = FirstMinuteTable.column(stage(), Long.parseLong(argument));
+      case CLOSE -> client().close();
+    }
+    return response;
+  }
+
+  private String measure(String order) throws Exception {
     try {
       return JSON.writeValueAsString(
-          line.equals(LEADS)
-              ? stage.client().isOnLeader()
-              : ClosedLoop.measure(JSON.readValue(line, Order.class), stage));
+          ClosedLoop.measure(JSON.readValue(order, Order.class), stage()));
     } catch (UnsupportedOperationException e) {
       return "";
     }
+  }
+
+  private String measureBesideWriter(String order) throws Exception {
+    OpenLoop writer =
+        new OpenLoop(
+            () -> client().putAsync(stage().listedKey(), stage().value()), WRITER_PUTS_PER_SECOND);
+    CompletableFuture<String> measured = new CompletableFuture<>();
+    Future<OpenLoop.Result> written = Callers.THREADS.submit(() -> writer.runUntil(measured));
+    measured.complete(measure(order));
+    if (written.get().errors() > 0) {
+      System.err.println(written.get().errors() + " puts of the writer failed");
+    }
+    return measured.get();
+  }
+
+  private Client client() {
+    return Objects.requireNonNull(client);
+  }
+
+  private Stage stage() {
+    return Objects.requireNonNull(stage);
   }
 }

@@ -10,6 +10,7 @@ import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.ReadConsistency;
+import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.client.RemoteStore;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A member in this process, together with the rest of its cluster; or a client without data. */
@@ -199,6 +201,28 @@ final class ReplistoreClient implements Client {
       consumer = queue.consumer();
     }
     return consumer;
+  }
+
+  @Override
+  public void age(byte[] listed, long count) {
+    List<String> prefixes = new ArrayList<>(List.of(Bytes.of(listed).utf8()));
+    Workload.LOCKS.forEach(lock -> prefixes.add("/coordination/lock/" + lock + "/"));
+    for (String part : List.of("claim/", "item/", "value/")) {
+      prefixes.add("/coordination/queue/bench/" + part);
+    }
+    for (List<String> names : Client.agedNames(count)) {
+      commitAll(prefixes, names, key -> Op.put(key, Bytes.empty()));
+      commitAll(prefixes, names, Op::delete);
+    }
+  }
+
+  private void commitAll(List<String> prefixes, List<String> names, Function<Bytes, Op> toOp) {
+    List<CompletableFuture<?>> writes = new ArrayList<>();
+    for (String prefix : prefixes) {
+      Op[] ops = names.stream().map(name -> Bytes.utf8(prefix + name)).map(toOp).toArray(Op[]::new);
+      writes.add(store.async().txn(TxnRequest.when().then(ops)));
+    }
+    writes.forEach(CompletableFuture::join);
   }
 
   @Override

@@ -91,6 +91,11 @@ final class Stage implements AutoCloseable {
     return Dataset.keyBytes(ThreadLocalRandom.current().nextInt(shape.keys()));
   }
 
+  /** One of the keys of {@link Workload#LIST}. */
+  byte[] listedKey() {
+    return Dataset.keyBytes(0);
+  }
+
   /** A random key that does not exist. */
   byte[] newKey() {
     return ("/new/" + Long.toHexString(ThreadLocalRandom.current().nextLong())).getBytes(UTF_8);

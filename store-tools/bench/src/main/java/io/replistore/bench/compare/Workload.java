@@ -4,6 +4,7 @@ import static io.replistore.api.kv.ReadConsistency.LINEARIZABLE;
 import static io.replistore.api.kv.ReadConsistency.SERIALIZABLE;
 
 import io.replistore.bench.engine.Dataset;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The operation that clients repeat. */
@@ -23,6 +24,7 @@ enum Workload {
   LOCAL_RANGE(
       "range of 100, serializable",
       (on, caller) -> () -> on.client().range(on.anyKey(), SERIALIZABLE)),
+  LIST("list of 100 keys", (on, caller) -> () -> on.client().range(on.listedKey(), LINEARIZABLE)),
   SWAP("compare-and-swap", Workload::swap),
   TXN("txn of 10 puts", (on, caller) -> () -> on.client().putAll(on.neighbours(10), on.value())),
   GRANT("lease grant + revoke", (on, caller) -> () -> on.client().revoke(on.client().grant())),
@@ -44,6 +46,9 @@ enum Workload {
   ASYNC_GET(
       "get, linearizable, async", (on, caller) -> async(() -> on.client().getAsync(on.anyKey()))),
   ASYNC_KEEP_ALIVE("lease keep-alive, async", Workload::keepAliveAsync);
+
+  /** The locks of {@link #LOCK} with one caller, and of {@link #SHARED_LOCK}. */
+  static final List<String> LOCKS = List.of("bench-0", "shared");
 
   /** One blocking operation. */
   interface Operation {

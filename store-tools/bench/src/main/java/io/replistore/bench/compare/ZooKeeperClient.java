@@ -235,6 +235,27 @@ final class ZooKeeperClient implements Client {
   }
 
   @Override
+  public void age(byte[] listed, long count) throws Exception {
+    List<String> parents = new ArrayList<>(List.of(parent(listed), "/queue"));
+    Workload.LOCKS.forEach(lock -> parents.add("/locks/" + lock));
+    for (String parent : parents) {
+      client.create().orSetData().creatingParentsIfNeeded().forPath(parent);
+    }
+    for (List<String> names : Client.agedNames(count)) {
+      List<CuratorOp> creates = new ArrayList<>();
+      List<CuratorOp> deletes = new ArrayList<>();
+      for (String parent : parents) {
+        for (String name : names) {
+          creates.add(client.transactionOp().create().forPath(parent + '/' + name, new byte[0]));
+          deletes.add(client.transactionOp().delete().forPath(parent + '/' + name));
+        }
+      }
+      client.transaction().forOperations(creates);
+      client.transaction().forOperations(deletes);
+    }
+  }
+
+  @Override
   public void killLeader() throws Exception {
     servers.killLeader();
   }

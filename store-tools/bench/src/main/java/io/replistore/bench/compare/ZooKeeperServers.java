@@ -1,8 +1,11 @@
 package io.replistore.bench.compare;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -12,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
+import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** Three ZooKeeper servers on loopback. As a program, runs one of them until stdin closes. */
@@ -37,23 +42,40 @@ final class ZooKeeperServers implements AutoCloseable {
 
   /** {@code command} turns the arguments of {@link #main} into a command line. */
   ZooKeeperServers(Place place, UnaryOperator<List<String>> command) throws IOException {
-    List<Integer> ports = place.ports();
     for (int i = 0; i < SIZE; i++) {
-      Path directory = Files.createDirectories(place.directory().resolve("m" + i));
-      Files.writeString(directory.resolve("myid"), Integer.toString(i));
-      int clientPort = ports.get(i + 2 * SIZE);
-      String own = "dataDir=%s%nclientPort=%d%n".formatted(directory, clientPort);
-      Path settings =
-          Files.writeString(directory.resolve("zoo.cfg"), SETTINGS + ensemble(place, i) + own);
-      servers.put(
-          clientPort, ChildProcess.interactive(command.apply(List.of(settings.toString()))));
-      addresses.add("127.0.0.1:" + place.routes().get(i + 2 * SIZE));
+      add(place, i, ChildProcess.interactive(command.apply(List.of(configure(place, i)))));
     }
   }
 
   /** A server that another process owns. */
   ZooKeeperServers(String running) {
     addresses.add(running);
+  }
+
+  /** Replaces the ensemble with one at {@code place}, in the same JVMs. */
+  void moveTo(Place place) throws IOException {
+    List<ChildProcess> running = List.copyOf(servers.values());
+    servers.clear();
+    addresses.clear();
+    for (int i = 0; i < SIZE; i++) {
+      running.get(i).send(configure(place, i));
+      add(place, i, running.get(i));
+    }
+  }
+
+  private void add(Place place, int index, ChildProcess server) {
+    servers.put(place.ports().get(index + 2 * SIZE), server);
+    addresses.add("127.0.0.1:" + place.routes().get(index + 2 * SIZE));
+  }
+
+  /** Returns the file with the settings of that server. */
+  private static String configure(Place place, int index) throws IOException {
+    Path directory = Files.createDirectories(place.directory().resolve("m" + index));
+    Files.writeString(directory.resolve("myid"), Integer.toString(index));
+    String own =
+        "dataDir=%s%nclientPort=%d%n".formatted(directory, place.ports().get(index + 2 * SIZE));
+    return Files.writeString(directory.resolve("zoo.cfg"), SETTINGS + ensemble(place, index) + own)
+        .toString();
   }
 
   /** A server binds the ports in its own line, and connects to those in the others. */
@@ -67,14 +89,34 @@ final class ZooKeeperServers implements AutoCloseable {
   }
 
   /**
-   * Runs a server.
+   * Runs a server. Each line of the input names the settings of one that replaces it.
    *
    * @param args the file with its settings
    */
-  public static void main(String[] args) throws IOException {
-    new Thread(() -> QuorumPeerMain.main(args)).start();
-    while (System.in.read() >= 0) {}
+  public static void main(String[] args) throws Exception {
+    BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    QuorumPeerMain server = start(args[0]);
+    for (String line = input.readLine(); line != null; line = input.readLine()) {
+      server.close();
+      server = start(line);
+    }
     System.exit(0);
+  }
+
+  private static QuorumPeerMain start(String settings) throws Exception {
+    QuorumPeerConfig config = new QuorumPeerConfig();
+    config.parse(settings);
+    QuorumPeerMain server = new QuorumPeerMain();
+    new Thread(() -> run(server, config)).start();
+    return server;
+  }
+
+  private static void run(QuorumPeerMain server, QuorumPeerConfig config) {
+    try {
+      server.runFromConfig(config);
+    } catch (IOException | AdminServerException e) {
+      throw new IllegalStateException("the ZooKeeper server failed", e);
+    }
   }
 
   /** Where clients connect. */
