@@ -270,7 +270,12 @@ public final class GuardedNode extends NodeImpl {
    * disk, and a heartbeat to that member would wait for it.
    */
   private boolean isSending() {
-    return replicatorIds().stream().anyMatch(ThreadId::isLocked);
+    for (ThreadId replicator : replicatorIds()) {
+      if (replicator.isLocked()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   ReceivedEntries received() {

@@ -5,6 +5,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcUtils;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 
@@ -33,9 +34,13 @@ public final class InlineAppend {
         || !node.writeLock().tryLock()) {
       return false;
     }
-    List<ThreadId> waiting = List.of();
+    List<ThreadId> waiting = new ArrayList<>();
     try {
-      waiting = node.replicatorIds().stream().filter(InlineAppend::takeOverWaking).toList();
+      for (ThreadId replicator : node.replicatorIds()) {
+        if (takeOverWaking(replicator)) {
+          waiting.add(replicator);
+        }
+      }
       node.appendNow(task);
     } catch (RuntimeException | Error e) {
       // Stop before releasing the lock: the entry may have been counted without being in the log.

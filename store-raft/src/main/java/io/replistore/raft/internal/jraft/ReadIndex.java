@@ -122,6 +122,9 @@ final class ReadIndex {
   private void onApplied() {
     List<ReadListener> ready = new ArrayList<>();
     synchronized (waiting) {
+      if (waiting.isEmpty()) {
+        return;
+      }
       NavigableMap<Long, List<ReadListener>> applied =
           waiting.headMap(progress.appliedIndex(), true);
       applied.values().forEach(ready::addAll);

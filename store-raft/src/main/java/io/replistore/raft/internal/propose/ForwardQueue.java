@@ -157,21 +157,23 @@ final class ForwardQueue {
 
   /** Each command has its own deadline locally; the leader gets the latest one. */
   private CompletableFuture<RpcCodec.Response> call(List<Forwarded> batch) {
+    Forwarded first = batch.get(0);
+    PeerCalls.Target leader = PeerCalls.Target.member(first.leader);
+    if (batch.size() == 1) {
+      return calls.send(leader, PeerCall.PROPOSE, first.command, first.deadline.left());
+    }
     Deadline last = batch.stream().map(Forwarded::deadline).max(Deadline.ORDER).orElseThrow();
-    boolean single = batch.size() == 1;
-    return calls.send(
-        PeerCalls.Target.member(batch.get(0).leader),
-        single ? PeerCall.PROPOSE : PeerCall.PROPOSE_ALL,
-        single
-            ? batch.get(0).command
-            : RpcCodec.encodeAll(batch.stream().map(one -> one.command).toList()),
-        last.left());
+    byte[] commands = RpcCodec.encodeAll(batch.stream().map(Forwarded::command).toList());
+    return calls.send(leader, PeerCall.PROPOSE_ALL, commands, last.left());
   }
 
   /** Notifies all listeners; completes when no caller is waiting for the response any more. */
   private static CompletableFuture<?> reported(
       List<Forwarded> batch, RpcCodec.@Nullable Response response, @Nullable Throwable error) {
-    if (batch.size() == 1 || !(response instanceof RpcCodec.Response.Done done)) {
+    if (batch.size() == 1) {
+      return batch.get(0).listener.onResponse(response, error);
+    }
+    if (!(response instanceof RpcCodec.Response.Done done)) {
       // Applies to every command, because the leader validates all before it proposes the first.
       return all(batch, i -> batch.get(i).listener.onResponse(response, error));
     }

@@ -7,6 +7,7 @@ import io.replistore.core.threads.ListenerCall;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.RaftPort;
 import io.replistore.raft.internal.wire.CommandCodec;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -78,9 +79,13 @@ final class LogQueue {
     long term = batch.get(0).term;
     EntryTime time = clock.timeOfEntry(term);
     try {
-      byte[] entry =
-          CommandCodec.join(batch.stream().map(one -> one.command).toList(), time.nanos());
-      int callers = (int) batch.stream().filter(one -> one.listener.isForCaller()).count();
+      List<byte[]> commands = new ArrayList<>(batch.size());
+      int callers = 0;
+      for (Waiting one : batch) {
+        commands.add(one.command);
+        callers += one.listener.isForCaller() ? 1 : 0;
+      }
+      byte[] entry = CommandCodec.join(commands, time.nanos());
       port.propose(entry, term, new Entry(batch, callers, inFlight, time));
     } finally {
       time.onProposed();

@@ -42,9 +42,13 @@ public final class CommitAnnouncer {
   private volatile long proposedAtApply;
   private volatile long appliedNanos;
   private volatile boolean wasIdle;
+  private volatile Announcement early = new Announcement(-1, List.of());
 
   /** Only used on the thread of the ticker. */
   private Ticker.Timer repeat = () -> {};
+
+  /** A commit index that all members except those {@code behind} have been sent. */
+  private record Announcement(long index, List<MemberId> behind) {}
 
   /** {@code completer} notifies callers of applied entries, then proposes queued commands. */
   public CommitAnnouncer(
@@ -77,7 +81,13 @@ public final class CommitAnnouncer {
    */
   public void announceSoon() {
     if (!isAnnounced.getAndSet(true)) {
-      Tasks.executeOrRun(completer, () -> announce(members.others()));
+      Tasks.executeOrRun(completer, this::announceEarly);
+    }
+  }
+
+  private void announceEarly() {
+    if (isQuiet()) {
+      early = new Announcement(port.committedIndex(), port.announceCommit(members.others()));
     }
   }
 
@@ -102,22 +112,22 @@ public final class CommitAnnouncer {
       scheduleFirst(); // from this thread, so that apply need not wake it
     } else {
       isScheduled.set(false);
-      announceUntilAcknowledged(members.others(), REPEAT_PAUSE);
+      Announcement sent = early;
+      announceUntilAcknowledged(
+          sent.index() == port.committedIndex() ? sent.behind() : members.others(), REPEAT_PAUSE);
     }
   }
 
   private void announceUntilAcknowledged(List<MemberId> others, Duration pause) {
-    List<MemberId> behind = announce(others);
+    List<MemberId> behind = isQuiet() ? port.announceCommit(others) : List.of();
     if (!behind.isEmpty() && pause.compareTo(REPEAT_PAUSE_MAX) <= 0) {
       repeat =
           ticker.schedule(pause, () -> announceUntilAcknowledged(behind, pause.multipliedBy(2)));
     }
   }
 
-  /** Announces unless there are new proposals; returns the members that are still behind. */
-  private List<MemberId> announce(List<MemberId> others) {
-    // A newer proposal carries the commit index, and is announced itself when it is applied.
-    boolean isQuiet = port.proposedCount() == proposedAtApply && leadership.view().isLeading();
-    return isQuiet ? port.announceCommit(others) : List.of();
+  /** A newer proposal carries the commit index, and is announced itself when it is applied. */
+  private boolean isQuiet() {
+    return port.proposedCount() == proposedAtApply && leadership.view().isLeading();
   }
 }

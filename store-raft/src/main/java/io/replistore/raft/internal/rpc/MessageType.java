@@ -5,7 +5,10 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests;
 import io.replistore.raft.shaded.protobuf.InvalidProtocolBufferException;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The message types between members. The codes are part of the protocol. Unlisted messages are
@@ -54,12 +57,20 @@ record MessageType(int code, Message request, Message response) {
               RpcRequests.GetFileRequest.getDefaultInstance(),
               RpcRequests.GetFileResponse.getDefaultInstance()));
 
+  private static final Map<Integer, MessageType> BY_CODE = indexBy(MessageType::code);
+  private static final Map<Class<?>, MessageType> BY_REQUEST =
+      indexBy(type -> type.request.getClass());
+
+  private static <K> Map<K, MessageType> indexBy(Function<MessageType, K> key) {
+    return ALL.stream().collect(Collectors.toUnmodifiableMap(key, type -> type));
+  }
+
   static Optional<MessageType> of(int code) {
-    return ALL.stream().filter(type -> type.code == code).findFirst();
+    return Optional.ofNullable(BY_CODE.get(code));
   }
 
   static Optional<MessageType> ofRequest(Object request) {
-    return ALL.stream().filter(type -> type.request.getClass() == request.getClass()).findFirst();
+    return Optional.ofNullable(BY_REQUEST.get(request.getClass()));
   }
 
   Message parseRequest(byte[] body) throws InvalidProtocolBufferException {

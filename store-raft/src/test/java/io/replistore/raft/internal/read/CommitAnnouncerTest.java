@@ -50,6 +50,7 @@ class CommitAnnouncerTest {
 
   private void proposeAndApply() {
     port.proposeSomething();
+    port.committed++;
     announcer.onApplied();
   }
 
@@ -116,6 +117,20 @@ class CommitAnnouncerTest {
     ticker.advance(CommitAnnouncer.FIRST.multipliedBy(2));
 
     assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, FOLLOWER, LEARNER);
+  }
+
+  @Test
+  void announceIfIdle_singleWrite_isRepeatedOnlyForMembersThatWereBehind() {
+    leadership.lead(1);
+    port.behind.add(LEARNER);
+    proposeAndApply();
+    announcer.announceIfIdle();
+    complete();
+
+    port.behind.clear();
+    ticker.advance(Duration.ofSeconds(1));
+
+    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, LEARNER);
   }
 
   @Test
