@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 
 /** Adds network latency to loopback connections, through proxies that need no privileges. */
 final class DelayedLink implements AutoCloseable {
@@ -22,7 +23,7 @@ final class DelayedLink implements AutoCloseable {
   private final List<ServerSocket> listeners = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
-  /** One thread for all connections, because it waits actively. */
+  /** One thread for all connections, so that chunks that are due together share a wake-up. */
   private final ExecutorService writer = Executors.newSingleThreadExecutor(Callers::daemon);
 
   private volatile long holdNanos;
@@ -31,10 +32,13 @@ final class DelayedLink implements AutoCloseable {
     this.roundTrip = roundTrip;
   }
 
-  /** Switches the delay on, less the time that the proxy's own threads take. */
+  /** Switches the delay on, less the time that the proxy's own threads and timers take. */
   void calibrate() throws IOException, InterruptedException {
-    holdNanos = 0;
-    holdNanos = Math.max(0, roundTrip.toNanos() - measuredNanos()) / 2;
+    long oneWay = roundTrip.toNanos() / 2;
+    holdNanos = oneWay;
+    long excess = measuredNanos() / 2 - oneWay;
+    // Bounded, so that a busy moment cannot switch the delay off.
+    holdNanos = oneWay - Math.min(excess, oneWay / 2);
     System.out.printf("round trip without load: %.2f ms%n", measuredNanos() / 1e6);
   }
 
@@ -94,15 +98,13 @@ final class DelayedLink implements AutoCloseable {
     void run() throws IOException;
   }
 
-  /** Does not sleep, because some virtual machines round a sleep up to a whole millisecond. */
-  @SuppressWarnings("ThreadPriorityCheck")
   private void later(Write write) {
     long due = System.nanoTime() + holdNanos;
     Future<?> unused =
         writer.submit(
             () -> {
               while (System.nanoTime() < due) {
-                Thread.yield();
+                LockSupport.parkNanos(due - System.nanoTime());
               }
               write.run();
               return true;
