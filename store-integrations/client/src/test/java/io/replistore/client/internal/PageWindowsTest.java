@@ -1,0 +1,79 @@
+package io.replistore.client.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.engine.request.RangeStream;
+import io.replistore.core.mvcc.read.RangePage;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PageWindowsTest {
+  private static final int KEYS = 40_000;
+  private static final int PAGE = 10;
+
+  private final Random random = new Random(1);
+  private List<Bytes> keys = List.of();
+  private int keyBytesMax;
+  private long counted;
+  private long requests;
+
+  /** Without windows, each key would be counted 2,000 times. */
+  @ParameterizedTest
+  @ValueSource(strings = {"padded", "unpadded", "tenants", "hex", "binary"})
+  void stream_returnsAllKeys_andTheServerCountsEachOnlyAFewTimes(String shape) {
+    keys = IntStream.range(0, KEYS).mapToObj(i -> key(shape, i)).distinct().sorted().toList();
+    keyBytesMax = keys.stream().mapToInt(Bytes::length).max().orElseThrow();
+
+    PageWindows pages = new PageWindows(this::read, keyBytesMax);
+    List<Bytes> streamed =
+        RangeStream.open(KeyRange.all(), RangeOptions.DEFAULT, pages).map(KeyValue::key).toList();
+
+    assertThat(streamed).isEqualTo(keys);
+    assertThat(counted).isLessThan(100L * KEYS);
+    assertThat(requests).isLessThan(2L * KEYS / PAGE);
+  }
+
+  private Bytes key(String shape, int i) {
+    return switch (shape) {
+      case "padded" -> Bytes.utf8("/jobs/%020d".formatted(i));
+      case "unpadded" -> Bytes.utf8("/jobs/" + i);
+      case "tenants" -> Bytes.utf8("/tenant/" + i % 100 + "/sessions/" + i);
+      case "hex" -> Bytes.utf8("/token/" + Long.toHexString(random.nextLong()));
+      default -> {
+        byte[] bytes = new byte[1 + random.nextInt(6)];
+        random.nextBytes(bytes);
+        yield Bytes.of(bytes);
+      }
+    };
+  }
+
+  private RangePage read(KeyRange range) {
+    Bytes end = range.endExclusive();
+    List<Bytes> found = keys.subList(index(range.start()), end == null ? keys.size() : index(end));
+    counted += found.size();
+    requests++;
+    Revision one = Revision.of(1);
+    List<KeyValue> page =
+        found.stream()
+            .limit(PAGE)
+            .map(key -> new KeyValue(key, Bytes.empty(), one, one, 1, LeaseId.NONE))
+            .toList();
+    return new RangePage(page, found.size() > PAGE, found.size());
+  }
+
+  private int index(Bytes key) {
+    assertThat(key.length()).isLessThanOrEqualTo(keyBytesMax);
+    int index = Collections.binarySearch(keys, key);
+    return index < 0 ? -index - 1 : index;
+  }
+}
