@@ -2,6 +2,7 @@ package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.recipes.KeyTtlContract;
+import io.replistore.core.recipes.SteppedDeleteContract;
 import io.replistore.core.recipes.election.ElectionContract;
 import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
 import io.replistore.core.recipes.lock.LockContract;
@@ -34,6 +35,16 @@ class RaftRecipesTest {
   private static ReplicatedStore newPart() {
     String prefix = "/part-" + parts.incrementAndGet() + "/";
     return cluster.followers().get(0).store().namespace(prefix);
+  }
+
+  @Nested
+  class SteppedDeletes extends SteppedDeleteContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
   }
 
   @Nested

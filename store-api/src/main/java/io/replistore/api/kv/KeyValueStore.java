@@ -177,13 +177,29 @@ public interface KeyValueStore {
 
   /**
    * Deletes all keys in a range in one revision. If there is no key in the range, no revision is
-   * created.
+   * created. All other writes wait meanwhile, so consider {@link #deleteInSteps} for a large range.
    *
    * @throws ResponseTooLargeException if the options ask for the deleted entries, and these are
    *     larger than {@link io.replistore.api.StoreLimits#responseBytesMax()}; nothing is deleted
    *     then
    */
   DeleteResult delete(KeyRange range, UnaryOperator<DeleteOptions> options);
+
+  /**
+   * Deletes a range in key order with many small deletes, so that other writes continue. Each step
+   * has its own revision and request timeout, and covers at most 1,000 keys and 1 MiB, or one
+   * larger entry, as of the read that precedes it. Keys that are created during the call may or may
+   * not be deleted. To stop the call, interrupt its thread.
+   *
+   * @return the total number of deleted keys, and the revision of the last step
+   * @throws IndeterminateException if it fails or is interrupted after it has deleted keys. The
+   *     message has their number and the remaining range, and the cause is the failure. Repeat the
+   *     call to delete the rest
+   * @since 0.5.0
+   */
+  default DeleteResult deleteInSteps(KeyRange range) {
+    return SteppedDelete.run(this, range);
+  }
 
   /** Compacts with the default options; see {@link #compact(Revision, UnaryOperator)}. */
   default CompactResult compact(Revision revision) {

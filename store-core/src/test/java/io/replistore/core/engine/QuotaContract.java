@@ -88,6 +88,12 @@ public abstract class QuotaContract {
   }
 
   @Test
+  void deleteInSteps_pastTheQuota_isAllowed_S4_5() {
+    fill();
+    assertThat(store.kv().deleteInSteps(KeyRange.all()).deleted()).isEqualTo(10);
+  }
+
+  @Test
   void put_pastTheQuota_isNotAppliedAndRaisesTheAlarm() {
     fill();
     assertThat(store.kv().get("x").exists()).isFalse();

@@ -1,5 +1,8 @@
 package io.replistore.core.recipes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.election.ElectionContract;
@@ -12,6 +15,7 @@ import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 
 /** The recipe contracts on an in-memory store with a manual clock. */
 class InMemoryRecipesTest {
@@ -21,6 +25,37 @@ class InMemoryRecipesTest {
   @AfterEach
   void close() {
     store.close();
+  }
+
+  @Nested
+  class SteppedDeletes extends SteppedDeleteContract {
+    @Override
+    protected ReplicatedStore store() {
+      return store;
+    }
+
+    /** Not in the contract, because the empty range is outside the test client's role. */
+    @Test
+    void emptyRange_deletesNothing() {
+      store.kv().put("k", "");
+
+      assertThat(store().kv().deleteInSteps(KeyRange.none()).deleted()).isZero();
+    }
+
+    /** Not in the contract, because a namespace cannot compact. */
+    @Test
+    void compactionAndFasterWriterAfterEachStep_doNotPreventTheEnd_S4_5() {
+      putHundreds("k/a", 25);
+
+      deleteInSteps(
+          () -> {
+            assertThat(steps).hasSizeLessThan(5);
+            putHundreds("k/b" + steps.size(), 15);
+            store.kv().compact(store.status().revision());
+          });
+
+      assertThat(count("k/a")).isZero();
+    }
   }
 
   @Nested

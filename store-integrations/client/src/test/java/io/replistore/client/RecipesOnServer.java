@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.core.recipes.KeyTtlContract;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.SteppedDeleteContract;
 import io.replistore.core.recipes.barrier.BarrierContract;
 import io.replistore.core.recipes.config.ConfigContract;
 import io.replistore.core.recipes.election.ElectionContract;
@@ -173,6 +174,16 @@ abstract class RecipesOnServer {
     @Override
     protected ReplicatedStore open() {
       return openPart();
+    }
+  }
+
+  @Nested
+  class SteppedDeletes extends SteppedDeleteContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
     }
   }
 

@@ -74,7 +74,8 @@ class ReadOnlyTest {
             .map(Method::getName);
 
     assertThat(operations.filter(name -> !reads.contains(name)))
-        .containsOnly("put", "touch", "delete", "compact", "grant", "revoke", "keepAlive");
+        .containsOnly(
+            "put", "touch", "delete", "deleteInSteps", "compact", "grant", "revoke", "keepAlive");
   }
 
   private static List<Op> changes() {
@@ -91,6 +92,7 @@ class ReadOnlyTest {
     assertRejected("touch", () -> view.kv().touch(A, o -> o));
     assertRejected("delete", () -> view.kv().delete("a"));
     assertRejected("delete", () -> view.kv().delete(KeyRange.none()));
+    assertRejected("delete", () -> view.kv().deleteInSteps(KeyRange.all()));
     assertRejected("compact", () -> view.kv().compact(before));
     assertRejected("grant", () -> view.leases().grant(Duration.ofSeconds(1)));
     assertRejected("grant", () -> view.leases().grant(LeaseId.of(8), Duration.ofSeconds(1)));
