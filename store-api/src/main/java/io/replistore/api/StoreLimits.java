@@ -261,9 +261,9 @@ public final class StoreLimits {
 
     /**
      * The maximum response size, in bytes: the keys and values of its entries, plus 128 bytes for
-     * each entry. Everything that has to be in memory to build the response counts: all matching
-     * entries if they are to be sorted, deleted entries that were requested, values that the puts
-     * of a transaction keep, and values that a transaction puts and then reads. A response with a
+     * each entry. Everything that has to be in memory to build the response counts: the best
+     * entries so far of a sorted read, deleted entries that were requested, values that the puts of
+     * a transaction keep, and values that a transaction puts and then reads. A response with a
      * single entry is always allowed; any other that exceeds the limit is rejected with {@link
      * ResponseTooLargeException}. {@code stream} has no such limit. Default 64 MiB.
      *

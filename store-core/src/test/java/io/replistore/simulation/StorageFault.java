@@ -78,6 +78,11 @@ final class StorageFault {
     }
 
     @Override
+    public StorageIterator descendingIterator(Table table, byte[] from, byte[] to) {
+      return snapshot.descendingIterator(table, from, to);
+    }
+
+    @Override
     public void close() {
       snapshot.close();
     }

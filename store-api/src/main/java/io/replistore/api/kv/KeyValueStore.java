@@ -121,7 +121,7 @@ public interface KeyValueStore {
    *
    * @throws ResponseTooLargeException if the response is larger than {@link
    *     io.replistore.api.StoreLimits#responseBytesMax()}. If the options sort by anything but the
-   *     key, all entries that match count, not only those within the limit of the options
+   *     key, that applies throughout the scan to the best entries so far
    * @throws CompactedException if the options name a revision below the compact revision
    * @throws FutureRevisionException if the options name a revision above the current one
    */

@@ -18,6 +18,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.read.CompareEvaluator;
@@ -139,7 +140,11 @@ final class CommandApplier {
 
   private Result txn(Command.Txn txn) {
     space.admit(txn, txn.quotaBytes());
-    return requests.txn(txn.request(), txn.responseBytesMax());
+    // A standalone store has no cluster version, but older releases cannot read a time either.
+    boolean limitsSorts =
+        members.version().supports(ClusterVersion.Feature.LIMITED_SORTS)
+            || entry.timeNanos().isPresent();
+    return requests.txn(txn.request(), txn.responseBytesMax(), limitsSorts);
   }
 
   private Result grant(Command.LeaseGrant grant) {

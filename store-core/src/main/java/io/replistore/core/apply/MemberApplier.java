@@ -1,5 +1,6 @@
 package io.replistore.core.apply;
 
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
@@ -25,6 +26,11 @@ final class MemberApplier {
 
   MemberTableHolder holder() {
     return holder;
+  }
+
+  /** The cluster version at this position of the log. */
+  ClusterVersion version() {
+    return table.version();
   }
 
   /** Replaces the table with the one in {@code view}. */

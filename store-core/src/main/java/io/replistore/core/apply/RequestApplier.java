@@ -19,6 +19,7 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.read.KeyReader.Found;
 import io.replistore.core.mvcc.read.ResponseSize;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -60,11 +61,11 @@ final class RequestApplier extends TxnRunner {
   }
 
   /** Executes a transaction, or rejects it before it changes anything. */
-  Result txn(TxnRequest request, long responseBytesMax) {
+  Result txn(TxnRequest request, long responseBytesMax, boolean limitsSorts) {
     Path path = decide(request);
     List<Op> ops = path.ops();
     ops.forEach(this::check);
-    ResponseSizer.check(writer, ops, responseBytesMax);
+    ResponseSizer.check(writer, ops, responseBytesMax, limitsSorts);
     if (awaited) {
       return execute(path);
     }

@@ -100,7 +100,7 @@ record ResponseReplayer(MemberId self, MvccStore store) {
       }
       case TXN -> {
         Command.Txn txn = (Command.Txn) command;
-        yield requests.txn(txn.request(), txn.responseBytesMax());
+        yield requests.txn(txn.request(), txn.responseBytesMax(), true);
       }
       case CONDITIONAL,
           COMPACT,

@@ -5,9 +5,11 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeOptions.Projection;
+import io.replistore.api.kv.Sort;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.RangeSet;
+import io.replistore.core.mvcc.read.RangeReader;
 import io.replistore.core.mvcc.read.ResponseSize;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,13 +27,15 @@ import org.jspecify.annotations.Nullable;
 final class ResponseSizer {
   private final MvccWriter writer;
   private final ResponseSize meter;
+  private final boolean limitsSorts;
 
   /** The lengths of the values put so far. */
   private final TreeMap<Bytes, Integer> puts = new TreeMap<>();
 
   private final RangeSet deleted = new RangeSet();
 
-  private ResponseSizer(MvccWriter writer, long bytesMax) {
+  private ResponseSizer(MvccWriter writer, long bytesMax, boolean limitsSorts) {
+    this.limitsSorts = limitsSorts;
     this.writer = writer;
     this.meter = new ResponseSize(bytesMax);
   }
@@ -39,14 +43,16 @@ final class ResponseSizer {
   /**
    * Checks that the response to {@code ops}, given in execution order, is at most {@code bytesMax}.
    *
+   * @param limitsSorts false if a release before 0.5.0 may apply the same entry; those count all
+   *     matches of a sorted read
    * @throws io.replistore.api.error.ResponseTooLargeException if it is larger
    */
-  static void check(MvccWriter writer, List<Op> ops, long bytesMax) {
+  static void check(MvccWriter writer, List<Op> ops, long bytesMax, boolean limitsSorts) {
     if (isAtMostOneEntry(ops)) {
       // Always allowed, and the common case: a few compares, a few puts, perhaps a get.
       return;
     }
-    ResponseSizer sizer = new ResponseSizer(writer, bytesMax);
+    ResponseSizer sizer = new ResponseSizer(writer, bytesMax, limitsSorts);
     ops.forEach(sizer::add);
   }
 
@@ -96,12 +102,27 @@ final class ResponseSizer {
   }
 
   private void addRead(Op.Range range) {
-    if (range.options().read().atRevision().isPresent()) {
-      meter.addRange(writer, range.range(), range.options(), key -> true);
+    RangeOptions options = limitsSorts ? range.options() : asBeforeLimitedSorts(range);
+    if (options.read().atRevision().isPresent()) {
+      meter.addRange(writer, range.range(), options, key -> true);
     } else {
-      meter.addRange(writer, range.range(), range.options(), this::isUnchanged);
+      meter.addRange(writer, range.range(), options, this::isUnchanged);
       addPutsIn(range.range());
     }
+  }
+
+  /** A read in key order that returns what older releases hold in memory for {@code range}. */
+  private static RangeOptions asBeforeLimitedSorts(Op.Range range) {
+    RangeOptions options = range.options();
+    if (range.range().isSingle() || options.sort().equals(Sort.BY_KEY)) {
+      return options;
+    }
+    return new RangeOptions(
+        options.read(),
+        Sort.BY_KEY,
+        RangeOptions.UNLIMITED,
+        options.filter(),
+        RangeReader.held(options));
   }
 
   private boolean isUnchanged(Bytes key) {

@@ -47,6 +47,10 @@ public record IndexEntry(
         key, withValue, Revision.of(create), Revision.of(mod), version, LeaseId.of(lease));
   }
 
+  public IndexEntry withValue(Bytes loaded) {
+    return new IndexEntry(create, mod, sub, version, lease, valueLength, loaded);
+  }
+
   public IndexEntry withoutValue() {
     return value == null
         ? this

@@ -60,6 +60,8 @@ public enum ClusterVersion {
     KEY_TTL(V0_4),
     /** The response to a forwarded write includes the commit index. */
     COMMIT_IN_RESPONSES(V0_4),
+    /** Only the entries within its limit count when a write contains a sorted read. */
+    LIMITED_SORTS(V0_5),
     /** Log entries with a time, and leases with a deadline on the replicated clock. */
     LEASE_CLOCK(V0_5, "keys with a TTL that need no heap, and whose age survives a leader change");
 

@@ -1,11 +1,9 @@
 package io.replistore.core.mvcc;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.RecordCodec;
-import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.storage.Table;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +31,6 @@ public final class DryRun extends MvccWriter {
   @Override
   @Nullable IndexEntry committed(Bytes key) {
     return view.entryAt(key, at);
-  }
-
-  @Override
-  EntryCursor committed(KeyRange range) {
-    return view.cursorAt(range, at);
   }
 
   @Override

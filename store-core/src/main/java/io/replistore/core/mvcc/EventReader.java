@@ -43,6 +43,9 @@ public final class EventReader {
    */
   static final long REVISION_BYTES_MAX = 8 << 20;
 
+  /** A seek is cheaper than stepping over more old versions than this, or over their tombstones. */
+  private static final int STEPS_PER_SEEK = 4;
+
   private final MvccStore store;
 
   public EventReader(MvccStore store) {
@@ -157,7 +160,7 @@ public final class EventReader {
     byte[] end = HistoryCodec.end(range.endExclusive());
     long bytes = 0;
     try (StorageIterator all = view.snapshot().iterator(Table.INDEX, start, end)) {
-      for (int checked = 0; all.isValid(); all.next(), checked++) {
+      for (int checked = 0; all.isValid(); checked++) {
         byte[] key = all.key();
         IndexEntry version = HistoryCodec.decode(all.value(), HistoryCodec.mod(key));
         bytes += key.length + version.valueLength();
@@ -166,6 +169,11 @@ public final class EventReader {
         }
         if (version.mod() >= from) {
           versions.add(version);
+        }
+        if (version.mod() <= from && version.version() > STEPS_PER_SEEK) {
+          all.seek(HistoryCodec.after(HistoryCodec.decodeKey(key)));
+        } else {
+          all.next();
         }
       }
     }
@@ -182,10 +190,10 @@ public final class EventReader {
   private static Versions versions(ReadView view, Bytes key, long from, int max) {
     List<IndexEntry> versions = new ArrayList<>();
     long next = from;
+    // The bound keeps the iterator out of the tombstones of compacted versions.
+    byte[] older = HistoryCodec.key(key, Math.max(from - 1, 0));
     try (StorageIterator newestFirst =
-        view.snapshot()
-            .iterator(
-                Table.INDEX, HistoryCodec.key(key, view.revision()), HistoryCodec.after(key))) {
+        view.snapshot().iterator(Table.INDEX, HistoryCodec.key(key, view.revision()), older)) {
       for (long span = max; next <= view.revision() && versions.size() < max; span *= 2) {
         long end = Math.min(next + span, view.revision() + 1);
         newestFirst.seek(HistoryCodec.key(key, end - 1));

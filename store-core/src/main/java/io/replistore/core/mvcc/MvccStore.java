@@ -11,7 +11,6 @@ import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.mvcc.cache.ReadCache;
 import io.replistore.core.mvcc.cache.WriteCache;
 import io.replistore.core.storage.OrderedStorage;
@@ -36,12 +35,14 @@ public final class MvccStore implements AutoCloseable {
   private static final byte[] META_KEY = StoreMeta.key();
   static final byte[] AGES_KEY = "ages".getBytes(StandardCharsets.UTF_8);
 
+  /** Without a range cache, every lock would step over the tombstones of its past holders. */
+  private static final long RANGE_CACHE_BYTES_MIN = 1 << 20;
+
   /** Replaced under the commit lock, while there is no reader. */
   private volatile OrderedStorage storage;
 
   private final CommitListener listener;
   private final ReadCache readCache;
-  private final RangeCache rangeCache;
 
   /** Confined to the apply thread. */
   private final WriteCache writeCache;
@@ -58,23 +59,39 @@ public final class MvccStore implements AutoCloseable {
    * Opens the store on {@code storage}, and takes over closing it.
    *
    * @param cacheBytesMax the heap size of the single-key read cache; the range cache has the same
-   *     size and the write cache half of it
+   *     size, but at least 1 MiB, and the write cache half of it
    */
   public MvccStore(OrderedStorage storage, CommitListener listener, long cacheBytesMax) {
-    this(storage, listener, cacheBytesMax, WriterBatch.PART_BYTES_MAX);
+    this(
+        storage,
+        listener,
+        cacheBytesMax,
+        Math.max(cacheBytesMax, RANGE_CACHE_BYTES_MIN),
+        WriterBatch.PART_BYTES_MAX);
   }
 
-  /** For tests: writes large batches in parts of {@code partBytesMax}. */
+  /**
+   * For tests: writes large batches in parts of {@code partBytesMax}, and has no minimum cache
+   * size.
+   */
   public MvccStore(
       OrderedStorage storage, CommitListener listener, long cacheBytesMax, long partBytesMax) {
+    this(storage, listener, cacheBytesMax, cacheBytesMax, partBytesMax);
+  }
+
+  private MvccStore(
+      OrderedStorage storage,
+      CommitListener listener,
+      long cacheBytesMax,
+      long rangeBytesMax,
+      long partBytesMax) {
     this.partBytesMax = partBytesMax;
     this.storage = storage;
     this.listener = listener;
     this.readCache = new ReadCache(cacheBytesMax);
-    this.rangeCache = new RangeCache(cacheBytesMax);
     this.writeCache = new WriteCache(cacheBytesMax / 2);
     PartialBatchRollback.undo(storage, PublishedView.storedMeta(storage).revision());
-    this.published = new PublishedView(this::storage, rangeCache);
+    this.published = new PublishedView(this::storage, rangeBytesMax);
   }
 
   /** The metadata of the newest published state. */
@@ -177,12 +194,11 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * Evicts {@code key} from the caches because its deletion at {@code revision} is about to be
-   * published. Until then, readers cannot add it again.
+   * Evicts {@code key} from the single-key caches because its deletion at {@code revision} is about
+   * to be published. Until then, readers cannot add it again.
    */
   void forget(Bytes key, long revision) {
     readCache.remove(key, revision);
-    rangeCache.forget(key, revision);
     writeCache.remove(key);
   }
 
@@ -235,7 +251,7 @@ public final class MvccStore implements AutoCloseable {
       StoreMeta meta = changed.withCompactedRevision(meta().compactedRevision());
       batch.put(Table.META, META_KEY, meta.encode());
       storage.commit(batch);
-      changes.updateCaches(readCache, writeCache, rangeCache, published.emptyRanges());
+      changes.updateCaches(readCache, writeCache, published.ranges());
       published.publish(meta);
     } finally {
       commitLock.unlock();
@@ -391,7 +407,6 @@ public final class MvccStore implements AutoCloseable {
   private void clearCaches() {
     long revision = PublishedView.storedMeta(storage).revision();
     readCache.clear(revision);
-    rangeCache.clear(revision);
     writeCache.clear();
   }
 

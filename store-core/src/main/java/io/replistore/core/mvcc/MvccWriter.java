@@ -10,6 +10,7 @@ import io.replistore.core.codec.RevisionCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.mvcc.read.Direction;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.mvcc.read.ResponseSize;
@@ -153,16 +154,16 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  public EntryCursor latest(KeyRange range) {
-    EntryCursor stored = committed(range);
-    return changes.isEmpty()
-        ? stored
-        : new PendingCursor(stored, changes.listed(range), changes::isInDeletedRange);
+  public @Nullable EntryCursor recentCursorAt(KeyRange range, long at, Direction direction) {
+    EntryCursor stored =
+        base.recentCursorAt(range, Math.min(at, changes.baseRevision()), direction);
+    return stored != null && at == revision() ? changes.over(stored, range, direction) : stored;
   }
 
-  /** The newest versions before the batch. */
-  EntryCursor committed(KeyRange range) {
-    return base.latest(range);
+  @Override
+  public EntryCursor historyAt(KeyRange range, long at) {
+    EntryCursor stored = base.historyAt(range, Math.min(at, changes.baseRevision()));
+    return at == revision() ? changes.over(stored, range, Direction.ASCENDING) : stored;
   }
 
   /** The count before the batch, which may be cached, plus the batch's net change. */
@@ -214,6 +215,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     batch.put(key, value, entry, ttlMillis, previous, size.supersededBefore());
     events.put(key, value, entry, previous);
     changes.put(key, entry);
+    changes.sequence().add(key, main, previous, entry);
     size.put(key, value, previous);
     counts.onPut();
     sub++;
@@ -329,6 +331,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     long main = revision + 1;
     batch.delete(key, main, sub, previous, size.supersededBefore());
     events.delete(key, main, previous);
+    changes.sequence().add(key, main, previous, null);
     size.delete(key, previous);
     sub++;
     onDetached(previous);

@@ -4,16 +4,17 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.memory.MemoryBudget;
-import io.replistore.core.mvcc.cache.EmptyRanges;
+import io.replistore.core.mvcc.cache.BatchChanges;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.mvcc.cache.ReadCache;
 import io.replistore.core.mvcc.cache.WriteCache;
-import java.util.ArrayList;
+import io.replistore.core.mvcc.read.Direction;
+import io.replistore.core.mvcc.read.EntryCursor;
+import io.replistore.core.mvcc.read.OverlayCursor;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,8 @@ final class PendingChanges {
    * {@link #latest}.
    */
   private final RangeSet deletedRanges = new RangeSet();
+
+  private final BatchChanges sequence = new BatchChanges();
 
   /** The approximate size of {@link #latest} on the heap. */
   private long bytes;
@@ -61,8 +64,13 @@ final class PendingChanges {
   /**
    * Whether {@code key} is in a deleted range. Only valid if {@link #latest} has no entry for it.
    */
-  boolean isInDeletedRange(Bytes key) {
+  private boolean isInDeletedRange(Bytes key) {
     return !deletedRanges.isEmpty() && deletedRanges.contains(key);
+  }
+
+  /** Every change in order, which the writer reports whether or not it is tracked here. */
+  BatchChanges sequence() {
+    return sequence;
   }
 
   void put(Bytes key, IndexEntry entry) {
@@ -117,33 +125,36 @@ final class PendingChanges {
     return between(range.start(), range.endExclusive()).entrySet().iterator();
   }
 
-  private SortedMap<Bytes, Optional<IndexEntry>> between(Bytes start, @Nullable Bytes end) {
+  /** {@code stored}, a cursor over {@code range} before the batch, with these changes. */
+  EntryCursor over(EntryCursor stored, KeyRange range, Direction direction) {
+    if (isEmpty()) {
+      return stored;
+    }
+    var listed = between(range.start(), range.endExclusive());
+    var ordered = direction == Direction.ASCENDING ? listed : listed.descendingMap();
+    return new OverlayCursor(
+        stored, ordered.entrySet().iterator(), this::isInDeletedRange, direction);
+  }
+
+  private NavigableMap<Bytes, Optional<IndexEntry>> between(Bytes start, @Nullable Bytes end) {
     return end == null ? latest.tailMap(start, true) : latest.subMap(start, true, end, false);
   }
 
   /**
    * Applies these changes to the caches before they are published. Unlisted keys were already
-   * evicted when they were deleted.
+   * evicted from the single-key caches when they were deleted.
    */
-  void updateCaches(
-      ReadCache readCache, WriteCache writeCache, RangeCache rangeCache, EmptyRanges emptyRanges) {
-    List<Bytes> newKeys = new ArrayList<>();
-    List<Bytes> deleted = new ArrayList<>();
+  void updateCaches(ReadCache readCache, WriteCache writeCache, RangeCache rangeCache) {
     latest.forEach(
         (key, entry) -> {
           if (entry.isPresent()) {
             readCache.update(key, entry.get());
             writeCache.put(key, entry.get());
-            if (entry.get().create() > baseRevision) {
-              newKeys.add(key);
-            }
           } else {
             readCache.remove(key, revision);
             writeCache.putAbsent(key, revision);
-            deleted.add(key);
           }
         });
-    rangeCache.update(latest, revision);
-    emptyRanges.onChange(deletedRanges.toList(), newKeys, deleted, revision);
+    rangeCache.update(sequence, revision);
   }
 }

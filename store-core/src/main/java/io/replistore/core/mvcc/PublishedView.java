@@ -2,7 +2,6 @@ package io.replistore.core.mvcc;
 
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.mvcc.cache.EmptyRanges;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageSnapshot;
@@ -21,9 +20,7 @@ import java.util.function.Supplier;
  */
 final class PublishedView {
   private final Supplier<OrderedStorage> storage;
-  private final RangeCounts counts = new RangeCounts();
-  private final EmptyRanges emptyRanges = new EmptyRanges();
-  private final RangeCache ranges;
+  private final long cacheBytesMax;
 
   /** Held while the content is being replaced. New readers wait on it. */
   private final ReentrantLock replaceLock = new ReentrantLock();
@@ -34,16 +31,18 @@ final class PublishedView {
   private volatile ReadView view;
   private volatile boolean closed;
 
-  /** Publishes the content of {@code storage}, with {@code ranges} as its range cache. */
-  PublishedView(Supplier<OrderedStorage> storage, RangeCache ranges) {
+  /** Publishes the content of {@code storage}, with a range cache of {@code cacheBytesMax}. */
+  PublishedView(Supplier<OrderedStorage> storage, long cacheBytesMax) {
     this.storage = storage;
-    this.ranges = ranges;
+    this.cacheBytesMax = cacheBytesMax;
     this.view = newest();
   }
 
+  /** A view with new caches, which readers of earlier content cannot fill. */
   private ReadView newest() {
-    return new ReadView(
-        storedMeta(storage.get()), storage.get().snapshot(), counts, emptyRanges, ranges);
+    StoreMeta meta = storedMeta(storage.get());
+    RangeCache ranges = new RangeCache(cacheBytesMax, meta.revision());
+    return new ReadView(meta, storage.get().snapshot(), new RangeCounts(), ranges);
   }
 
   /** The metadata that {@code storage} holds. */
@@ -56,8 +55,8 @@ final class PublishedView {
     return view.meta();
   }
 
-  EmptyRanges emptyRanges() {
-    return emptyRanges;
+  RangeCache ranges() {
+    return view.ranges();
   }
 
   /**
@@ -95,7 +94,7 @@ final class PublishedView {
   /** Publishes what was just committed, together with {@code meta}. */
   void publish(StoreMeta meta) {
     ReadView old = view;
-    view = new ReadView(meta, storage.get().snapshot(), counts, emptyRanges, ranges);
+    view = old.next(meta, storage.get().snapshot());
     old.retire();
     if (closed) {
       view.retire();
@@ -123,8 +122,6 @@ final class PublishedView {
     try {
       awaitReaders();
       replacement.run();
-      counts.clear();
-      emptyRanges.clear(storedMeta(storage.get()).revision());
       view = newest();
     } catch (RuntimeException | Error e) {
       keepOldContent(e);

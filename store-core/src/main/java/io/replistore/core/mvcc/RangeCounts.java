@@ -5,11 +5,13 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.mvcc.cache.KeyChange;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -48,23 +50,13 @@ final class RangeCounts {
 
   private record Counted(KeyRange range, long revision, long count) {}
 
-  /** Evicts everything, because the content was replaced. */
-  void clear() {
-    lock.lock();
-    try {
-      ranges.clear();
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /**
    * The number of keys in {@code range} at {@code at}.
    *
    * @param walk counts by scanning, if there is no faster way
    */
   long count(ReadView view, KeyRange range, long at, LongSupplier walk) {
-    Counted known = find(range, view.compactRevision(), at);
+    Counted known = find(view, range, at);
     long count = known == null ? -1 : derive(view, known, range, at);
     if (count < 0) {
       count = walk.getAsLong();
@@ -77,15 +69,18 @@ final class RangeCounts {
 
   /**
    * The smallest cached range that contains {@code range} and has the same end. The changes since
-   * it was counted must not be compacted.
+   * it was counted must not be compacted, and a count after {@code at} helps only if {@code at} is
+   * recent.
    */
-  private @Nullable Counted find(KeyRange range, long compactRevision, long at) {
+  private @Nullable Counted find(ReadView view, KeyRange range, long at) {
+    long newest = view.ranges().isRecent(at) ? Long.MAX_VALUE : at;
     Counted best = null;
     lock.lock();
     try {
       for (Counted each : ranges) {
         boolean isUsable =
-            (each.revision() == at || (each.revision() < at && each.revision() >= compactRevision))
+            each.revision() >= view.compactRevision()
+                && each.revision() <= newest
                 && each.range().start().compareTo(range.start()) <= 0
                 && Objects.equals(each.range().endExclusive(), range.endExclusive());
         if (isUsable
@@ -117,7 +112,15 @@ final class RangeCounts {
     long stepsMax = known.count() / 2;
     long count = known.count();
     Bytes start = known.range().start();
-    if (known.revision() < at) {
+    List<KeyChange> recent =
+        known.revision() == at
+            ? List.of()
+            : view.ranges().changesAfter(Math.min(known.revision(), at), known.range());
+    if (recent != null) {
+      count += addedAfter(known.revision(), recent) - addedAfter(at, recent);
+    } else if (known.revision() > at) {
+      return -1;
+    } else {
       // A revision has at least one change.
       if (at - known.revision() > stepsMax) {
         return -1;
@@ -147,6 +150,13 @@ final class RangeCounts {
       }
     }
     return count;
+  }
+
+  private static long addedAfter(long revision, List<KeyChange> changes) {
+    return changes.stream()
+        .filter(change -> change.revision() > revision)
+        .mapToLong(KeyChange::addedKeys)
+        .sum();
   }
 
   /** How many more keys there are in {@code range} after the change in {@code record}. */

@@ -7,10 +7,11 @@ import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.members.MemberTable;
-import io.replistore.core.mvcc.cache.EmptyRanges;
 import io.replistore.core.mvcc.cache.RangeCache;
+import io.replistore.core.mvcc.read.Direction;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.KeyReader;
+import io.replistore.core.mvcc.read.LatestCursor;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 import io.replistore.core.util.RefCount;
@@ -25,22 +26,21 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   private final StoreMeta meta;
   private final StorageSnapshot snapshot;
   private final RangeCounts counts;
-  private final EmptyRanges emptyRanges;
   private final RangeCache ranges;
   private final RefCount readers;
 
-  ReadView(
-      StoreMeta meta,
-      StorageSnapshot snapshot,
-      RangeCounts counts,
-      EmptyRanges emptyRanges,
-      RangeCache ranges) {
+  ReadView(StoreMeta meta, StorageSnapshot snapshot, RangeCounts counts, RangeCache ranges) {
+
     this.meta = meta;
     this.snapshot = snapshot;
     this.counts = counts;
-    this.emptyRanges = emptyRanges;
     this.ranges = ranges;
     this.readers = new RefCount(snapshot::close);
+  }
+
+  /** A view of a later state, with the same caches. */
+  ReadView next(StoreMeta later, StorageSnapshot content) {
+    return new ReadView(later, content, counts, ranges);
   }
 
   /** Registers a reader, which must close the view. Returns false if the view is retired. */
@@ -116,18 +116,18 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  public EntryCursor latest(KeyRange range) {
-    if (emptyRanges.isEmpty()) {
-      return ranges.walk(snapshot, range, revision());
-    }
-    KeyRange rest = emptyRanges.skip(range, revision());
-    if (rest.isEmpty()) {
+  public @Nullable EntryCursor recentCursorAt(KeyRange range, long at, Direction direction) {
+    if (range.isEmpty()) {
       return EntryCursor.NONE;
     }
-    EntryCursor cursor = ranges.walk(snapshot, rest, revision());
-    Bytes first = cursor.isValid() ? cursor.key() : rest.endExclusive();
-    emptyRanges.found(rest.start(), first, revision());
-    return cursor;
+    EntryCursor cursor = ranges.walk(this, range, at, direction);
+    return cursor == null && at == revision()
+        ? new LatestCursor(snapshot, range, direction)
+        : cursor;
+  }
+
+  RangeCache ranges() {
+    return ranges;
   }
 
   @Override

@@ -14,6 +14,9 @@ public interface StorageSnapshot extends AutoCloseable {
    */
   StorageIterator iterator(Table table, byte[] from, byte @Nullable [] to);
 
+  /** Like {@link #iterator}, but in descending order, starting on the last key below {@code to}. */
+  StorageIterator descendingIterator(Table table, byte[] from, byte[] to);
+
   @Override
   void close();
 }

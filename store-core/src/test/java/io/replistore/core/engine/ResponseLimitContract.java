@@ -112,10 +112,13 @@ abstract class ResponseLimitContract {
   }
 
   @Test
-  void range_sorted_countsAllMatches() {
-    assertRangeRejected(o -> o.limit(1).sort(Sort.descending(Sort.Target.KEY)));
-    assertRangeRejected(o -> o.limit(1).keysOnly().sort(Sort.ascending(Sort.Target.VALUE)));
-    assertRangeSucceeds(1, o -> o.limit(1).keysOnly().sort(Sort.descending(Sort.Target.KEY)));
+  void range_sorted_countsOnlyTheEntriesWithinItsLimit() {
+    for (Sort.Target target : Sort.Target.values()) {
+      assertRangeSucceeds(FITTING, o -> o.limit(FITTING).sort(Sort.descending(target)));
+      assertRangeRejected(o -> o.limit(FITTING + 1).sort(Sort.descending(target)));
+    }
+    assertRangeRejected(o -> o.keysOnly().sort(Sort.ascending(Sort.Target.VALUE)));
+    assertRangeSucceeds(10, o -> o.keysOnly().sort(Sort.descending(Sort.Target.KEY)));
   }
 
   @Test

@@ -79,6 +79,21 @@ class EventReaderKeyTest {
     new Compactor(store, Runnable::run).start();
   }
 
+  @Test
+  void ofARange_manyOlderVersions_areNotVisited() {
+    for (int i = 0; i < 1_100; i++) {
+      putAlone(key(0));
+    }
+    long from = store.revision();
+    for (int i = 0; i < 2_000; i++) {
+      putAlone(Bytes.utf8("other"));
+    }
+    long before = counter.steps();
+
+    assertThat(read(selection(KeyRange.prefix("k"), 7), from, 1_000)).hasSize(1);
+    assertThat(counter.steps() - before).isLessThan(1_100);
+  }
+
   /** All events from revision {@code from} on, page by page. */
   private List<Event> read(EventSelection selection, long from, int eventsMax) {
     List<Event> events = new ArrayList<>();

@@ -27,7 +27,8 @@ class RangeCountsTest {
 
   private final StepCounter counter = new StepCounter();
   private final MvccStore store =
-      new MvccStore(counter.counting(new InMemoryStorage()), new NoCommitListener(), 1);
+      new MvccStore(
+          counter.counting(new InMemoryStorage()), new NoCommitListener(), 1, Long.MAX_VALUE);
   private final TreeSet<Bytes> keys = new TreeSet<>();
   private long index;
 

@@ -17,12 +17,18 @@ public final class StepCounter {
 
   private long steps;
   private long seeks;
+  private long scans;
   private long bytes;
   private Runnable onStep = () -> {};
 
   /** The number of steps. */
   public long steps() {
     return steps;
+  }
+
+  /** The number of opened iterators, each of which may step over tombstones. */
+  public long scans() {
+    return scans;
   }
 
   /** The number of seeks. */
@@ -58,6 +64,7 @@ public final class StepCounter {
                 steps++;
                 onStep.run();
               }
+              scans += method.getReturnType() == StorageIterator.class ? 1 : 0;
               seeks += method.getName().equals("seek") ? 1 : 0;
               try {
                 Object result = method.invoke(target, arguments);

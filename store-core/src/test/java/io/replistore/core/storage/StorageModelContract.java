@@ -108,6 +108,14 @@ public abstract class StorageModelContract {
           checkFrom(iterator, expected, max(from, key), to);
         }
       }
+      if (to != null) {
+        try (StorageIterator iterator = snapshot.descendingIterator(table, from, to)) {
+          checkDown(iterator, expected.headMap(to, false), from, to);
+          byte[] key = key();
+          iterator.seek(key);
+          checkDown(iterator, expected.headMap(to, false), from, key);
+        }
+      }
     }
   }
 
@@ -121,6 +129,22 @@ public abstract class StorageModelContract {
       assertThat(iterator.key()).isEqualTo(entry.getKey());
       assertThat(iterator.value()).isEqualTo(entry.getValue());
       iterator.next();
+    }
+    assertThat(iterator.isValid()).isFalse();
+  }
+
+  private static void checkDown(
+      StorageIterator iterator,
+      NavigableMap<byte[], byte[]> expected,
+      byte[] lowest,
+      byte[] highest) {
+    for (var entry : expected.descendingMap().entrySet()) {
+      byte[] key = entry.getKey();
+      if (Arrays.compareUnsigned(key, lowest) >= 0 && Arrays.compareUnsigned(key, highest) <= 0) {
+        assertThat(iterator.key()).isEqualTo(key);
+        assertThat(iterator.value()).isEqualTo(entry.getValue());
+        iterator.next();
+      }
     }
     assertThat(iterator.isValid()).isFalse();
   }

@@ -3,41 +3,83 @@ package io.replistore.core.mvcc.cache;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.mvcc.read.Direction;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.KeyReader.Found;
 import io.replistore.core.mvcc.read.LatestCursor;
 import io.replistore.core.storage.StorageSnapshot;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Iterates over the newest versions in a snapshot and adds those that are read to the cache. */
+/** Iterates over the newest versions in a snapshot, and reports what it has passed as spans. */
 final class CacheFillingCursor implements EntryCursor {
-  private final RangeCache cache;
+  /** Filling ends after this many keys that the caller has only counted. */
+  private static final int COUNTED_MAX = 512;
+
   private final LatestCursor stored;
-  private final long revision;
-  private final @Nullable Bytes end;
+  private final Direction direction;
+  private final Predicate<CachedRange> sink;
 
-  /** The start of the next span to add. */
-  private Bytes start;
+  /** The part of the range that is not reported yet; empty once filling has ended. */
+  private KeyRange rest;
 
-  /** The keys of that span so far: all keys between its start and the current key. */
+  /** The keys in that part so far, including the current one. */
   private final List<Found> passed = new ArrayList<>();
 
-  private long bytesLeft;
-  private boolean isAdding = true;
-  private @Nullable Bytes key;
-  private @Nullable IndexEntry entry;
+  private @Nullable Found current;
+  private int counted;
 
-  /** A cursor that adds at most about {@code bytesMax} to the cache. */
+  /** Creates a cursor. {@code sink} takes a span, and returns whether it accepts more. */
   CacheFillingCursor(
-      RangeCache cache, StorageSnapshot snapshot, KeyRange range, long revision, long bytesMax) {
-    this.cache = cache;
-    this.revision = revision;
-    this.start = range.start();
-    this.end = range.endExclusive();
-    this.bytesLeft = bytesMax;
-    this.stored = new LatestCursor(snapshot, range);
+      StorageSnapshot snapshot, KeyRange range, Direction direction, Predicate<CachedRange> sink) {
+    this.direction = direction;
+    this.sink = sink;
+    this.rest = range;
+    this.stored = new LatestCursor(snapshot, range, direction);
+    try {
+      arrive();
+    } catch (RuntimeException | Error e) {
+      stored.close(); // The caller cannot close it.
+      throw e;
+    }
+  }
+
+  private void arrive() {
+    current = null;
+    if (rest.isEmpty()) {
+      return;
+    }
+    if (!stored.isValid()) {
+      report(rest);
+      return;
+    }
+    current = new Found(stored.key(), stored.entry());
+    passed.add(current);
+    counted++;
+    if (passed.size() == RangeCache.SPAN_KEYS_MAX) {
+      reportPassed();
+    }
+  }
+
+  private void reportPassed() {
+    Bytes last = passed.get(passed.size() - 1).key();
+    report(
+        direction == Direction.ASCENDING
+            ? Bounds.between(rest.start(), Bounds.after(last))
+            : Bounds.between(last, rest.endExclusive()));
+  }
+
+  private void report(KeyRange covered) {
+    List<Found> keys = new ArrayList<>(passed);
+    passed.clear();
+    if (direction == Direction.DESCENDING) {
+      Collections.reverse(keys);
+    }
+    boolean continues = sink.test(new CachedRange(covered, keys)) && counted < COUNTED_MAX;
+    rest = continues ? Bounds.rest(rest, covered, direction) : KeyRange.none();
   }
 
   @Override
@@ -47,66 +89,26 @@ final class CacheFillingCursor implements EntryCursor {
 
   @Override
   public void next() {
-    Found found = isAdding && key != null && entry != null ? new Found(key, entry) : null;
-    if (isAdding && found == null) {
-      addPassed(); // From here on, the caller is only counting.
-    }
-    key = null;
-    entry = null;
-    isAdding = false; // If the storage throws, the next key is unknown.
     stored.next();
-    if (found != null) {
-      passed.add(found);
-      isAdding = true;
-      if (passed.size() == RangeCache.SPAN_KEYS_MAX && stored.isValid()) {
-        addPassed();
-        isAdding = bytesLeft > 0;
-      }
-    }
-  }
-
-  private void addPassed() {
-    if (passed.isEmpty()) {
-      return;
-    }
-    Bytes next = stored.isValid() ? key() : end;
-    CachedRange span = new CachedRange(start, next, passed, revision);
-    cache.add(span);
-    bytesLeft -= span.bytes();
-    passed.clear();
-    if (next != null) {
-      start = next;
-    }
+    arrive();
   }
 
   @Override
   public Bytes key() {
-    Bytes present = key;
-    if (present == null) {
-      present = stored.key();
-      key = present;
-    }
-    return present;
+    return current == null ? stored.key() : current.key();
   }
 
   @Override
   public IndexEntry entry() {
-    IndexEntry present = entry;
-    if (present == null) {
-      present = stored.entry();
-      entry = present;
-    }
-    return present;
+    counted = 0;
+    return current == null ? stored.entry() : current.entry();
   }
 
   @Override
   public void close() {
-    try {
-      if (isAdding) {
-        addPassed();
-      }
-    } finally {
-      stored.close();
+    stored.close();
+    if (!passed.isEmpty()) {
+      reportPassed();
     }
   }
 }

@@ -1,52 +1,58 @@
 package io.replistore.core.mvcc.cache;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.mvcc.read.Direction;
+import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.KeyReader.Found;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of {@link RangeCache}: all keys between two bounds, with their newest versions. The
- * content is immutable.
+ * A span of {@link RangeCache}: all keys between two bounds, possibly none, with their newest
+ * versions. The content is immutable.
  */
 final class CachedRange {
+  private final KeyRange range;
   private final Bytes start;
   private final @Nullable Bytes end;
   private final Found[] keys;
-  private final long since;
   private final long bytes;
 
-  /**
-   * Whether the span was read since its last update or eviction check. Stale reads of this flag are
-   * harmless.
-   */
-  private boolean used = true;
+  /** Whether the span was read since its last eviction check. Stale reads are harmless. */
+  private boolean used;
 
-  /**
-   * Creates a span from the result of a scan.
-   *
-   * @param end the exclusive end; null if unbounded
-   * @param since the first revision at which the span is valid
-   */
-  CachedRange(Bytes start, @Nullable Bytes end, List<Found> keys, long since) {
-    this(
-        start,
-        end,
-        keys.toArray(Found[]::new),
-        since,
-        MemoryBudget.ENTRY_OVERHEAD_BYTES
-            + start.length()
-            + keys.stream().mapToLong(CachedRange::bytes).sum());
+  /** Creates a span from the result of a scan, in ascending order. */
+  CachedRange(KeyRange range, Collection<Found> keys) {
+    this(range, keys.toArray(Found[]::new), true);
   }
 
-  private CachedRange(Bytes start, @Nullable Bytes end, Found[] keys, long since, long bytes) {
-    this.start = start;
-    this.end = end;
+  private CachedRange(KeyRange range, Found[] keys, boolean used) {
+    this(range, keys, bytes(range, keys), used);
+  }
+
+  private CachedRange(KeyRange range, Found[] keys, long bytes, boolean used) {
+    this.range = range;
+    this.start = range.start();
+    this.end = range.endExclusive();
     this.keys = keys;
-    this.since = since;
     this.bytes = bytes;
+    this.used = used;
+  }
+
+  private static long bytes(KeyRange range, Found[] keys) {
+    Bytes end = range.endExclusive();
+    long bytes = 2L * MemoryBudget.ENTRY_OVERHEAD_BYTES + range.start().length();
+    for (Found found : keys) {
+      bytes += bytes(found);
+    }
+    return bytes + (end == null ? 0 : end.length());
   }
 
   private static long bytes(Found found) {
@@ -54,6 +60,15 @@ final class CachedRange {
     return (long) MemoryBudget.ENTRY_OVERHEAD_BYTES
         + found.key().length()
         + (value == null ? 0 : value.length());
+  }
+
+  /** The approximate heap size. */
+  long bytes() {
+    return bytes;
+  }
+
+  KeyRange range() {
+    return range;
   }
 
   Bytes start() {
@@ -64,21 +79,12 @@ final class CachedRange {
     return end;
   }
 
-  long since() {
-    return since;
-  }
-
   int size() {
     return keys.length;
   }
 
   Found get(int index) {
     return keys[index];
-  }
-
-  /** The approximate heap size. */
-  long bytes() {
-    return bytes;
   }
 
   boolean isUsed() {
@@ -89,18 +95,13 @@ final class CachedRange {
     used = isUsed;
   }
 
-  /** Whether the span covers {@code key}, which must not be below its start. */
-  boolean reaches(Bytes key) {
-    return end == null || key.compareTo(end) < 0;
-  }
-
-  /** The position of the first key that is not below {@code key}. */
-  int indexOf(Bytes key) {
+  /** The position of the first key that is not below {@code bound}. */
+  private int indexOf(@Nullable Bytes bound) {
     int low = 0;
     int high = keys.length;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (keys[middle].key().compareTo(key) < 0) {
+      if (Bounds.isBelow(keys[middle].key(), bound)) {
         low = middle + 1;
       } else {
         high = middle;
@@ -110,7 +111,7 @@ final class CachedRange {
   }
 
   /** A copy in which the covered {@code key} has the version {@code entry}; null deletes it. */
-  CachedRange with(Bytes key, @Nullable IndexEntry entry, long revision) {
+  CachedRange with(Bytes key, @Nullable IndexEntry entry) {
     int at = indexOf(key);
     boolean isThere = at < keys.length && keys[at].key().equals(key);
     int rest = isThere ? at + 1 : at;
@@ -123,8 +124,86 @@ final class CachedRange {
       changed[at] = new Found(key, entry);
       difference += bytes(changed[at]);
     }
-    CachedRange after = new CachedRange(start, end, changed, revision, bytes + difference);
-    after.setUsed(false);
-    return after;
+    return new CachedRange(range, changed, bytes + difference, used);
+  }
+
+  /** This span after some changes of covered keys. */
+  CachedRange after(List<KeyChange> newestFirst) {
+    if (newestFirst.isEmpty()) {
+      return this;
+    }
+    Map<Bytes, Found> changed = new TreeMap<>();
+    for (Found found : keys) {
+      changed.put(found.key(), found);
+    }
+    for (int i = newestFirst.size() - 1; i >= 0; i--) {
+      Bytes key = newestFirst.get(i).key();
+      IndexEntry entry = newestFirst.get(i).after();
+      if (entry == null) {
+        changed.remove(key);
+      } else {
+        changed.put(key, new Found(key, entry));
+      }
+    }
+    return new CachedRange(range, changed.values());
+  }
+
+  CachedRange part(Bytes from, @Nullable Bytes to) {
+    Found[] within = Arrays.copyOfRange(keys, indexOf(from), indexOf(to));
+    return new CachedRange(Bounds.between(from, to), within, used);
+  }
+
+  /** Joins this span with {@code next}, which starts where this one ends. */
+  CachedRange followedBy(CachedRange next) {
+    Found[] both = Arrays.copyOf(keys, keys.length + next.keys.length);
+    System.arraycopy(next.keys, 0, both, keys.length, next.keys.length);
+    return new CachedRange(Bounds.between(start, next.end), both, used || next.used);
+  }
+
+  /** Iterates over the keys of this span that are in {@code wanted}. */
+  Cursor cursor(KeyRange wanted, Direction direction) {
+    if (!used) {
+      used = true;
+    }
+    int from = indexOf(wanted.start());
+    int to = indexOf(wanted.endExclusive());
+    return direction == Direction.ASCENDING
+        ? new Cursor(from, to, 1)
+        : new Cursor(to - 1, from - 1, -1);
+  }
+
+  final class Cursor implements EntryCursor {
+    private final int stop;
+    private final int step;
+    private int at;
+
+    Cursor(int first, int stop, int step) {
+      this.at = first;
+      this.stop = stop;
+      this.step = step;
+    }
+
+    @Override
+    public boolean isValid() {
+      return at != stop;
+    }
+
+    @Override
+    public void next() {
+      at += step;
+    }
+
+    @Override
+    public Bytes key() {
+      return keys[at].key();
+    }
+
+    @Override
+    public IndexEntry entry() {
+      return keys[at].entry();
+    }
+
+    @Override
+    public void close() {}
   }
 }

@@ -3,95 +3,112 @@ package io.replistore.core.mvcc.cache;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.mvcc.read.Direction;
 import io.replistore.core.mvcc.read.EntryCursor;
-import io.replistore.core.storage.StorageSnapshot;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Iterates over cached spans while they are contiguous, then continues in the storage. */
+/** Iterates over the cached spans in a range, and over the storage in the gaps between them. */
 final class CachedRangeCursor implements EntryCursor {
-  private final RangeCache cache;
-  private final StorageSnapshot snapshot;
-  private final long revision;
-  private final @Nullable Bytes end;
-  private CachedRange span;
+  private final @Nullable SpanTree spans;
+  private final Direction direction;
+  private final Function<KeyRange, EntryCursor> gaps;
 
-  /** The current position in the span. */
-  private int at;
+  /** The current part if it is a span. Its exact type lets the calls for each key be inlined. */
+  private CachedRange.@Nullable Cursor cached;
 
-  /** The position after the span's last key within the range. */
-  private int to;
+  /** The current part if it is a gap. */
+  private EntryCursor stored = EntryCursor.NONE;
 
-  private @Nullable EntryCursor rest;
+  /** What follows the current part. */
+  private KeyRange rest;
 
-  /** A cursor that begins in {@code first}, which holds the start of {@code range}. */
   CachedRangeCursor(
-      RangeCache cache,
-      StorageSnapshot snapshot,
+      @Nullable SpanTree spans,
       KeyRange range,
-      long revision,
-      CachedRange first) {
-    this.cache = cache;
-    this.snapshot = snapshot;
-    this.revision = revision;
-    this.end = range.endExclusive();
-    this.span = first;
-    this.at = first.indexOf(range.start());
-    this.to = endIndex(first);
+      Direction direction,
+      Function<KeyRange, EntryCursor> gaps) {
+    this.spans = spans;
+    this.direction = direction;
+    this.gaps = gaps;
+    this.rest = range;
     settle();
   }
 
-  private int endIndex(CachedRange in) {
-    return end == null || !in.reaches(end) ? in.size() : in.indexOf(end);
+  private void settle() {
+    while (!isValid() && !rest.isEmpty()) {
+      close();
+      if (direction == Direction.ASCENDING) {
+        openLowest();
+      } else {
+        openHighest();
+      }
+    }
   }
 
-  /** Moves past the current span once it is exhausted. */
-  private void settle() {
-    while (at == to) {
-      Bytes next = span.end();
-      if (next == null || (end != null && next.compareTo(end) >= 0)) {
-        return;
-      }
-      CachedRange following = cache.find(next, revision);
-      if (following == null) {
-        KeyRange left = end == null ? KeyRange.atLeast(next) : KeyRange.closedOpen(next, end);
-        rest = cache.walkAndAdd(snapshot, left, revision);
-        return;
-      }
-      span = following;
-      at = following.indexOf(next); // It may start earlier if it was added during this scan.
-      to = endIndex(following);
+  private void openLowest() {
+    CachedRange span = SpanTree.firstFrom(spans, rest.start());
+    if (span == null || !Bounds.isBelow(span.start(), rest.endExclusive())) {
+      openGap(rest);
+    } else {
+      open(Bounds.between(rest.start(), span.start()), span);
     }
+  }
+
+  private void openHighest() {
+    CachedRange span = SpanTree.lastBelow(spans, rest.endExclusive());
+    if (span == null || !Bounds.isBelow(rest.start(), span.end())) {
+      openGap(rest);
+    } else {
+      open(Bounds.between(span.end(), rest.endExclusive()), span);
+    }
+  }
+
+  /** Opens the {@code gap} before {@code span}, or the span if there is no gap. */
+  private void open(KeyRange gap, CachedRange span) {
+    if (gap.isEmpty()) {
+      cached = span.cursor(rest, direction);
+      rest = Bounds.rest(rest, span.range(), direction);
+    } else {
+      openGap(gap);
+    }
+  }
+
+  private void openGap(KeyRange gap) {
+    rest = Bounds.rest(rest, gap, direction);
+    stored = gaps.apply(gap);
   }
 
   @Override
   public boolean isValid() {
-    return rest == null ? at < to : rest.isValid();
+    return cached != null ? cached.isValid() : stored.isValid();
   }
 
   @Override
   public void next() {
-    if (rest == null) {
-      at++;
-      settle();
+    if (cached != null) {
+      cached.next();
     } else {
-      rest.next();
+      stored.next();
     }
+    settle();
   }
 
   @Override
   public Bytes key() {
-    return rest == null ? span.get(at).key() : rest.key();
+    return cached != null ? cached.key() : stored.key();
   }
 
   @Override
   public IndexEntry entry() {
-    return rest == null ? span.get(at).entry() : rest.entry();
+    return cached != null ? cached.entry() : stored.entry();
   }
 
   @Override
   public void close() {
-    if (rest != null) {
-      rest.close();
-    }
+    EntryCursor finished = stored;
+    cached = null;
+    stored = EntryCursor.NONE;
+    finished.close();
   }
 }

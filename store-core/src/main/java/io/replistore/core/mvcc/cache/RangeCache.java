@@ -4,42 +4,48 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
-import io.replistore.core.codec.LatestCodec;
+import io.replistore.core.mvcc.read.Direction;
 import io.replistore.core.mvcc.read.EntryCursor;
+import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.mvcc.read.LatestCursor;
-import io.replistore.core.storage.StorageSnapshot;
+import io.replistore.core.mvcc.read.OverlayCursor;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A size-bounded cache of frequently read ranges. It holds spans, each containing all keys between
- * two bounds, so a scan needs nothing from the storage.
+ * A size-bounded cache of repeatedly read ranges, and of the most recent changes. It holds spans,
+ * each with all keys between two bounds. A scan of a span needs nothing from the storage, where it
+ * would step over a tombstone for each key that was deleted since the files were last merged.
  *
  * <pre>
- * ["a", "d") is read for the second time: there is a span with its keys
+ * ["a", "d") is read for the second time: there is a span with its keys, even if it has none
  * ["b", "f") is read:                     its keys up to "d" are in that span, and those from "d" on
- *                                         are read from the storage, and make another one
- * "c" is put:                             the first span is replaced by one with the new version
+ *                                         are read from the storage
+ * "c" is put or deleted:                  the span is replaced by an updated one
  * </pre>
  *
- * <p><b>Invariant.</b> A span is valid for all published revisions from its own onward. The apply
- * thread updates spans <em>before</em> it publishes a revision, so a reader of an older revision
- * may find a span that is too new; it then reads from the storage. A span that a reader adds is
- * rejected if any key changed after the revision that was read.
- *
- * <p>A span that was not read since its last update is evicted by the next update, so write-only
- * keys cost almost nothing. Thread-safe.
+ * <p><b>Invariant.</b> All spans of a {@link State} are as of its newest change. The apply thread
+ * updates the state <em>before</em> it publishes a revision, so it is never older than a view. A
+ * reader undoes the changes after the revision that it reads, and applies them to the spans that it
+ * adds. Thread-safe.
  */
 public final class RangeCache {
-  /** Changing a key copies the span it is in. */
+  /** Changing a key copies the span it is in. Writes may grow a span to twice this size. */
   static final int SPAN_KEYS_MAX = 128;
 
   /** One scan may fill at most 1/{@code WALK_PART} of the cache. */
   private static final int WALK_PART = 4;
+
+  /** The recent changes take at most 1/{@code CHANGES_PART} of the cache. */
+  private static final int CHANGES_PART = 4;
+
+  /** Bounds the time that a reader spends on undoing changes. */
+  private static final long CHANGES_BYTES_MAX = 4L << 20;
 
   private static final int WALKS_REMEMBERED = 1024;
 
@@ -50,39 +56,108 @@ public final class RangeCache {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Disjoint spans by start key. Modified under the lock. */
-  private final ConcurrentSkipListMap<Bytes, CachedRange> spans = new ConcurrentSkipListMap<>();
-
-  /** The total size of all spans. */
   @GuardedBy("lock")
-  private long bytes;
+  private final Spans spans;
 
-  /** The revision of the last change, which may not be published yet. */
   @GuardedBy("lock")
-  private long newest;
+  private final RecentChanges recent;
 
-  /** The clock hand for eviction. */
-  @GuardedBy("lock")
-  private Bytes hand = Bytes.empty();
+  private volatile State state;
 
-  public RangeCache(long bytesMax) {
-    this.bytesMax = bytesMax;
-  }
-
-  /** Scans {@code range} in {@code snapshot}, which is the state at {@code revision}. */
-  public EntryCursor walk(StorageSnapshot snapshot, KeyRange range, long revision) {
-    CachedRange first = find(range.start(), revision);
-    if (first != null) {
-      return new CachedRangeCursor(this, snapshot, range, revision, first);
+  private record State(@Nullable SpanTree spans, KeyChange newest, long horizon) {
+    @Nullable List<KeyChange> changesAfter(long revision, KeyRange range) {
+      return revision < horizon ? null : newest.backTo(revision, range);
     }
-    return isRepeated(range.start())
-        ? walkAndAdd(snapshot, range, revision)
-        : new LatestCursor(snapshot, range);
   }
 
-  /** Scans {@code range} in the storage and caches the result. */
-  EntryCursor walkAndAdd(StorageSnapshot snapshot, KeyRange range, long revision) {
-    return new CacheFillingCursor(this, snapshot, range, revision, bytesMax / WALK_PART);
+  /** An empty cache for a store that is at {@code revision}. */
+  public RangeCache(long bytesMax, long revision) {
+    long changesBytes = Math.min(bytesMax / CHANGES_PART, CHANGES_BYTES_MAX);
+    this.bytesMax = bytesMax;
+    this.spans = new Spans(bytesMax - changesBytes);
+    this.recent = new RecentChanges(changesBytes, revision);
+    this.state = new State(null, recent.newest(), revision);
+  }
+
+  /** Whether all changes after {@code revision} are remembered at present. */
+  public boolean isRecent(long revision) {
+    return revision >= state.horizon();
+  }
+
+  /**
+   * The changes in {@code range} after {@code revision}, newest first, including those that are
+   * about to be published; null if some are forgotten.
+   */
+  public @Nullable List<KeyChange> changesAfter(long revision, KeyRange range) {
+    return state.changesAfter(revision, range);
+  }
+
+  /**
+   * Scans {@code range} as of {@code at}, which the committed {@code view} can read. Returns null
+   * if that revision is not recent enough.
+   */
+  public @Nullable EntryCursor walk(KeyReader view, KeyRange range, long at, Direction direction) {
+    State current = state;
+    List<KeyChange> later = current.changesAfter(at, range);
+    if (later == null) {
+      return null;
+    }
+    Gaps gaps = new Gaps(view, range, direction);
+    if (later.isEmpty()) {
+      return new CachedRangeCursor(current.spans(), range, direction, gaps::open);
+    }
+    Map<Bytes, KeyChange> first = new TreeMap<>(direction::compare);
+    later.forEach(change -> first.put(change.key(), change));
+    var undone = first.values().stream().map(change -> undo(change, view, at)).iterator();
+    EntryCursor newer = new CachedRangeCursor(current.spans(), range, direction, gaps::open);
+    return new OverlayCursor(newer, undone, key -> false, direction);
+  }
+
+  private static Map.Entry<Bytes, Optional<IndexEntry>> undo(
+      KeyChange change, KeyReader view, long at) {
+    IndexEntry before = change.before();
+    if (before != null && !KeyChange.isComplete(before)) {
+      // A version from the read cache lacks the sub revision that locates its value.
+      before = view.entryAt(change.key(), at);
+    }
+    return Map.entry(change.key(), Optional.ofNullable(before));
+  }
+
+  /** Reads the parts of one scan that no span covers, and caches them if the scan is repeated. */
+  private final class Gaps {
+    private final KeyReader view;
+    private final KeyRange range;
+    private final Direction direction;
+    private boolean isFirst = true;
+    private long bytesLeft;
+
+    Gaps(KeyReader view, KeyRange range, Direction direction) {
+      this.view = view;
+      this.range = range;
+      this.direction = direction;
+    }
+
+    EntryCursor open(KeyRange gap) {
+      // The pages of a repeated stream start at other keys each time, but within the last one's
+      // span.
+      if (isFirst && (followsSpan(gap) || isRepeated(range.start()))) {
+        bytesLeft = bytesMax / WALK_PART;
+      }
+      isFirst = false;
+      return bytesLeft > 0
+          ? new CacheFillingCursor(view.snapshot(), gap, direction, this::fill)
+          : new LatestCursor(view.snapshot(), gap, direction);
+    }
+
+    private boolean followsSpan(KeyRange gap) {
+      return direction == Direction.ASCENDING && !gap.start().equals(range.start());
+    }
+
+    private boolean fill(CachedRange span) {
+      add(span, view.revision());
+      bytesLeft -= span.bytes();
+      return bytesLeft > 0;
+    }
   }
 
   /** Whether a recent scan started at {@code start}. */
@@ -96,126 +171,48 @@ public final class RangeCache {
     return false;
   }
 
-  /** The span that covers {@code key} if it is valid at {@code revision}; otherwise null. */
-  @Nullable CachedRange find(Bytes key, long revision) {
-    CachedRange span = holding(key);
-    if (span == null || span.since() > revision) {
-      return null;
+  /** Adds the result of a scan at {@code revision}, unless the changes since are forgotten. */
+  private void add(CachedRange span, long revision) {
+    // A slow scan has missed many changes. Apply must not wait while it catches up with those.
+    State seen = state;
+    List<KeyChange> missed = seen.changesAfter(revision, span.range());
+    if (missed == null) {
+      return;
     }
-    if (!span.isUsed()) {
-      span.setUsed(true);
-    }
-    return span;
-  }
-
-  private @Nullable CachedRange holding(Bytes key) {
-    Map.Entry<Bytes, CachedRange> before = spans.floorEntry(key);
-    return before != null && before.getValue().reaches(key) ? before.getValue() : null;
-  }
-
-  /** Adds the result of a scan, replacing all spans that it overlaps. */
-  void add(CachedRange span) {
+    CachedRange updated = span.after(missed);
     lock.lock();
     try {
-      if (newest > span.since() || span.bytes() > bytesMax) {
-        return;
+      missed = state.changesAfter(seen.newest().revision(), span.range());
+      if (missed != null) {
+        spans.add(updated.after(missed));
+        publish();
       }
-      CachedRange before = holding(span.start());
-      if (before != null) {
-        remove(before);
-      }
-      Bytes end = span.end();
-      Map<Bytes, CachedRange> within =
-          end == null ? spans.tailMap(span.start(), true) : spans.subMap(span.start(), end);
-      within.values().forEach(this::remove);
-      put(span);
     } finally {
       lock.unlock();
     }
-  }
-
-  @GuardedBy("lock")
-  private void put(CachedRange span) {
-    CachedRange replaced = spans.put(span.start(), span);
-    bytes += span.bytes() - (replaced == null ? 0 : replaced.bytes());
-    while (bytes > bytesMax) {
-      Map.Entry<Bytes, CachedRange> next = spans.higherEntry(hand);
-      CachedRange oldest = (next == null ? spans.firstEntry() : next).getValue();
-      hand = oldest.start();
-      if (oldest.isUsed()) {
-        oldest.setUsed(false);
-      } else {
-        remove(oldest);
-      }
-    }
-  }
-
-  @GuardedBy("lock")
-  private void remove(CachedRange span) {
-    spans.remove(span.start());
-    bytes -= span.bytes();
   }
 
   /** Applies the changes that are about to be published as {@code revision}. */
-  public void update(Map<Bytes, Optional<IndexEntry>> changes, long revision) {
+  public void update(BatchChanges batch, long revision) {
     lock.lock();
     try {
-      newest = revision;
-      if (!spans.isEmpty()) {
-        changes.forEach((key, entry) -> update(key, entry.orElse(null), revision));
+      KeyRange unlisted = batch.unlisted();
+      if (unlisted != null) {
+        spans.cut(unlisted);
+        recent.forgetUpTo(revision);
       }
+      for (BatchChanges.Listed listed : batch.listed()) {
+        spans.update(listed.change().key(), listed.indexed());
+        recent.add(listed.change());
+      }
+      publish();
     } finally {
       lock.unlock();
     }
   }
 
   @GuardedBy("lock")
-  private void update(Bytes key, @Nullable IndexEntry entry, long revision) {
-    CachedRange span = holding(key);
-    if (span == null) {
-      return;
-    }
-    boolean isWanted = span.isUsed() || span.since() == revision;
-    CachedRange changed =
-        isWanted ? span.with(key, entry == null ? null : stored(entry), revision) : span;
-    if (isWanted && changed.size() > 0 && changed.size() <= 2 * SPAN_KEYS_MAX) {
-      put(changed);
-    } else {
-      remove(span);
-    }
-  }
-
-  /** The entry as it is stored in the index, where large values are not inline. */
-  private static IndexEntry stored(IndexEntry entry) {
-    Bytes value = entry.value();
-    return value == null || LatestCodec.isInline(value) ? entry : entry.withoutValue();
-  }
-
-  /**
-   * Evicts the span that covers {@code key}, whose deletion will be published as {@code revision}.
-   */
-  public void forget(Bytes key, long revision) {
-    lock.lock();
-    try {
-      newest = revision;
-      CachedRange span = holding(key);
-      if (span != null) {
-        remove(span);
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /** Evicts everything, because the content was replaced with that of {@code revision}. */
-  public void clear(long revision) {
-    lock.lock();
-    try {
-      newest = revision;
-      spans.clear();
-      bytes = 0;
-    } finally {
-      lock.unlock();
-    }
+  private void publish() {
+    state = new State(spans.tree(), recent.newest(), recent.horizon());
   }
 }

@@ -4,8 +4,8 @@ import io.replistore.api.Bytes;
 import io.replistore.core.codec.IndexEntry;
 
 /**
- * Iterates over keys in ascending order, with their versions at one revision. Keys and entries are
- * decoded on demand, so counting is cheap. Not thread-safe.
+ * Iterates over keys in one {@link Direction}, with their versions at one revision. Keys and
+ * entries are decoded on demand, so counting is cheap. Not thread-safe.
  */
 public interface EntryCursor extends AutoCloseable {
   /** An empty cursor. */

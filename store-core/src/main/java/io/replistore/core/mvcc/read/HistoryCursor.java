@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * at or below that revision, and skips keys that did not exist then.
  */
 final class HistoryCursor implements EntryCursor {
+  /** Most keys have few versions, and this many steps are cheaper than a seek. */
+  private static final int STEPS_MAX = 4;
+
   private final StorageIterator iterator;
   private final long revision;
   private @Nullable Bytes key;
@@ -70,12 +73,12 @@ final class HistoryCursor implements EntryCursor {
   /** Moves past all versions of {@code candidate}, unless already there. */
   private void skip(Bytes candidate) {
     byte[] behind = HistoryCodec.after(candidate);
-    // Most keys have few versions: one step is cheaper than a seek.
-    if (isBelow(behind)) {
+    for (int steps = 0; isBelow(behind); steps++) {
+      if (steps == STEPS_MAX) {
+        iterator.seek(behind);
+        return;
+      }
       iterator.next();
-    }
-    if (isBelow(behind)) {
-      iterator.seek(behind);
     }
   }
 
@@ -90,7 +93,12 @@ final class HistoryCursor implements EntryCursor {
 
   @Override
   public void next() {
-    skip(key());
+    if (entry().version() > STEPS_MAX) {
+      // If the older versions are compacted, a single step would pass all their tombstones.
+      iterator.seek(HistoryCodec.after(key()));
+    } else {
+      skip(key());
+    }
     settle();
   }
 

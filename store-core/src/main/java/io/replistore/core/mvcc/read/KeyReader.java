@@ -35,7 +35,9 @@ public abstract class KeyReader {
   /**
    * Iterates over the newest versions of the keys in {@code range}. The caller closes the cursor.
    */
-  public abstract EntryCursor latest(KeyRange range);
+  public final EntryCursor latest(KeyRange range) {
+    return cursorAt(range, revision());
+  }
 
   /** The underlying committed state, which contains the history. */
   public abstract StorageSnapshot snapshot();
@@ -128,8 +130,22 @@ public abstract class KeyReader {
   }
 
   /** Iterates over the keys in {@code range} as of {@code at}. The caller closes the cursor. */
-  public EntryCursor cursorAt(KeyRange range, long at) {
-    return at == revision() ? latest(range) : new HistoryCursor(snapshot(), range, at);
+  public final EntryCursor cursorAt(KeyRange range, long at) {
+    EntryCursor recent = recentCursorAt(range, at, Direction.ASCENDING);
+    return recent != null ? recent : historyAt(range, at);
+  }
+
+  /**
+   * Like {@link #cursorAt}, in either direction, but null if only the history has that revision.
+   */
+  public abstract @Nullable EntryCursor recentCursorAt(
+      KeyRange range, long at, Direction direction);
+
+  /**
+   * Like {@link #cursorAt}, but steps over every key that the range had since the last compaction.
+   */
+  public EntryCursor historyAt(KeyRange range, long at) {
+    return new HistoryCursor(snapshot(), range, at);
   }
 
   /**

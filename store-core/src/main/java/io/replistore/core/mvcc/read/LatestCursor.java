@@ -12,10 +12,13 @@ import io.replistore.core.storage.Table;
 public final class LatestCursor implements EntryCursor {
   private final StorageIterator iterator;
 
-  public LatestCursor(StorageSnapshot snapshot, KeyRange range) {
+  public LatestCursor(StorageSnapshot snapshot, KeyRange range, Direction direction) {
+    byte[] from = LatestCodec.key(range.start());
+    byte[] to = LatestCodec.end(range.endExclusive());
     iterator =
-        snapshot.iterator(
-            Table.INDEX, LatestCodec.key(range.start()), LatestCodec.end(range.endExclusive()));
+        direction == Direction.ASCENDING
+            ? snapshot.iterator(Table.INDEX, from, to)
+            : snapshot.descendingIterator(Table.INDEX, from, to);
   }
 
   @Override

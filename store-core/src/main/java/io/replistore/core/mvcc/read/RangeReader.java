@@ -10,15 +10,15 @@ import io.replistore.api.kv.RevisionFilter;
 import io.replistore.api.kv.Sort;
 import io.replistore.core.codec.IndexEntry;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a range: filters, sorts, applies the limit, and counts. In the order of the keys, the limit
- * is applied while iterating. For any other order, all matching entries have to be collected first,
- * because the limit applies after sorting. Every entry that is held in memory is counted, and the
- * read fails when they exceed the response size limit.
+ * Reads a range: filters, sorts, applies the limit, and counts. In key order, ascending or
+ * descending, it stops at the limit. For any other order, it scans the range and keeps the best
+ * entries so far. Every entry that is held in memory is counted, and the read fails when they
+ * exceed the response size limit.
  */
 public final class RangeReader {
   private RangeReader() {}
@@ -40,12 +40,13 @@ public final class RangeReader {
     if (range.isSingle()) {
       return readSingle(reader, range.start(), at, options, meter);
     }
-    try (EntryCursor cursor = reader.cursorAt(range, at)) {
-      if (options.projection() == Projection.COUNT_ONLY) {
-        return new RangePage(List.of(), false, reader.count(range, at, () -> countRest(cursor)));
-      }
-      if (!isCutWhileWalking(options)) {
-        return readSorted(reader, cursor, options, meter);
+    if (options.projection() == Projection.COUNT_ONLY) {
+      return new RangePage(
+          List.of(), false, reader.count(range, at, () -> count(reader, range, at)));
+    }
+    try (EntryCursor cursor = inOrder(reader, range, at, options.sort())) {
+      if (cursor == null) {
+        return readSorted(reader, range, at, options, meter);
       }
       RangePage first = readInKeyOrder(reader, cursor, options, meter);
       if (!first.more()) {
@@ -56,15 +57,21 @@ public final class RangeReader {
     }
   }
 
-  static boolean isCutWhileWalking(RangeOptions options) {
-    return options.sort().equals(Sort.BY_KEY);
+  /** A cursor in the order of {@code sort}; null if the entries have to be sorted. */
+  static @Nullable EntryCursor inOrder(KeyReader reader, KeyRange range, long at, Sort sort) {
+    if (sort.target() != Sort.Target.KEY) {
+      return null;
+    }
+    return sort.descending()
+        ? reader.recentCursorAt(range, at, Direction.DESCENDING)
+        : reader.cursorAt(range, at);
   }
 
   /**
    * Which part of each entry is held in memory. Sorting by value needs the values, even if they are
    * not returned.
    */
-  static Projection held(RangeOptions options) {
+  public static Projection held(RangeOptions options) {
     return options.sort().target() == Sort.Target.VALUE ? Projection.FULL : options.projection();
   }
 
@@ -142,38 +149,22 @@ public final class RangeReader {
   }
 
   private static RangePage readSorted(
-      KeyReader reader, EntryCursor cursor, RangeOptions options, ResponseSize meter) {
-    List<KeyValue> found = new ArrayList<>();
-    Projection held = held(options);
+      KeyReader reader, KeyRange range, long at, RangeOptions options, ResponseSize meter) {
+    BestEntries best = new BestEntries(reader, options, meter);
     long count = 0;
-    for (; cursor.isValid(); cursor.next(), count++) {
-      IndexEntry entry = cursor.entry();
-      if (matches(entry, options.filter())) {
-        Bytes key = cursor.key();
-        meter.add(key.length(), ResponseSize.valueBytes(entry, held));
-        found.add(project(reader, key, entry, held));
+    try (EntryCursor cursor = reader.cursorAt(range, at)) {
+      for (; cursor.isValid(); cursor.next(), count++) {
+        IndexEntry entry = cursor.entry();
+        if (matches(entry, options.filter())) {
+          best.offer(cursor.key(), entry);
+        }
       }
     }
-    found.sort(comparator(options.sort()));
-    boolean more = found.size() > options.limit();
-    List<KeyValue> cut = more ? found.subList(0, (int) options.limit()) : found;
-    if (held != options.projection()) {
-      cut = cut.stream().map(KeyValue::withoutValue).toList();
-    }
-    return new RangePage(cut, more, count);
-  }
-
-  /** The requested order; ties keep their key order. */
-  private static Comparator<KeyValue> comparator(Sort sort) {
-    Comparator<KeyValue> ascending =
-        switch (sort.target()) {
-          case KEY -> Comparator.comparing(KeyValue::key);
-          case VERSION -> Comparator.comparingLong(KeyValue::version);
-          case CREATE_REVISION -> Comparator.comparing(KeyValue::createRevision);
-          case MOD_REVISION -> Comparator.comparing(KeyValue::modRevision);
-          case VALUE -> Comparator.comparing(KeyValue::value);
-        };
-    return sort.descending() ? ascending.reversed() : ascending;
+    List<KeyValue> found =
+        best.sorted()
+            .map(each -> project(reader, each.key(), each.entry(), options.projection()))
+            .toList();
+    return new RangePage(found, best.hasMore(), count);
   }
 
   static boolean matches(IndexEntry entry, RevisionFilter filter) {
@@ -196,6 +187,12 @@ public final class RangeReader {
       KeyReader reader, Bytes key, IndexEntry entry, Projection projection) {
     Bytes value = projection == Projection.FULL ? reader.value(key, entry) : Bytes.empty();
     return entry.toKeyValue(key, value);
+  }
+
+  private static long count(KeyReader reader, KeyRange range, long at) {
+    try (EntryCursor cursor = reader.cursorAt(range, at)) {
+      return countRest(cursor);
+    }
   }
 
   private static long countRest(EntryCursor cursor) {

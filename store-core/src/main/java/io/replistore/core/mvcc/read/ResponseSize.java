@@ -26,7 +26,7 @@ public final class ResponseSize {
   private final long bytesMax;
   private final LongConsumer space;
   private long bytes;
-  private boolean hasEntry;
+  private long entries;
 
   public ResponseSize(long bytesMax) {
     this(bytesMax, size -> {});
@@ -55,16 +55,22 @@ public final class ResponseSize {
    */
   public void add(int keyBytes, int valueBytes) {
     bytes += (long) ENTRY_OVERHEAD_BYTES + keyBytes + valueBytes;
-    if (bytes > bytesMax && hasEntry) {
+    if (bytes > bytesMax && entries > 0) {
       throw new ResponseTooLargeException(bytesMax, bytes);
     }
     space.accept(bytes);
-    hasEntry = true;
+    entries++;
+  }
+
+  /** Removes an entry that was added. */
+  void remove(int keyBytes, int valueBytes) {
+    bytes -= (long) ENTRY_OVERHEAD_BYTES + keyBytes + valueBytes;
+    entries--;
   }
 
   /**
    * Adds the entries that a read of {@code range} would have to hold in memory, without reading any
-   * value.
+   * value unless it sorts by them.
    *
    * @param counts selects the keys to add; the others are ignored, also for the limit of the read
    */
@@ -83,14 +89,22 @@ public final class ResponseSize {
       }
       return;
     }
-    Projection held = RangeReader.held(options);
-    long left = RangeReader.isCutWhileWalking(options) ? options.limit() : Long.MAX_VALUE;
-    try (EntryCursor cursor = reader.cursorAt(range, at)) {
-      for (; left > 0 && cursor.isValid(); cursor.next()) {
+    // Whether a past revision can be read backwards differs between members; the size must not.
+    boolean isPastAndReversed = at != reader.revision() && options.sort().descending();
+    EntryCursor ordered =
+        isPastAndReversed ? null : RangeReader.inOrder(reader, range, at, options.sort());
+    try (EntryCursor cursor = ordered == null ? reader.cursorAt(range, at) : ordered) {
+      BestEntries best = ordered == null ? new BestEntries(reader, options, this) : null;
+      for (long left = options.limit(); left > 0 && cursor.isValid(); cursor.next()) {
         IndexEntry entry = cursor.entry();
         Bytes key = cursor.key();
-        if (counts.test(key) && RangeReader.matches(entry, options.filter())) {
-          add(key.length(), valueBytes(entry, held));
+        if (!counts.test(key) || !RangeReader.matches(entry, options.filter())) {
+          continue;
+        }
+        if (best != null) {
+          best.offer(key, entry);
+        } else {
+          add(key.length(), valueBytes(entry, options.projection()));
           left--;
         }
       }

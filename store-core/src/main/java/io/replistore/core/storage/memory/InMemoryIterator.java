@@ -2,6 +2,7 @@ package io.replistore.core.storage.memory;
 
 import io.replistore.core.storage.StorageIterator;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Iterates over a tree. Not thread-safe. */
@@ -9,6 +10,7 @@ final class InMemoryIterator implements StorageIterator {
   private final @Nullable MemoryEntry root;
   private final byte[] from;
   private final byte @Nullable [] to;
+  private final boolean descending;
 
   /** A stack: the current node on top of the ancestors that are still to be visited. */
   private final MemoryEntry[] path;
@@ -16,12 +18,14 @@ final class InMemoryIterator implements StorageIterator {
   private int depth;
   private boolean closed;
 
-  InMemoryIterator(@Nullable MemoryEntry root, byte[] from, byte @Nullable [] to) {
+  InMemoryIterator(
+      @Nullable MemoryEntry root, byte[] from, byte @Nullable [] to, boolean descending) {
     this.root = root;
     this.from = from;
     this.to = to;
+    this.descending = descending;
     this.path = new MemoryEntry[MemoryEntry.height(root)];
-    seek(from);
+    seek(descending ? Objects.requireNonNull(to) : from);
   }
 
   @Override
@@ -32,33 +36,49 @@ final class InMemoryIterator implements StorageIterator {
 
   @Override
   public void next() {
-    MemoryEntry left = current();
+    MemoryEntry visited = current();
     depth--;
-    for (MemoryEntry node = left.right; node != null; node = node.left) {
+    for (MemoryEntry node = later(visited); node != null; node = earlier(node)) {
       path[depth++] = node;
     }
-    stopAtUpperBound();
+    stopAtBound();
   }
 
   @Override
   public void seek(byte[] key) {
     checkOpen();
-    byte[] target = Arrays.compareUnsigned(key, from) < 0 ? from : key;
     depth = 0;
     MemoryEntry node = root;
     while (node != null) {
-      if (Arrays.compareUnsigned(node.key, target) < 0) {
-        node = node.right;
+      int order = Arrays.compareUnsigned(node.key, key);
+      if (descending ? order > 0 || isAboveRange(node) : order < 0 || isBelowRange(node)) {
+        node = later(node);
       } else {
         path[depth++] = node;
-        node = node.left;
+        node = earlier(node);
       }
     }
-    stopAtUpperBound();
+    stopAtBound();
   }
 
-  private void stopAtUpperBound() {
-    if (to != null && depth > 0 && Arrays.compareUnsigned(path[depth - 1].key, to) >= 0) {
+  private @Nullable MemoryEntry earlier(MemoryEntry node) {
+    return descending ? node.right : node.left;
+  }
+
+  private @Nullable MemoryEntry later(MemoryEntry node) {
+    return descending ? node.left : node.right;
+  }
+
+  private boolean isBelowRange(MemoryEntry node) {
+    return Arrays.compareUnsigned(node.key, from) < 0;
+  }
+
+  private boolean isAboveRange(MemoryEntry node) {
+    return to != null && Arrays.compareUnsigned(node.key, to) >= 0;
+  }
+
+  private void stopAtBound() {
+    if (depth > 0 && (descending ? isBelowRange(current()) : isAboveRange(current()))) {
       depth = 0;
     }
   }

@@ -168,7 +168,13 @@ public final class InMemoryStorage implements OrderedStorage {
     @Override
     public StorageIterator iterator(Table table, byte[] from, byte @Nullable [] to) {
       checkOpen();
-      return new InMemoryIterator(state.root(table), from, to);
+      return new InMemoryIterator(state.root(table), from, to, false);
+    }
+
+    @Override
+    public StorageIterator descendingIterator(Table table, byte[] from, byte[] to) {
+      checkOpen();
+      return new InMemoryIterator(state.root(table), from, to, true);
     }
 
     private void checkOpen() {

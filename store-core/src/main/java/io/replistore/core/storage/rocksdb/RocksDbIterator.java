@@ -4,6 +4,7 @@ import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -19,6 +20,7 @@ final class RocksDbIterator implements StorageIterator {
   private final RocksDbSnapshot snapshot;
   private final byte[] from;
   private final byte @Nullable [] to;
+  private final boolean descending;
   private final NativeHandles handles = new NativeHandles();
   private final RocksIterator iterator;
 
@@ -29,15 +31,21 @@ final class RocksDbIterator implements StorageIterator {
   private boolean closed;
 
   /** Takes over the caller's reference to {@code snapshot}, unless this throws. */
-  RocksDbIterator(RocksDbSnapshot snapshot, Table table, byte[] from, byte @Nullable [] to) {
+  RocksDbIterator(
+      RocksDbSnapshot snapshot,
+      Table table,
+      byte[] from,
+      byte @Nullable [] to,
+      boolean descending) {
     this.snapshot = snapshot;
     this.from = from;
     this.to = to;
+    this.descending = descending;
     RocksDatabase database = snapshot.database();
     try {
       this.iterator =
           handles.own(database.db().newIterator(database.family(table), readOptions(to)));
-      seek(from);
+      seek(descending ? Objects.requireNonNull(to) : from);
     } catch (RuntimeException | Error e) {
       handles.close();
       throw e;
@@ -46,15 +54,17 @@ final class RocksDbIterator implements StorageIterator {
 
   /**
    * Sets RocksDB's upper bound. Without it, RocksDB could scan many tombstones beyond the bound
-   * while looking for the next live entry. The lower bound is enforced by {@link #seek}, which is
-   * cheaper.
+   * while looking for the next live entry. In ascending order, the lower bound is enforced by
+   * {@link #seek}, which is cheaper.
    */
   private ReadOptions readOptions(byte @Nullable [] to) {
     if (to == null) {
       return snapshot.readOptions();
     }
     Slice bound = handles.own(new Slice(to));
-    return handles.own(new ReadOptions(snapshot.readOptions())).setIterateUpperBound(bound);
+    ReadOptions options =
+        handles.own(new ReadOptions(snapshot.readOptions())).setIterateUpperBound(bound);
+    return descending ? options.setIterateLowerBound(handles.own(new Slice(from))) : options;
   }
 
   @Override
@@ -66,13 +76,22 @@ final class RocksDbIterator implements StorageIterator {
   @Override
   public void next() {
     checkValid();
-    iterator.next();
+    if (descending) {
+      iterator.prev();
+    } else {
+      iterator.next();
+    }
     arrive();
   }
 
   @Override
   public void seek(byte[] key) {
     checkOpen();
+    if (descending) {
+      iterator.seekForPrev(key); // RocksDB enforces both bounds.
+      arrive();
+      return;
+    }
     byte[] target = Arrays.compareUnsigned(key, from) < 0 ? from : key;
     if (to != null && Arrays.compareUnsigned(target, to) >= 0) {
       valid = false;

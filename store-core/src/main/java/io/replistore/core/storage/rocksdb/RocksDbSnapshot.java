@@ -55,9 +55,18 @@ final class RocksDbSnapshot implements StorageSnapshot {
 
   @Override
   public StorageIterator iterator(Table table, byte[] from, byte @Nullable [] to) {
+    return open(table, from, to, false);
+  }
+
+  @Override
+  public StorageIterator descendingIterator(Table table, byte[] from, byte[] to) {
+    return open(table, from, to, true);
+  }
+
+  private StorageIterator open(Table table, byte[] from, byte @Nullable [] to, boolean descending) {
     acquire();
     try {
-      return new RocksDbIterator(this, table, from, to);
+      return new RocksDbIterator(this, table, from, to, descending);
     } catch (RuntimeException | Error e) {
       uses.release();
       throw e;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.Sort;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
@@ -44,7 +46,10 @@ class RangeCacheTest {
 
   private MvccStore open(long cacheBytesMax) {
     return new MvccStore(
-        steps.counting(new InMemoryStorage()), new NoCommitListener(), cacheBytesMax);
+        steps.counting(new InMemoryStorage()),
+        new NoCommitListener(),
+        cacheBytesMax,
+        Long.MAX_VALUE);
   }
 
   @AfterEach
@@ -84,6 +89,10 @@ class RangeCacheTest {
     return store.read(view -> read(view, range, 100_000));
   }
 
+  private RangePage page(RangeOptions options) {
+    return store.read(view -> RangeReader.read(view, SERVICES, options, ResponseSize.unlimited()));
+  }
+
   private long stepsOf(Runnable work) {
     long before = steps.steps();
     work.run();
@@ -120,6 +129,64 @@ class RangeCacheTest {
         .extracting(found -> found.value().utf8())
         .contains("changed", "new")
         .doesNotContain("v7", "v8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100})
+  void read_afterManyKeysCameAndWent_opensNoIterator(int live) {
+    putServices(live);
+    page(RangeOptions.DEFAULT.countOnly());
+    page(RangeOptions.DEFAULT.countOnly());
+    long before = steps.scans();
+
+    for (int i = 0; i < 3_000; i++) {
+      String key = "services/%05d-%d".formatted(i % 100, i);
+      change(writer -> put(writer, key, ""));
+      change(writer -> writer.delete(KeyRange.single(key)));
+    }
+
+    RangeOptions recent = RangeOptions.DEFAULT.atRevision(Revision.of(store.revision() - 1));
+    assertThat(read(SERVICES)).hasSize(live);
+    assertThat(page(recent).keyValues()).hasSize(live + 1);
+    assertThat(page(recent.countOnly()).count()).isEqualTo(live + 1);
+    assertThat(steps.scans()).isEqualTo(before);
+  }
+
+  @Test
+  void read_overtakenByAWrite_isCachedWithThatWrite() {
+    putServices(100);
+    read(SERVICES);
+    steps.onNextStep(() -> change(writer -> put(writer, "services/new", "")));
+
+    assertThat(read(SERVICES)).hasSize(100);
+    assertThat(stepsOf(() -> assertThat(read(SERVICES)).hasSize(101))).isZero();
+  }
+
+  @Test
+  void read_afterABatchTooLargeToList_seesIt() {
+    change(writer -> List.of("services/", "services/z").forEach(key -> put(writer, key, "")));
+    read(SERVICES);
+    read(SERVICES);
+    Revision before = Revision.of(store.revision());
+
+    putServices(12_000);
+
+    assertThat(read(SERVICES)).hasSize(12_002);
+    assertThat(page(RangeOptions.DEFAULT.atRevision(before)).keyValues()).hasSize(2);
+    change(writer -> writer.delete(SERVICES));
+    assertThat(read(SERVICES)).isEmpty();
+  }
+
+  @Test
+  void read_ofTheLastKey_countsTheRangeOnlyOnce() {
+    putServices(5_000);
+    RangeOptions last = RangeOptions.DEFAULT.sort(Sort.descending(Sort.Target.KEY)).limit(1);
+    page(last);
+    RangeOptions earlier = last.atRevision(Revision.of(store.revision()));
+    change(writer -> put(writer, "services/z", ""));
+
+    assertThat(stepsOf(() -> assertThat(page(last).count()).isEqualTo(5_001))).isLessThan(5);
+    assertThat(stepsOf(() -> assertThat(page(earlier).count()).isEqualTo(5_000))).isLessThan(5);
   }
 
   @Test

@@ -1,19 +1,19 @@
-package io.replistore.core.mvcc;
+package io.replistore.core.mvcc.read;
 
 import io.replistore.api.Bytes;
 import io.replistore.core.codec.IndexEntry;
-import io.replistore.core.mvcc.read.EntryCursor;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Iterates over the keys in the storage, combined with changes that are not committed yet. */
-final class PendingCursor implements EntryCursor {
+/** Iterates over stored keys, some of which are replaced by uncommitted or earlier versions. */
+public final class OverlayCursor implements EntryCursor {
   private final EntryCursor stored;
   private final Iterator<Map.Entry<Bytes, Optional<IndexEntry>>> changes;
   private final Predicate<Bytes> isDeleted;
+  private final Direction direction;
   private Map.@Nullable Entry<Bytes, Optional<IndexEntry>> change;
 
   /**
@@ -22,10 +22,12 @@ final class PendingCursor implements EntryCursor {
    *
    * @param isDeleted whether a stored key that is not in {@code changes} was deleted
    */
-  PendingCursor(
+  public OverlayCursor(
       EntryCursor stored,
       Iterator<Map.Entry<Bytes, Optional<IndexEntry>>> changes,
-      Predicate<Bytes> isDeleted) {
+      Predicate<Bytes> isDeleted,
+      Direction direction) {
+    this.direction = direction;
     this.stored = stored;
     this.changes = changes;
     this.isDeleted = isDeleted;
@@ -57,7 +59,7 @@ final class PendingCursor implements EntryCursor {
   /** Skips deleted keys, and stored versions that were replaced by a change. */
   private void settle() {
     while (change != null) {
-      int order = stored.isValid() ? change.getKey().compareTo(stored.key()) : -1;
+      int order = stored.isValid() ? direction.compare(change.getKey(), stored.key()) : -1;
       if (order > 0) {
         return;
       }
@@ -72,7 +74,8 @@ final class PendingCursor implements EntryCursor {
   }
 
   private boolean onChange() {
-    return change != null && (!stored.isValid() || change.getKey().compareTo(stored.key()) < 0);
+    return change != null
+        && (!stored.isValid() || direction.compare(change.getKey(), stored.key()) < 0);
   }
 
   @Override
