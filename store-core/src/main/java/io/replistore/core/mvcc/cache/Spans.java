@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.util.AvlTree;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Edits a {@link SpanTree}: splits large spans, joins small ones, and evicts. Not thread-safe. */
@@ -76,7 +77,8 @@ final class Spans {
   }
 
   private static boolean canJoin(CachedRange low, CachedRange high) {
-    return low.size() + high.size() <= RangeCache.SPAN_KEYS_MAX && high.start().equals(low.end());
+    return low.size() + high.size() <= RangeCache.SPAN_KEYS_MAX
+        && Objects.equals(low.end(), high.start());
   }
 
   private void put(CachedRange span) {
