@@ -3,18 +3,23 @@ package io.replistore.bench.engine;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.Sort;
+import io.replistore.core.standalone.LocalStore;
+import io.replistore.core.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,7 +29,8 @@ import java.util.stream.Stream;
 
 /**
  * Prints what operations cost on a fresh store, and on one where many keys came and went under the
- * same prefixes, lock and queue. The argument is their number, a million by default.
+ * same prefixes, lock and queue. The first argument is their number, a million by default. A second
+ * one ages only {@code random}, {@code sequential}, {@code lock} or {@code queue}.
  *
  * <p>A thread writes to the listed prefixes throughout, and each list follows writes of its own.
  * The two stores take turns, so that the JIT compiler and the machine's load affect both alike.
@@ -41,10 +47,10 @@ public final class AgedStoreReport {
   private AgedStoreReport() {}
 
   public static void main(String[] args) {
-    run(args.length == 0 ? 1_000_000 : Integer.parseInt(args[0]));
+    run(args.length == 0 ? 1_000_000 : Integer.parseInt(args[0]), args.length < 2 ? "" : args[1]);
   }
 
-  private static void run(int past) {
+  private static void run(int past, String only) {
     System.out.println(
         "| store | operation | fresh, median us | aged, median us | ratio | first call, ms |");
     System.out.println("|---|---|--:|--:|--:|--:|");
@@ -52,7 +58,11 @@ public final class AgedStoreReport {
       try (Subject aged = new Subject(directory)) {
         List<String> recipes = aged.recipePrefixes();
         aged.fill(10 * EVENTS);
-        aged.age(recipes, past);
+        aged.age(
+            Stream.concat(PREFIXES.stream(), recipes.stream())
+                .filter(prefix -> prefix.contains(only))
+                .toList(),
+            past);
         compare("aged", aged);
       }
       try (Subject aged = new Subject(directory)) {
@@ -122,7 +132,13 @@ public final class AgedStoreReport {
     private QueueConsumer consumer;
 
     Subject(ScratchDirectory directory) {
-      store = Stores.open(directory);
+      // The uncompacted history of all prefixes together exceeds the default quota.
+      StoreLimits limits = StoreLimits.builder().quotaBytes(8L << 30).build();
+      store =
+          LocalStore.open(
+              RocksDbStorage.open(directory.path(), RocksDbOptions.DEFAULT),
+              limits,
+              Optional.empty());
       lock = store.coordination().lock("lock");
       queue = store.coordination().queue("queue");
       consumer = queue.consumer();
@@ -151,11 +167,11 @@ public final class AgedStoreReport {
     /**
      * Writes the keys of the recipes directly and in batches, which is far faster than using them.
      */
-    void age(List<String> recipes, int past) {
+    void age(List<String> prefixes, int past) {
       consumer.close();
-      System.err.println("aging " + PREFIXES + " and " + recipes);
+      System.err.println("aging " + prefixes);
       for (int done = 0; done < past; done += BATCH) {
-        Stream.concat(PREFIXES.stream(), recipes.stream()).forEach(prefix -> churn(prefix, BATCH));
+        prefixes.forEach(prefix -> churn(prefix, BATCH));
       }
       consumer = queue.consumer();
     }
