@@ -62,6 +62,8 @@ public final class KeyValueGuide {
     DeleteResult rest = store.kv().delete(KeyRange.prefix("/users/"), o -> o.withPrevious());
     System.out.println(rest.deleted()); // 2
     System.out.println(rest.previous().get(0).valueUtf8()); // admin
+
+    store.kv().deleteInSteps(KeyRange.prefix("/events/"));
   }
 
   private static void readLocally(ReplicatedStore store) {
