@@ -152,4 +152,4 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests:
-            storage: 12Gi # five times the quota, and the log
+            storage: 12Gi # for the whole quota; 1Gi holds 150 MiB of current data, with less history

@@ -831,7 +831,8 @@ public final class RaftStoreConfig {
      * #snapshotEntries} is not reached. Positive; default 256 MiB. The log can take up to about 3x
      * this much disk space, and up to 6x on a leader while another member is catching up. If
      * catching up takes even longer, the member receives a newer snapshot and starts again, so set
-     * a larger value for a large store with a high write rate.
+     * a larger value for a large store with a high write rate. A member lowers it to 1/16 of the
+     * disk space that is available to it.
      */
     public Builder snapshotLogBytes(long bytes) {
       snapshotLogBytes = bytes;

@@ -56,6 +56,7 @@ class ArchitectureTest {
           entry("disk", Set.of("bootstrap", "corruption", "jraft", "upgrade", "wire")),
           entry("memory", Set.of("bootstrap", "jraft", "wire")),
           entry("snapshot", Set.of("context", "disk", "jraft")),
+          entry("space", Set.of("context", "disk", "jraft", "snapshot")),
           entry("apply", Set.of("context", "jraft", "snapshot", "wire")),
           entry("rpc", Set.of("context", "bootstrap", "jraft", "peers", "transport", "wire")),
           entry(

@@ -8,7 +8,8 @@ public enum Alarm {
    * there is space again. The alarm clears automatically: with the compaction that frees enough
    * space, or with the first such request that a member with a larger quota accepts. It is part of
    * the replicated state, so all members that have applied the same entries report it. A member
-   * also raises it at the limit that {@link #TOO_MANY_LEASES} describes.
+   * also raises it at the limit that {@link #TOO_MANY_LEASES} describes, and while its disk is full
+   * except for a reserve.
    */
   NO_SPACE(true),
   /**
@@ -99,7 +100,16 @@ public enum Alarm {
    *
    * @since 0.5.0
    */
-  RECIPE_BLOCKED(false);
+  RECIPE_BLOCKED(false),
+
+  /**
+   * This member's data volume has less free space than its data takes, or less than 64 MiB, or too
+   * little for the leader's snapshot. {@link LocalHealth#reason} has the sizes. The alarm ends when
+   * there is enough space.
+   *
+   * @since 0.5.0
+   */
+  LOW_DISK_SPACE(false);
 
   private final boolean isCritical;
 

@@ -17,8 +17,8 @@ package io.replistore.api.cluster;
  * @param healthy whether it is {@code SERVING} and has no {@linkplain Alarm#isCritical critical}
  *     alarm
  * @param reason a human-readable reason why it is not healthy; empty if it is, unless it has the
- *     alarm {@link Alarm#DATA_SET_ASIDE}, {@link Alarm#TOO_MANY_LEASES} or {@link
- *     Alarm#RECIPE_BLOCKED}
+ *     alarm {@link Alarm#DATA_SET_ASIDE}, {@link Alarm#LOW_DISK_SPACE}, {@link
+ *     Alarm#TOO_MANY_LEASES} or {@link Alarm#RECIPE_BLOCKED}
  * @since 0.3.0
  */
 public record LocalHealth(String state, boolean ready, boolean healthy, String reason) {}

@@ -6,6 +6,7 @@ import io.replistore.api.config.ConfigRejection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -31,6 +32,16 @@ public interface Monitoring {
    */
   default Subscription addTimingListener(TimingListener listener) {
     return () -> {};
+  }
+
+  /**
+   * The free space on this member's data volume, measured every few seconds. Empty for a store
+   * without a disk, and if the file system reports no plausible value.
+   *
+   * @since 0.5.0
+   */
+  default OptionalLong diskFreeBytes() {
+    return OptionalLong.empty();
   }
 
   /** The number of leases. */

@@ -32,6 +32,9 @@ public sealed interface AutoCompaction {
    * the compaction completes is retried within its timeout. Once current data alone exceeds 90 % of
    * the quota, writes may be rejected; the store does not compact if that would not admit them.
    *
+   * <p>The oldest history is also compacted before it fills a member's volume, or the heap of an
+   * in-memory store.
+   *
    * @since 0.3.0
    */
   static AutoCompaction nearQuota() {

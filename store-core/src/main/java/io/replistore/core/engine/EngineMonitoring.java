@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -46,6 +47,11 @@ record EngineMonitoring(
   @Override
   public long deletes() {
     return state.store().counts().deletes();
+  }
+
+  @Override
+  public OptionalLong diskFreeBytes() {
+    return state.host().diskFreeBytes();
   }
 
   @Override

@@ -190,6 +190,14 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
     return Math.min(HEAP, UNLIMITED) / 5 * 4;
   }
 
+  /**
+   * The heap that in-memory stores may fill with data and history. Like {@link #leaseBytes} it
+   * follows the heap, so that only history that would soon have exhausted the heap is compacted.
+   */
+  public static long inMemoryBytes() {
+    return heapPart(HEAP);
+  }
+
   /** The limit of a list of all leases. Any number that {@link #leaseBytes} allows fits. */
   public static long leaseListBytes() {
     return HEAP / 8;

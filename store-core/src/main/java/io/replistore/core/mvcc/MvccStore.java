@@ -358,6 +358,16 @@ public final class MvccStore implements AutoCloseable {
     return storage.sizeBytes();
   }
 
+  /** An upper bound on the compacted versions that the storage keeps for open copies. */
+  public long pinnedBytes() {
+    return published.pinnedBytes();
+  }
+
+  /** See {@link OrderedStorage#reclaim}. */
+  public void reclaim() {
+    storage.reclaim();
+  }
+
   /** Makes all commits so far durable. Blocks until they are. */
   public void flush() {
     storage.flush();

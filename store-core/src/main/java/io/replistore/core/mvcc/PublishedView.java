@@ -6,6 +6,8 @@ import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -27,6 +29,8 @@ final class PublishedView {
 
   /** Signals readers of a {@link StateCopy} that the current content is about to go away. */
   private volatile AtomicBoolean recalled = new AtomicBoolean();
+
+  private final Map<Object, StoreMeta> openCopies = new ConcurrentHashMap<>();
 
   private volatile ReadView view;
   private volatile boolean closed;
@@ -88,7 +92,24 @@ final class PublishedView {
   StateCopy copy() {
     AtomicBoolean flag = recalled;
     StorageSnapshot snapshot = storage.get().snapshot();
-    return new StateCopy(meta(), ReadView.members(snapshot), snapshot, flag::get);
+    StateCopy copy =
+        new StateCopy(
+            meta(),
+            ReadView.members(snapshot),
+            snapshot,
+            flag::get,
+            () -> openCopies.remove(snapshot));
+    openCopies.put(snapshot, copy.meta());
+    return copy;
+  }
+
+  /** See {@link MvccStore#pinnedBytes}. */
+  long pinnedBytes() {
+    long compacted = meta().size().compactedBytes();
+    return openCopies.values().stream()
+        .map(StoreMeta::size)
+        .mapToLong(old -> Math.min(old.liveBytes(), Math.max(0, compacted - old.compactedBytes())))
+        .sum();
   }
 
   /** Publishes what was just committed, together with {@code meta}. */

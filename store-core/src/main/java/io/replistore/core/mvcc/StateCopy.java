@@ -15,20 +15,30 @@ import java.util.function.BooleanSupplier;
  * @param members its member table
  * @param snapshot its content
  * @param isRecalled whether the store is being closed or its content replaced
+ * @param onClose runs on each close
  */
 public record StateCopy(
-    StoreMeta meta, MemberTable members, StorageSnapshot snapshot, BooleanSupplier isRecalled)
+    StoreMeta meta,
+    MemberTable members,
+    StorageSnapshot snapshot,
+    BooleanSupplier isRecalled,
+    Runnable onClose)
     implements AutoCloseable {
   /** What {@code storage} holds, which no store has open. */
   public static StateCopy of(OrderedStorage storage) {
     StorageSnapshot snapshot = storage.snapshot();
     return new StateCopy(
-        PublishedView.storedMeta(storage), ReadView.members(snapshot), snapshot, () -> false);
+        PublishedView.storedMeta(storage),
+        ReadView.members(snapshot),
+        snapshot,
+        () -> false,
+        () -> {});
   }
 
   /** Idempotent. */
   @Override
   public void close() {
     snapshot.close();
+    onClose.run();
   }
 }

@@ -24,6 +24,7 @@ import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.threads.Dispatcher;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Closer;
@@ -101,6 +102,7 @@ public final class LocalStore {
       QuotaManager quota =
           new QuotaManager(
               autoCompaction,
+              storage instanceof InMemoryStorage ? MemoryBudget.inMemoryBytes() : 0,
               state,
               log,
               NO_BARRIER,

@@ -70,6 +70,12 @@ public interface OrderedStorage extends AutoCloseable {
    */
   void restore(Path checkpoint);
 
+  /**
+   * Rewrites the files without deleted and superseded data. Blocks, and needs space for the new
+   * files.
+   */
+  default void reclaim() {}
+
   /** The approximate size in bytes, including superseded data that was not yet reclaimed. */
   long sizeBytes();
 

@@ -160,6 +160,10 @@ final class MemberMeters {
         "storage.size",
         "data size on disk, excluding the log and snapshots",
         r -> r.status().storageBytes().orElse(0));
+    bytes(
+        "disk.free",
+        "free space on the data volume",
+        r -> r.diskFreeBytes().isPresent() ? (double) r.diskFreeBytes().getAsLong() : Double.NaN);
     bytes("log.size", "log size on disk", r -> r.metrics().log().bytes());
   }
 

@@ -12,6 +12,7 @@ import io.replistore.api.error.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToDoubleFunction;
@@ -39,6 +40,7 @@ final class MetricsCache {
       long puts,
       long deletes,
       long repairs,
+      OptionalLong diskFreeBytes,
       int watchersBehind,
       long watcherLagMax,
       PeerTraffic traffic,
@@ -91,6 +93,7 @@ final class MetricsCache {
               store.monitoring().puts(),
               store.monitoring().deletes(),
               store.monitoring().repairs(),
+              store.monitoring().diskFreeBytes(),
               store.monitoring().watchersBehind(),
               store.monitoring().watcherLagMax(),
               store.monitoring().peerTraffic(),

@@ -40,11 +40,11 @@ import io.replistore.raft.internal.membership.health.SlowLeaderCheck;
 import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.propose.RaftProposer;
+import io.replistore.raft.internal.space.SpaceMonitor;
 import io.replistore.raft.internal.upgrade.UpgradeClock;
 import io.replistore.raft.internal.wire.MessageHeader;
 import io.replistore.raft.internal.wire.ReportResponse;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -65,6 +65,7 @@ final class ControlPlane implements ControlLoop.Round {
   private final ControlLoop loop;
   private final StallDetector stalls;
   private final DirectoryWatch directory;
+  private final SpaceMonitor space;
   private final ReplicationControl replication;
   private final MembershipLeader leader;
   private final UpgradeClock upgrade;
@@ -91,7 +92,9 @@ final class ControlPlane implements ControlLoop.Round {
       MemberNode node,
       Prober prober,
       ClusterIdGuard clusterId,
-      Standing standing) {
+      Standing standing,
+      SpaceMonitor space) {
+    this.space = space;
     this.context = context;
     this.state = base.state();
     this.proposer = requests.proposer();
@@ -184,10 +187,15 @@ final class ControlPlane implements ControlLoop.Round {
     return health.isIdle();
   }
 
-  /** The check may block on the disk, so it has another thread. */
+  /** The checks may block on the disk, so they have another thread. */
   @Override
   public void onTick() {
-    context.timing().retries().soon(directory::check);
+    context.timing().retries().soon(this::checkDisk);
+  }
+
+  private void checkDisk() {
+    directory.check();
+    space.check();
   }
 
   private void onLeadership(LeaderTracker.View view) {
@@ -271,7 +279,7 @@ final class ControlPlane implements ControlLoop.Round {
 
   /** The raised alarms with their texts. */
   Map<Alarm, String> alarms() {
-    Map<Alarm, String> alarms = new EnumMap<>(Alarm.class);
+    Map<Alarm, String> alarms = space.alarms();
     if (configured.isAlarming()) {
       alarms.put(Alarm.PEERS_MISSING, "");
     }

@@ -22,6 +22,7 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.disk.SpaceReserve;
 import io.replistore.raft.internal.jraft.Divergence;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
@@ -40,6 +41,8 @@ import io.replistore.raft.internal.rpc.RpcCalls;
 import io.replistore.raft.internal.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.snapshot.SnapshotReads;
+import io.replistore.raft.internal.space.SpaceMonitor;
+import io.replistore.raft.internal.space.SpaceReclaimer;
 import io.replistore.raft.internal.transport.call.Peers;
 import io.replistore.raft.internal.wire.MessageHeader;
 import java.time.Duration;
@@ -80,6 +83,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   private final DataProtection protection;
   private final RequestServices requests;
   private final MemberMetrics metrics;
+  private final SpaceMonitor space;
   private final ControlPlane control;
   private final LeaderTransfers transfers;
   private final ClusterParts cluster;
@@ -157,8 +161,17 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               context, state, base.leaseClock(), threads.completer(), threads.raft());
       closer.add(base.leaseClock().follow(state, context.leadership(), requests.proposer()));
       metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
+      space =
+          new SpaceMonitor(
+              disk,
+              state,
+              snapshots,
+              new SpaceReclaimer(config, state, requests, requests, snapshots),
+              new SpaceReserve(config.dataDirectory()),
+              threads.space());
       control =
-          new ControlPlane(context, base, requests, node, prober, clusterId, protection.standing());
+          new ControlPlane(
+              context, base, requests, node, prober, clusterId, protection.standing(), space);
       transfers = new LeaderTransfers(context, state, requests, node);
       cluster = control.parts(requests, transfers);
       collector = new PeerReportCollector(context, prober);
@@ -253,6 +266,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   public void onApplied(long entries, long skipped, long bytes) {
     metrics.onApplied(entries);
     snapshots.count(entries + skipped, bytes);
+    space.onApplied(bytes);
     requests.onApplied();
   }
 
@@ -402,6 +416,10 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     return requests;
   }
 
+  SpaceMonitor space() {
+    return space;
+  }
+
   Members members() {
     return members;
   }
@@ -460,6 +478,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   /** Rejects new requests and fails pending ones. */
   void reject() {
     control.close();
+    space.close();
     requests.close(state.serving().isSuspended() ? rejection() : new StoreClosedException());
   }
 

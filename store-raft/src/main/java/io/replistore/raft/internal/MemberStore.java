@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.engine.StoreEngine;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -221,6 +223,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     QuotaManager quota =
         new QuotaManager(
             config.autoCompaction(),
+            disk.heapBytes(),
             state,
             proposer,
             barrier,
@@ -280,6 +283,21 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   @Override
   public Map<Alarm, String> alarms() {
     return assembly().alarms();
+  }
+
+  @Override
+  public OptionalLong diskFreeBytes() {
+    return assembly().space().freeBytes();
+  }
+
+  @Override
+  public boolean isDiskTight() {
+    return assembly().space().isTight();
+  }
+
+  @Override
+  public Optional<NoSpaceException> diskFull() {
+    return assembly().space().rejection();
   }
 
   @Override

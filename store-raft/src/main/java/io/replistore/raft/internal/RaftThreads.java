@@ -35,6 +35,7 @@ final class RaftThreads implements AutoCloseable {
   private final Executor urgent;
   private final ExecutorService snapshots;
   private final Executor control;
+  private final Executor space;
 
   /** Creates the pools, whose threads pass {@code gate} before each task. Owns {@code ticker}. */
   RaftThreads(String prefix, ScopedTicker ticker, PauseGate gate) {
@@ -46,6 +47,7 @@ final class RaftThreads implements AutoCloseable {
     urgent = rejecting(pool(prefix + "urgent", 2, gate));
     snapshots = pool(prefix + "snapshot", 2, gate);
     control = pool(prefix + "control", 1, gate);
+    space = pool(prefix + "space", 2, gate);
   }
 
   private ExecutorService pool(String name, int size, PauseGate gate) {
@@ -110,6 +112,11 @@ final class RaftThreads implements AutoCloseable {
   /** Handles requests that other members forward for their applications. */
   Executor serve() {
     return serve;
+  }
+
+  /** Measures and reclaims disk space. */
+  Executor space() {
+    return space;
   }
 
   /** Runs the control loop. */

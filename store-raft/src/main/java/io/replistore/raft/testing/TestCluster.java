@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
@@ -62,8 +63,16 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private TestMember newMember(String name, UnaryOperator<RaftStoreConfig.Builder> others) {
-    RaftStoreConfig.Builder builder =
-        options.config().apply(RaftStoreConfig.builder().requestTimeout(REQUEST_TIMEOUT));
+    RaftStoreConfig.Builder defaults = RaftStoreConfig.builder().requestTimeout(REQUEST_TIMEOUT);
+    // In memory, 3/4 of a member's share are for its state, and the rest for its log and flushed
+    // state.
+    long share = MemoryBudget.inMemoryBytes() / options.size();
+    if (options.directory().isEmpty()) {
+      defaults
+          .snapshotLogBytes(Math.min(share / 16, 256L << 20))
+          .snapshotEntries(Math.min(share / 16 / MemoryBudget.ENTRY_OVERHEAD_BYTES, 100_000));
+    }
+    RaftStoreConfig.Builder builder = options.config().apply(defaults);
     RaftStoreConfig config =
         others
             .apply(builder)
@@ -76,7 +85,7 @@ public final class TestCluster implements AutoCloseable {
     Optional<MemoryDisk> memory =
         options.directory().isPresent()
             ? Optional.empty()
-            : Optional.of(new MemoryDisk(context.directory(name)));
+            : Optional.of(new MemoryDisk(context.directory(name), share / 4 * 3));
     return new TestMember(name, config, wires, memory);
   }
 

@@ -11,6 +11,7 @@ import io.replistore.core.command.RequestId;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.Quota;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -23,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes a member's writes, and compacts the oldest history before it fills the quota. {@code
- * Quota} decides when and how far. There are three triggers:
+ * Proposes a member's writes, and compacts the oldest history before it fills the quota, or the
+ * heap of an in-memory store. {@code Quota} decides when and how far. There are three triggers:
  *
  * <ul>
  *   <li>A write of this member has used space. This keeps pace with any write rate.
@@ -43,6 +44,7 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
       CompletableFuture.completedFuture(false);
 
   private final LocalState state;
+  private final Quota heap;
   private final Proposer proposer;
   private final ReadBarrier barrier;
   private final BooleanSupplier isLeader;
@@ -57,11 +59,13 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
 
   QuotaCompactor(
       LocalState state,
+      Quota heap,
       Proposer proposer,
       ReadBarrier barrier,
       BooleanSupplier isLeader,
       Duration timeout) {
     this.state = state;
+    this.heap = heap;
     this.proposer = proposer;
     this.barrier = barrier;
     this.isLeader = isLeader;
@@ -143,7 +147,7 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
 
   /** Completes with whether history was compacted, by this member or another. Never throws. */
   private CompletableFuture<Boolean> compactIfDue(long cost) {
-    if (closed || state.quota().historyToRetain(state.store().meta(), cost).isEmpty()) {
+    if (closed || historyToRetain(state.store().meta(), cost).isEmpty()) {
       return NOT_COMPACTED;
     }
     CompletableFuture<Boolean> own = new CompletableFuture<>();
@@ -166,10 +170,15 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
     return own;
   }
 
+  private OptionalLong historyToRetain(StoreMeta meta, long cost) {
+    OptionalLong forQuota = state.quota().historyToRetain(meta, cost);
+    return forQuota.isPresent() ? forQuota : heap.historyToRetain(meta.size());
+  }
+
   private CompletableFuture<Boolean> compact(long cost) {
     // Decided again: another compaction may have completed since the caller checked.
     StoreMeta meta = state.store().meta();
-    OptionalLong retained = state.quota().historyToRetain(meta, cost);
+    OptionalLong retained = historyToRetain(meta, cost);
     if (retained.isEmpty()) {
       return CompletableFuture.completedFuture(true);
     }
@@ -182,6 +191,14 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
   private boolean onCompacted(Outcome outcome, long revision, StoreMeta before) {
     if (outcome instanceof Outcome.Rejected rejected) {
       return rejected.reason() instanceof CompactedException;
+    }
+    if (heap.historyToRetain(before.size()).isPresent()) {
+      log.info(
+          "compacted the oldest history because it was filling the heap; raise -Xmx to retain more member={} compactRevision={} usedBytes={}",
+          state.self(),
+          revision,
+          before.size().liveBytes());
+      return true;
     }
     log.info(
         "compacted the oldest history because the store was near its quota; raise the quota to"

@@ -4,6 +4,7 @@ import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.Quota;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.util.Closer;
 import java.time.Duration;
@@ -21,11 +22,13 @@ public final class QuotaManager implements AutoCloseable {
   /**
    * Starts to apply {@code rule}.
    *
+   * @param heapBytes the heap that the data may take; 0 if it is on disk
    * @param isLeader whether this member runs the scheduled compactions
    * @param timeout the timeout of a compaction
    */
   public QuotaManager(
       AutoCompaction rule,
+      long heapBytes,
       LocalState state,
       Proposer proposer,
       ReadBarrier barrier,
@@ -34,7 +37,8 @@ public final class QuotaManager implements AutoCloseable {
     AutoCompaction scheduled = rule;
     if (rule instanceof AutoCompaction.NearQuota nearQuota) {
       scheduled = nearQuota.scheduled();
-      QuotaCompactor compactor = new QuotaCompactor(state, proposer, barrier, isLeader, timeout);
+      QuotaCompactor compactor =
+          new QuotaCompactor(state, new Quota(heapBytes), proposer, barrier, isLeader, timeout);
       closer.add(compactor::close);
       state.observe(compactor::pollIfNear);
       writes = compactor;

@@ -1,10 +1,13 @@
 package io.replistore.core.engine.state;
 
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.health.DataCheck;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What the replication layer adds to a {@link LocalState}. Any thread; only {@link #admit} may
@@ -38,6 +41,21 @@ public interface Host {
    */
   default Map<Alarm, String> alarms() {
     return Map.of();
+  }
+
+  /** The free space on the data volume; empty if unknown. */
+  default OptionalLong diskFreeBytes() {
+    return OptionalLong.empty();
+  }
+
+  /** Whether the space of compacted versions is needed. */
+  default boolean isDiskTight() {
+    return false;
+  }
+
+  /** The rejection of writes that need space, while the data volume is full. */
+  default Optional<NoSpaceException> diskFull() {
+    return Optional.empty();
   }
 
   /** The check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */

@@ -237,6 +237,10 @@ public final class LocalState implements AutoCloseable {
     return memory;
   }
 
+  public Host host() {
+    return host;
+  }
+
   public Quota quota() {
     return quota;
   }

@@ -42,14 +42,22 @@ public record Quota(long bytes) {
    * @param cost the cost of a rejected write that is to be retried; otherwise 0
    */
   public OptionalLong historyToRetain(StoreMeta meta, long cost) {
-    StoreSize size = meta.size();
+    return historyToRetain(meta.size(), meta.alarmQuotaBytes() != 0, cost);
+  }
+
+  /** As above, for a limit that rejects no writes. */
+  public OptionalLong historyToRetain(StoreSize size) {
+    return historyToRetain(size, false, 0);
+  }
+
+  private OptionalLong historyToRetain(StoreSize size, boolean hasAlarm, long cost) {
     long budget = bytes - size.latestBytes();
     long history = size.liveBytes() - size.latestBytes();
     if (bytes == 0 || cost > budget) {
       return OptionalLong.empty();
     }
     long retained = Math.min(budget / 2, budget - cost);
-    if (meta.alarmQuotaBytes() != 0) {
+    if (hasAlarm) {
       long clearsAlarm = StoreSize.lowWater(bytes) - size.latestBytes();
       boolean helps = clearsAlarm >= 0 && history > Math.min(clearsAlarm, budget - cost);
       return helps ? OptionalLong.of(Math.min(retained, clearsAlarm)) : OptionalLong.empty();

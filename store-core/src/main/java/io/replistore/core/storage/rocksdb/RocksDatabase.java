@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
@@ -37,6 +38,8 @@ final class RocksDatabase {
   private final WriteOptions writeOptions;
   private final FlushOptions flushOptions;
   private final AtomicReference<@Nullable SerializedBatch> idleBatch = new AtomicReference<>();
+
+  private volatile boolean isReclaiming;
 
   private RocksDatabase(
       NativeHandles handles,
@@ -173,6 +176,36 @@ final class RocksDatabase {
 
   void flush() throws RocksDBException {
     db.flush(flushOptions, allFamilies);
+  }
+
+  /**
+   * Includes the last level, where files keep what a reader still needed when they were written.
+   */
+  void reclaim() throws RocksDBException {
+    isReclaiming = true;
+    try (CompactRangeOptions options = new CompactRangeOptions()) {
+      options
+          .setExclusiveManualCompaction(false)
+          .setBottommostLevelCompaction(
+              CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+      for (ColumnFamilyHandle family : families.values()) {
+        db.compactRange(family, null, null, options);
+      }
+    } finally {
+      isReclaiming = false;
+    }
+  }
+
+  /** Rejects new users, and aborts {@link #reclaim}, which can take minutes. Needs no reference. */
+  void close() {
+    if (isReclaiming && uses.tryAcquire()) {
+      try {
+        db.cancelAllBackgroundWork(false);
+      } finally {
+        uses.release();
+      }
+    }
+    uses.close();
   }
 
   /** The size on disk plus the size of the memtables. */

@@ -187,9 +187,21 @@ public final class RocksDbStorage implements OrderedStorage {
   }
 
   private void closeDatabase(RocksDatabase database) {
-    database.uses().close();
+    database.close();
     if (!database.uses().awaitFreed(readersTimeout)) {
       throw new IllegalStateException("the storage is still being read");
+    }
+  }
+
+  @Override
+  public void reclaim() {
+    RocksDatabase current = acquire();
+    try {
+      current.reclaim();
+    } catch (RocksDBException e) {
+      throw RocksDbFailures.of(root, e);
+    } finally {
+      current.uses().release();
     }
   }
 
@@ -232,7 +244,7 @@ public final class RocksDbStorage implements OrderedStorage {
 
   @Override
   public void close() {
-    database.uses().close();
+    database.close();
     if (!database.uses().awaitFreed(readersTimeout)) {
       log.warn(
           "storage closed with reads in progress; native memory is freed when they finish path={}",

@@ -94,6 +94,10 @@ public final class MetricsPage {
     text.gauge("etcd_debugging_mvcc_slow_watcher_total", store.monitoring().watchersBehind());
     text.counter("etcd_mvcc_put_total", store.monitoring().puts());
     text.counter("etcd_mvcc_delete_total", store.monitoring().deletes());
+    store
+        .monitoring()
+        .diskFreeBytes()
+        .ifPresent(bytes -> text.gauge("replistore_disk_free_bytes", bytes));
     text.gauge("replistore_leases", store.monitoring().leases());
     addHealth(text, store);
     addTraffic(text, store.monitoring().peerTraffic());

@@ -11,6 +11,8 @@ import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.PoolHooks;
 import io.replistore.simulator.runtime.Task;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The hooks in Replistore itself, which needs no code for being simulated. */
@@ -21,6 +23,12 @@ public final class StoreHooks {
   @Hook(value = BEFORE, type = "io.replistore.raft.internal.MemberEnvironment")
   public static @Nullable Network tcp(RaftStoreConfig config) {
     return Task.current() == null ? null : World.current().fabric();
+  }
+
+  /** A run must not depend on the free space of the real disk. */
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.disk.FreeSpace", methods = "of")
+  public static OptionalLong freeSpace(Path directory) {
+    return OptionalLong.empty();
   }
 
   /** jraft does extra work for its guarded messages, so a run would depend on the log level. */

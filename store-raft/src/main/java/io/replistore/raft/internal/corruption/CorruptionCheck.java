@@ -219,7 +219,13 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
         return scan.progress();
       }
       replaced = scan;
-      started = new HashScan(round, state.store(), ticker, state.threads().background());
+      started =
+          new HashScan(
+              round,
+              state.store(),
+              ticker,
+              state.threads().background(),
+              state.host()::isDiskTight);
       scan = started;
     }
     cancel(replaced);

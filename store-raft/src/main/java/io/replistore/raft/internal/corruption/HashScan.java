@@ -12,6 +12,7 @@ import io.replistore.raft.internal.wire.CheckCodec.Stage;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ final class HashScan {
   private final MvccStore store;
   private final Ticker ticker;
   private final Executor executor;
+  private final BooleanSupplier isDiskTight;
   private final long startNanos;
 
   /** Held during a slice, so that the snapshot is not closed under it. */
@@ -50,7 +52,9 @@ final class HashScan {
   private @Nullable StateDigest digest;
   private volatile Progress progress = new Progress(Stage.RUNNING, 0);
 
-  HashScan(Round round, MvccStore store, Ticker ticker, Executor executor) {
+  HashScan(
+      Round round, MvccStore store, Ticker ticker, Executor executor, BooleanSupplier isDiskTight) {
+    this.isDiskTight = isDiskTight;
     this.round = round;
     this.store = store;
     this.ticker = ticker;
@@ -147,7 +151,9 @@ final class HashScan {
       } else {
         progress = new Progress(Stage.RUNNING, progress.value() + 1);
         long pause = Math.min((ticker.nanos() - begun) * PAUSE_FACTOR, PAUSE_NANOS_MAX);
-        continueAfter(Duration.ofNanos(pause));
+        // The space of compacted versions cannot be freed before the scan has ended.
+        boolean isUrgent = isDiskTight.getAsBoolean() && store.pinnedBytes() > 0;
+        continueAfter(Duration.ofNanos(isUrgent ? 0 : pause));
       }
     } finally {
       lock.unlock();

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * log        Raft's log
  * meta       Raft's term and vote, and the markers of Quarantine and Standing
  * snapshot   the last snapshot
- * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also the UpgradeFile
+ * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also UpgradeFile and SpaceReserve
  * state      the data
  * </pre>
  *
@@ -107,6 +107,7 @@ final class DataDirectory implements AutoCloseable {
     return take(
         root,
         directory -> {
+          FreeSpace.of(root).ifPresent(new SpaceReserve(root)::releaseIfNeeded);
           directory.identify(cluster, member);
           Quarantine.check(directory.metaDirectory(), member);
           DurableFiles.deleteTree(directory.snapshotDirectory().resolve(UNFINISHED));
@@ -247,13 +248,16 @@ final class DataDirectory implements AutoCloseable {
   }
 
   private void clearStaging() throws IOException {
-    if (identity.version() == ClusterVersion.CURRENT
-        || !Files.exists(stagingDirectory().resolve(UpgradeFile.NAME))) {
+    List<String> kept =
+        identity.version() == ClusterVersion.CURRENT
+            ? List.of(SpaceReserve.NAME)
+            : List.of(SpaceReserve.NAME, UpgradeFile.NAME);
+    if (kept.stream().map(stagingDirectory()::resolve).noneMatch(Files::exists)) {
       DurableFiles.deleteTree(stagingDirectory());
       return;
     }
     try (Stream<Path> staged = Files.list(stagingDirectory())) {
-      for (Path one : staged.filter(path -> !path.endsWith(UpgradeFile.NAME)).toList()) {
+      for (Path one : staged.filter(path -> kept.stream().noneMatch(path::endsWith)).toList()) {
         DurableFiles.deleteTree(one);
       }
     }

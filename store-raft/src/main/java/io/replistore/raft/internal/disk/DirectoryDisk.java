@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -222,6 +223,21 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void recreate() throws IOException {
     files.recreate();
+  }
+
+  @Override
+  public OptionalLong freeBytes() {
+    return FreeSpace.of(directory.root());
+  }
+
+  @Override
+  public void limitLogFiles(long bytes) {
+    Optional.ofNullable(log).ifPresent(opened -> opened.limitFiles(bytes));
+  }
+
+  @Override
+  public Optional<String> snapshotRejection() {
+    return Optional.ofNullable(log).flatMap(LogCheck::snapshotRejection);
   }
 
   @Override

@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,20 +85,30 @@ final class DirectoryFiles {
     }
   }
 
-  /** The approximate size of the files. */
+  /** The approximate size of the files. Those that a snapshot shares with the state count once. */
   long bytes() {
     Path root = directory.root();
+    Set<Object> seen = new HashSet<>();
     // The root of a volume may have entries that cannot be read, such as lost+found.
     return Stream.concat(DataDirectory.CONTENT.stream(), Stream.of(KeptData.NAME))
-        .mapToLong(name -> bytes(root.resolve(name)))
+        .mapToLong(name -> bytes(root.resolve(name), seen))
         .sum();
   }
 
-  private static long bytes(Path tree) {
-    try (Stream<Path> files = Files.walk(tree)) {
-      return files.mapToLong(path -> path.toFile().length()).sum();
+  private static long bytes(Path tree, Set<Object> seen) {
+    try {
+      BasicFileAttributes file = Files.readAttributes(tree, BasicFileAttributes.class);
+      if (file.fileKey() != null && !seen.add(file.fileKey())) {
+        return 0;
+      }
+      if (!file.isDirectory()) {
+        return file.size();
+      }
+      try (Stream<Path> children = Files.list(tree)) {
+        return children.mapToLong(child -> bytes(child, seen)).sum();
+      }
     } catch (IOException | UncheckedIOException e) {
-      return 0;
+      return 0; // Files come and go.
     }
   }
 }

@@ -29,6 +29,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
   private final DataDirectory directory;
   private final boolean isOnlyVoter;
   private final long appliedIndex;
+  private final SnapshotAdmission admission;
   private final MemberDisk.LogListener listener;
 
   /** The term of the last entry, once the log is open. */
@@ -52,11 +53,12 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     this.isOnlyVoter = isOnlyVoter;
     this.appliedIndex = appliedIndex;
     this.listener = listener;
+    this.admission = new SnapshotAdmission(directory.snapshotDirectory());
   }
 
   @Override
   public SnapshotStorage createSnapshotStorage(NodeOptions options) {
-    return new ReportingSnapshotStorage(options, listener::onFailure);
+    return new ReportingSnapshotStorage(options, admission, listener::onFailure);
   }
 
   @Override
@@ -64,6 +66,14 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     ReportingLogStorage created = new CheckedLogStorage(uri, options);
     storage = created;
     return created;
+  }
+
+  void limitFiles(long bytes) {
+    Optional.ofNullable(storage).ifPresent(opened -> opened.limitFiles(bytes));
+  }
+
+  Optional<String> snapshotRejection() {
+    return admission.rejection();
   }
 
   /** A file that the open log needs, and that no longer exists. */

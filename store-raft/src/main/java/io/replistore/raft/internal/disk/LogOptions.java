@@ -31,7 +31,7 @@ final class LogOptions {
   private static final long WRITE_BUFFER_BYTES =
       MemoryBudget.ofMember(OptionalLong.empty()).logBytes() / 3;
 
-  private static final long WAL_BYTES_MAX = 64 * MIB;
+  static final long WAL_BYTES_MAX = 64 * MIB;
   private static final long FIRST_PREALLOCATION_BYTES = 256 * 1024;
   private static final long BLOCK_BYTES = 16 * 1024;
   private static final int INFO_FILES_MAX = 2;
@@ -99,7 +99,12 @@ final class LogOptions {
    * KiB takes 10 % longer on ext4.
    */
   static void afterOpen(RocksDB log) throws RocksDBException {
-    log.setDBOptions(MutableDBOptions.builder().setMaxTotalWalSize(WAL_BYTES_MAX).build());
+    limitFiles(log, WAL_BYTES_MAX);
+  }
+
+  /** Flushes {@code log} whenever its write-ahead files reach {@code bytes}. */
+  static void limitFiles(RocksDB log, long bytes) throws RocksDBException {
+    log.setDBOptions(MutableDBOptions.builder().setMaxTotalWalSize(bytes).build());
   }
 
   /** Registers the options with jraft on the first call. */

@@ -45,7 +45,7 @@ final class ReceivedSnapshot extends RetryingSnapshotStorage.Writer {
       throw e; // aborted: there is a newer snapshot, or this member is closing
     } catch (IOException e) {
       // A full disk truncates the file silently, and only reports an error while still full.
-      IOException rejection = storage.whyNot();
+      IOException rejection = storage.whyTransferFailed();
       log.warn(
           "snapshot transfer failed and will be retried because={}",
           StoreException.describe(rejection == null ? e : rejection));

@@ -33,6 +33,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
 
   private final LogTail tail = new LogTail();
   private volatile boolean isOpen;
+  private volatile long fileBytesMax = LogOptions.WAL_BYTES_MAX;
 
   ReportingLogStorage(String uri, RaftOptions options, MemberDisk.LogListener listener) {
     super(NativePaths.of(Path.of(uri)), options);
@@ -163,6 +164,27 @@ class ReportingLogStorage extends RocksDBLogStorage {
     try {
       RocksDB database = db();
       return database == null ? Optional.empty() : findMissingOf(database);
+    } finally {
+      readLock().unlock();
+    }
+  }
+
+  /**
+   * See {@link MemberDisk#limitLogFiles}. Ignores small changes, because each one writes a file.
+   */
+  void limitFiles(long bytes) {
+    long limit = Math.min(bytes, LogOptions.WAL_BYTES_MAX);
+    if (Math.abs(limit - fileBytesMax) < fileBytesMax / 4 || !isOpen || !readLock().tryLock()) {
+      return;
+    }
+    try {
+      RocksDB database = db();
+      if (database != null) {
+        LogOptions.limitFiles(database, limit);
+        fileBytesMax = limit;
+      }
+    } catch (RocksDBException e) {
+      throw RocksDbFailures.of(directory, e);
     } finally {
       readLock().unlock();
     }

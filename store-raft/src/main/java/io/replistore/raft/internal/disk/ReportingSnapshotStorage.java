@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,10 +40,20 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
   private final @Nullable SnapshotThrottle throttle;
   private final Consumer<StoreException> onFailure;
 
+  private final SnapshotAdmission admission;
+
+  /** Fetches the size of the snapshot that is being received. */
+  private volatile LongSupplier incomingBytes = () -> 0;
+
   /** The most recent incoming snapshot. */
   private volatile @Nullable ReceivedSnapshot received;
 
   ReportingSnapshotStorage(NodeOptions options, Consumer<StoreException> onFailure) {
+    this(options, new SnapshotAdmission(Path.of(options.getSnapshotUri())), onFailure);
+  }
+
+  ReportingSnapshotStorage(
+      NodeOptions options, SnapshotAdmission admission, Consumer<StoreException> onFailure) {
     super(
         options.getSnapshotUri(),
         options.getSnapshotTempUri(),
@@ -52,6 +63,7 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
     this.options = options.getRaftOptions();
     this.throttle = options.getSnapshotThrottle();
     this.onFailure = onFailure;
+    this.admission = admission;
   }
 
   /**
@@ -110,11 +122,12 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
     return reported(super.create(true));
   }
 
-  /** Creates a writer for an incoming snapshot. */
+  /** Creates a writer for an incoming snapshot, if that fits. */
   @Override
   public @Nullable SnapshotWriter create(boolean fromEmpty) {
     SnapshotWriter begun = reported(super.create(fromEmpty));
-    if (begun == null) {
+    // In this order, because creating deletes what an earlier transfer has left.
+    if (begun == null || !admission.admits(incomingBytes)) {
       return null;
     }
     ReceivedSnapshot next = new ReceivedSnapshot(begun.getPath(), this, options);
@@ -124,6 +137,10 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
 
   @Override
   public @Nullable SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions from) {
+    if (admission.isPaused()) {
+      return null;
+    }
+    incomingBytes = () -> SnapshotSizes.fetch(uri, from);
     Copier copier = new Copier();
     copier.setStorage(this);
     copier.setSnapshotThrottle(throttle);
@@ -147,8 +164,8 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
     public void setError(int code, String format, Object... args) {
       boolean isOfDisk = code == RaftError.EIO.getNumber();
       super.setError(isOfDisk ? RaftError.EAGAIN.getNumber() : code, format, args);
-      if (isOfDisk) {
-        IOException cause = whyNot();
+      if (isOfDisk && !admission.isPaused()) {
+        IOException cause = whyTransferFailed();
         log.warn(
             "snapshot transfer failed and will be retried because={}",
             cause == null ? getErrorMsg() : StoreException.describe(cause));
@@ -163,6 +180,9 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
     @Override
     public @Nullable SnapshotReader getReader() {
       SnapshotReader opened = super.getReader();
+      if (opened != null) {
+        admission.onReceived();
+      }
       ReceivedSnapshot sent = received;
       if (opened == null || sent == null || sent.getSnapshotIndex() == getLastSnapshotIndex()) {
         return opened;
@@ -179,8 +199,17 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
     return writer;
   }
 
+  /** The error of this member's disk, after which transfers back off; null if the disk works. */
+  @Nullable IOException whyTransferFailed() {
+    IOException cause = whyNot();
+    if (cause != null) {
+      admission.onWriteFailure(cause);
+    }
+    return cause;
+  }
+
   /** Writes a probe file and returns the error; null if the write succeeds. */
-  @Nullable IOException whyNot() {
+  private @Nullable IOException whyNot() {
     Path probe = directory.resolve("probe");
     try {
       try {

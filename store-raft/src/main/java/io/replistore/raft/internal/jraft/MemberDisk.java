@@ -10,6 +10,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -129,6 +130,26 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
   /** The total size of the files, which changes while they are written. Blocks; any thread. */
   default long fileBytes() {
     return 0;
+  }
+
+  /** The free space of the volume; empty if it is unknown. Blocks; any thread. */
+  default OptionalLong freeBytes() {
+    return OptionalLong.empty();
+  }
+
+  /** The heap that the state may take; 0 if it is not on the heap, or has no limit. */
+  default long heapBytes() {
+    return 0;
+  }
+
+  /**
+   * Keeps new log files below about {@code bytes}, because space is freed by whole files. Blocks.
+   */
+  default void limitLogFiles(long bytes) {}
+
+  /** Why the leader's snapshot does not fit, while this member keeps rejecting it. Never blocks. */
+  default Optional<String> snapshotRejection() {
+    return Optional.empty();
   }
 
   /** Releases the storage. Idempotent. */

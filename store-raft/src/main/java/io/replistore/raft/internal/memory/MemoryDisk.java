@@ -18,6 +18,7 @@ import java.nio.file.Path;
  */
 public final class MemoryDisk implements MemberDisk {
   private final Path snapshots;
+  private final long heapBytes;
   private volatile MemoryLog log = new MemoryLog();
   private volatile MemoryVote vote = new MemoryVote();
   private volatile InMemoryStorage state = new InMemoryStorage();
@@ -26,7 +27,18 @@ public final class MemoryDisk implements MemberDisk {
 
   /** An empty disk that keeps snapshots in {@code snapshots}, which the caller removes. */
   public MemoryDisk(Path snapshots) {
+    this(snapshots, 0);
+  }
+
+  /** As above, with a limit for {@link #heapBytes}. */
+  public MemoryDisk(Path snapshots, long heapBytes) {
     this.snapshots = snapshots;
+    this.heapBytes = heapBytes;
+  }
+
+  @Override
+  public long heapBytes() {
+    return heapBytes;
   }
 
   @Override

@@ -15,6 +15,8 @@ import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.disk.FreeSpace;
+import io.replistore.raft.internal.disk.SpaceReserve;
 import io.replistore.raft.internal.lifecycle.Lifecycle;
 import io.replistore.raft.internal.lifecycle.Lifecycle.Event;
 import io.replistore.raft.internal.lifecycle.Lifecycle.State;
@@ -298,7 +300,8 @@ public final class Supervisor implements AutoCloseable {
     if (!pause(spacePoll)) {
       return;
     }
-    boolean hasSpace = DiskSpace.isAvailable(config.dataDirectory());
+    whileActive(() -> new SpaceReserve(config.dataDirectory()).release());
+    boolean hasSpace = FreeSpace.isAvailable(config.dataDirectory());
     // The space may come from deleting the data, and the member would then start empty.
     whileActive(member::requireFiles);
     if (!hasSpace) {

@@ -7,6 +7,7 @@ import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,22 @@ public final class MemberSnapshots {
   /** Starts a snapshot if one is due. Any thread; does not wait for it. */
   public void check() {
     policy.check();
+  }
+
+  /** Takes a snapshot after at most {@code bytes} of entries, if that is less than configured. */
+  public void limitLog(long bytes) {
+    policy.setBytesMax(Math.min(bytes, config.snapshotLogBytes()));
+    disk.limitLogFiles(bytes / 4);
+  }
+
+  /** See {@link SnapshotPolicy#startEarly}. Blocks, but does not wait for the snapshot. */
+  public void startEarly(boolean isUrgent) {
+    policy.startEarly(isUrgent);
+  }
+
+  /** Completes when the snapshot in progress, if any, has ended with any result. */
+  public CompletableFuture<Void> whenFinished() {
+    return policy.whenFinished();
   }
 
   private boolean isLogNeeded() {

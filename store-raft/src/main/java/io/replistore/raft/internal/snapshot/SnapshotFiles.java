@@ -3,6 +3,7 @@ package io.replistore.raft.internal.snapshot;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.raft.internal.disk.Checksums;
+import io.replistore.raft.internal.disk.SnapshotSizes;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.Snapshot;
@@ -45,7 +46,7 @@ final class SnapshotFiles {
     for (Path file : filesBelow(directory(writer))) {
       String name = root.relativize(file).toString().replace('\\', '/');
       LocalFileMeta meta =
-          LocalFileMeta.newBuilder().setChecksum(checksum(file) + "," + checksum(about)).build();
+          SnapshotSizes.describe(file).setChecksum(checksum(file) + "," + checksum(about)).build();
       if (!writer.addFile(name, meta)) {
         throw new IOException("duplicate file in snapshot: " + name);
       }

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.snapshot;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.threads.Tasks;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
@@ -18,7 +19,9 @@ final class SnapshotPolicy {
   static final int HELD_BACK_MAX = 4;
 
   private final long entriesMax;
-  private final long bytesMax;
+
+  @GuardedBy("this")
+  private long bytesMax;
 
   /** Whether another member still needs the entries that would be truncated. Never blocks. */
   private final BooleanSupplier isLogNeeded;
@@ -33,7 +36,7 @@ final class SnapshotPolicy {
   private long bytes;
 
   @GuardedBy("this")
-  private boolean running;
+  private CompletableFuture<Void> finished = CompletableFuture.completedFuture(null);
 
   /** Starts snapshots on {@code executor}. */
   SnapshotPolicy(long entriesMax, long bytesMax, BooleanSupplier isLogNeeded, Executor executor) {
@@ -46,6 +49,29 @@ final class SnapshotPolicy {
   /** Sets the action that begins a snapshot. It has to lead to a call of {@link #onFinished}. */
   void onDue(Runnable begin) {
     trigger = begin;
+  }
+
+  synchronized void setBytesMax(long limit) {
+    bytesMax = limit;
+  }
+
+  /**
+   * Starts a snapshot before it is due.
+   *
+   * @param isUrgent whether to start it even if another member still needs the log
+   */
+  void startEarly(boolean isUrgent) {
+    synchronized (this) {
+      if (!finished.isDone() || (!isUrgent && isLogNeeded.getAsBoolean())) {
+        return;
+      }
+      finished = new CompletableFuture<>();
+    }
+    begin();
+  }
+
+  synchronized CompletableFuture<Void> whenFinished() {
+    return finished;
   }
 
   /** Counts entries that were applied, now or before a restart. */
@@ -78,10 +104,12 @@ final class SnapshotPolicy {
 
   private synchronized boolean tryBegin() {
     boolean isDue = entries >= entriesMax || bytes >= bytesMax;
-    if (!isDue || running || (bytes / HELD_BACK_MAX < bytesMax && isLogNeeded.getAsBoolean())) {
+    if (!isDue
+        || !finished.isDone()
+        || (bytes / HELD_BACK_MAX < bytesMax && isLogNeeded.getAsBoolean())) {
       return false;
     }
-    running = true;
+    finished = new CompletableFuture<>();
     return true;
   }
 
@@ -95,6 +123,6 @@ final class SnapshotPolicy {
    * entries again.
    */
   synchronized void onFinished() {
-    running = false;
+    finished.complete(null);
   }
 }

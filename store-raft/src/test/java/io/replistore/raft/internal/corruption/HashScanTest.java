@@ -48,7 +48,7 @@ class HashScanTest {
 
   private HashScan scan(long atIndex, long revision, long compactRevision) {
     Round round = new Round(1, atIndex, revision, compactRevision, Set.of());
-    HashScan scan = new HashScan(round, store, clock, Runnable::run);
+    HashScan scan = new HashScan(round, store, clock, Runnable::run, () -> false);
     scan.start();
     clock.advance(Duration.ofSeconds(1));
     return scan;

@@ -33,7 +33,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +150,32 @@ class ReportingSnapshotStorageTest {
     assertThat(failures).isEmpty();
   }
 
+  @Test
+  void copy_snapshotDoesNotFit_fetchesNoFileAndBacksOff() throws Exception {
+    NodeOptions options = new NodeOptions();
+    options.setSnapshotUri(Files.createDirectory(root.resolve("snapshots")).toString());
+    AtomicLong seconds = new AtomicLong();
+    SnapshotAdmission admission =
+        new SnapshotAdmission(
+            () -> OptionalLong.of(150), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+    ReportingSnapshotStorage storage =
+        new ReportingSnapshotStorage(options, admission, failures::add);
+    assertThat(storage.init(null)).isTrue();
+
+    for (int pause : List.of(1, 2, 4, 8, 16, 16)) {
+      assertThat(copy(storage, 5, "one", "two").getRaftError()).isEqualTo(RaftError.EAGAIN);
+      assertThat(root.resolve("snapshots/temp")).isEmptyDirectory();
+      seconds.addAndGet(pause - 1);
+      assertThat(storage.startToCopyFrom("remote://b:1/1", new SnapshotCopierOptions())).isNull();
+      seconds.incrementAndGet();
+    }
+
+    assertThat(admission.rejection().orElseThrow()).contains("200 bytes, and 150 are free");
+    assertThat(copied(storage, 5)).isEqualTo(5);
+    assertThat(admission.rejection()).isEmpty();
+    assertThat(failures).isEmpty();
+  }
+
   /** Otherwise jraft would assume that there is no snapshot. */
   @Test
   void init_indexOfTheSnapshotCannotBeRead_throws() throws Exception {
@@ -181,19 +210,22 @@ class ReportingSnapshotStorageTest {
   }
 
   /** Fetches a snapshot without files; returns the index of the one that is opened then. */
-  private static long copied(ReportingSnapshotStorage storage, long index) throws Exception {
+  private long copied(ReportingSnapshotStorage storage, long index) throws Exception {
     try (SnapshotReader opened = copy(storage, index).getReader()) {
       return opened == null ? 0 : opened.load().getLastIncludedIndex();
     }
   }
 
-  private static SnapshotCopier copy(ReportingSnapshotStorage storage, long index, String... files)
+  private SnapshotCopier copy(ReportingSnapshotStorage storage, long index, String... files)
       throws Exception {
     SnapshotMeta meta =
         SnapshotMeta.newBuilder().setLastIncludedIndex(index).setLastIncludedTerm(1).build();
     LocalSnapshotPbMeta.Builder listed = LocalSnapshotPbMeta.newBuilder().setMeta(meta);
     for (String file : files) {
-      listed.addFiles(LocalSnapshotPbMeta.File.newBuilder().setName(file));
+      listed.addFiles(
+          LocalSnapshotPbMeta.File.newBuilder()
+              .setName(file)
+              .setMeta(SnapshotSizes.describe(Files.write(root.resolve("sent"), new byte[100]))));
     }
     ByteString table = listed.build().toByteString();
     SnapshotCopierOptions from = new SnapshotCopierOptions();

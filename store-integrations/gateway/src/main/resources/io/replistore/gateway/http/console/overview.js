@@ -11,6 +11,7 @@ const ALARMS = {
   CORRUPT: "Members hold different data, and no majority agrees",
   PEERS_MISSING: "Configured peers are not members of this cluster",
   TOO_MANY_LEASES: "Leases and keys with a TTL are filling the heap",
+  LOW_DISK_SPACE: "The data volume is running out of space",
   RECIPE_BLOCKED: "A recipe of the application cannot work",
   CONFIG_REJECTED: "The application rejects a stored configuration",
   CLUSTER_ID_MISMATCH: "Another cluster with this name is running",
