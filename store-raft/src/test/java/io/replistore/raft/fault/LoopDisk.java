@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,7 @@ final class LoopDisk implements AutoCloseable {
     if (!Files.isWritable(Path.of("/dev/loop-control"))) {
       return "needs to be root, and loop devices";
     }
-    for (String command : List.of("mkfs.ext4", "umount", "perl", "unshare")) {
+    for (String command : List.of("mkfs.ext4", "umount", "perl", "unshare", "fallocate")) {
       if (!succeeds("sh", "-c", "command -v " + command)) {
         return "needs " + command;
       }
@@ -81,8 +82,11 @@ final class LoopDisk implements AutoCloseable {
   /** Fills the free space with a file, and returns that file. */
   Path fill() throws IOException {
     Path ballast = mountPoint.resolve("ballast");
+    // At once, so that no member sees the space run out and creates a reserve.
+    long length = ballast.toFile().length() + mountPoint.toFile().getUsableSpace();
+    run("fallocate", "-l", Long.toString(length), ballast.toString());
     byte[] bytes = new byte[1 << 12];
-    try (OutputStream out = Files.newOutputStream(ballast)) {
+    try (OutputStream out = Files.newOutputStream(ballast, StandardOpenOption.APPEND)) {
       while (true) {
         out.write(bytes);
       }
