@@ -6,6 +6,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.internal.jraft.RetryingSnapshotStorage;
+import io.replistore.raft.internal.jraft.SnapshotSizes;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;

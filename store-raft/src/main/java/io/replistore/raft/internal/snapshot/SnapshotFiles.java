@@ -3,7 +3,7 @@ package io.replistore.raft.internal.snapshot;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.raft.internal.disk.Checksums;
-import io.replistore.raft.internal.disk.SnapshotSizes;
+import io.replistore.raft.internal.jraft.SnapshotSizes;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.Snapshot;

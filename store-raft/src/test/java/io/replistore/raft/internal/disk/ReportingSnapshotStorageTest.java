@@ -10,6 +10,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.raft.internal.jraft.SnapshotSizes;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalStorageOutter.LocalSnapshotPbMeta;

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.disk;
+package io.replistore.raft.internal.jraft;
 
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.SnapshotCopierOptions;
@@ -25,7 +25,7 @@ public final class SnapshotSizes {
   }
 
   /** Fetches the size of the snapshot at {@code uri}; 0 if it is unknown. Blocks. */
-  static long fetch(String uri, SnapshotCopierOptions from) {
+  public static long fetch(String uri, SnapshotCopierOptions from) {
     RemoteFileCopier remote = new RemoteFileCopier();
     ByteBufferCollector bytes = ByteBufferCollector.allocate(0);
     LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(from.getRaftOptions());
