@@ -19,7 +19,6 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.read.KeyReader.Found;
 import io.replistore.core.mvcc.read.ResponseSize;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;

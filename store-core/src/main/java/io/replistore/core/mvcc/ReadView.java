@@ -30,7 +30,6 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   private final RefCount readers;
 
   ReadView(StoreMeta meta, StorageSnapshot snapshot, RangeCounts counts, RangeCache ranges) {
-
     this.meta = meta;
     this.snapshot = snapshot;
     this.counts = counts;

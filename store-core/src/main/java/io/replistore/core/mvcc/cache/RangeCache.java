@@ -12,8 +12,9 @@ import io.replistore.core.mvcc.read.OverlayCursor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +48,15 @@ public final class RangeCache {
   /** Bounds the time that a reader spends on undoing changes. */
   private static final long CHANGES_BYTES_MAX = 4L << 20;
 
-  private static final int WALKS_REMEMBERED = 1024;
+  private static final int WALKS_REMEMBERED = 2048;
 
   private final long bytesMax;
 
-  /** The hashes of the start keys of recent scans. */
-  private final AtomicIntegerArray walks = new AtomicIntegerArray(WALKS_REMEMBERED);
+  /**
+   * The hashes of the start keys of recent scans. In a table with fixed slots, two ranges that are
+   * read in turn could displace each other forever.
+   */
+  private final Set<Integer> walks = ConcurrentHashMap.newKeySet();
 
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -162,13 +166,10 @@ public final class RangeCache {
 
   /** Whether a recent scan started at {@code start}. */
   private boolean isRepeated(Bytes start) {
-    int hash = start.hashCode();
-    int slot = (hash ^ (hash >>> 16)) & (WALKS_REMEMBERED - 1);
-    if (walks.getPlain(slot) == hash) {
-      return true;
+    if (walks.size() > WALKS_REMEMBERED) {
+      walks.clear();
     }
-    walks.setPlain(slot, hash);
-    return false;
+    return !walks.add(start.hashCode());
   }
 
   /** Adds the result of a scan at {@code revision}, unless the changes since are forgotten. */

@@ -153,6 +153,23 @@ class RangeCacheTest {
   }
 
   @Test
+  void read_ofManyRangesInTurn_cachesThemAll() {
+    Runnable round =
+        () -> {
+          for (int i = 0; i < 500; i++) {
+            read(KeyRange.prefix("locks/order-" + i + "/"));
+          }
+        };
+    round.run();
+    round.run();
+    long before = steps.scans();
+
+    round.run();
+
+    assertThat(steps.scans() - before).isZero();
+  }
+
+  @Test
   void read_overtakenByAWrite_isCachedWithThatWrite() {
     putServices(100);
     read(SERVICES);
