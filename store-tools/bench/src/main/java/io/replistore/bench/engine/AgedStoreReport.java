@@ -10,6 +10,8 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.Sort;
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
@@ -132,13 +134,13 @@ public final class AgedStoreReport {
     private QueueConsumer consumer;
 
     Subject(ScratchDirectory directory) {
-      // The uncompacted history of all prefixes together exceeds the default quota.
-      StoreLimits limits = StoreLimits.builder().quotaBytes(8L << 30).build();
       store =
           LocalStore.open(
               RocksDbStorage.open(directory.path(), RocksDbOptions.DEFAULT),
-              limits,
-              Optional.empty());
+              StoreLimits.DEFAULT,
+              Optional.empty(),
+              AutoCompaction.nearQuota(),
+              MemoryBudget.onHeap());
       lock = store.coordination().lock("lock");
       queue = store.coordination().queue("queue");
       consumer = queue.consumer();
