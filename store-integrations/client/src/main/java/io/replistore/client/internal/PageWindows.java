@@ -61,11 +61,16 @@ final class PageWindows implements Function<KeyRange, RangePage> {
     return new RangePage(List.of(), false, 0);
   }
 
-  /** The successor of a key of the maximum length is too long for a request. */
+  /**
+   * The successor of a key of the maximum length is too long for a request. If a server with a
+   * higher limit has keys that extend it, the request must fail instead of skipping them.
+   */
   private @Nullable Bytes withinLimit(Bytes start) {
-    return start.length() == keyBytesMax + 1
-        ? KeyRange.prefix(start.slice(0, keyBytesMax)).endExclusive()
-        : start;
+    if (start.length() != keyBytesMax + 1) {
+      return start;
+    }
+    KeyRange extensions = KeyRange.prefix(start.slice(0, keyBytesMax));
+    return server.apply(extensions).count() > 1 ? start : extensions.endExclusive();
   }
 
   private void narrow(List<KeyValue> page, @Nullable Bytes end) {

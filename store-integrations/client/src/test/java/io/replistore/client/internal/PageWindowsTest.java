@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,7 +41,18 @@ class PageWindowsTest {
 
     assertThat(streamed).isEqualTo(keys);
     assertThat(counted).isLessThan(100L * KEYS);
-    assertThat(requests).isLessThan(2L * KEYS / PAGE);
+    // A page that ends with a key of the maximum length takes one more request.
+    assertThat(requests).isLessThan(3L * KEYS / PAGE);
+  }
+
+  @Test
+  void apply_serverHasLongerKeysThanTheClientAllows_doesNotSkipThem() {
+    keys = List.of(Bytes.utf8("a"), Bytes.utf8("ab"), Bytes.utf8("b"));
+    keyBytesMax = 2;
+
+    RangePage page = new PageWindows(this::read, 1).apply(KeyRange.atLeast(Bytes.utf8("a\0")));
+
+    assertThat(page.keyValues()).map(KeyValue::key).isEqualTo(keys.subList(1, 3));
   }
 
   private Bytes key(String shape, int i) {
