@@ -203,8 +203,8 @@ public final class RangeCache {
         recent.forgetUpTo(revision);
       }
       for (BatchChanges.Listed listed : batch.listed()) {
-        spans.update(listed.change().key(), listed.indexed());
         recent.add(listed.change());
+        spans.update(listed.change().key(), listed.indexed());
       }
       publish();
     } finally {
