@@ -120,8 +120,8 @@ public interface KeyValueStore {
    * pages at the revision of the first one.
    *
    * @throws ResponseTooLargeException if the response is larger than {@link
-   *     io.replistore.api.StoreLimits#responseBytesMax()}. If the options sort by anything but the
-   *     key, that applies throughout the scan to the best entries so far
+   *     io.replistore.api.StoreLimits#responseBytesMax()}. If the range has to be sorted, that
+   *     applies throughout the scan to the best entries so far
    * @throws CompactedException if the options name a revision below the compact revision
    * @throws FutureRevisionException if the options name a revision above the current one
    */
