@@ -364,8 +364,8 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /** See {@link OrderedStorage#reclaim}. */
-  public void reclaim() {
-    storage.reclaim();
+  public void reclaim(Table table) {
+    storage.reclaim(table);
   }
 
   /** Makes all commits so far durable. Blocks until they are. */

@@ -71,10 +71,10 @@ public interface OrderedStorage extends AutoCloseable {
   void restore(Path checkpoint);
 
   /**
-   * Rewrites the files without deleted and superseded data. Blocks, and needs space for the new
-   * files.
+   * Rewrites the files of {@code table} without deleted and superseded data. Blocks, and needs
+   * space for the new files.
    */
-  default void reclaim() {}
+  default void reclaim(Table table) {}
 
   /** The approximate size in bytes, including superseded data that was not yet reclaimed. */
   long sizeBytes();

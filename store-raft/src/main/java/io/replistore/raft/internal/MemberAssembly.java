@@ -43,6 +43,7 @@ import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.snapshot.SnapshotReads;
 import io.replistore.raft.internal.space.SpaceMonitor;
 import io.replistore.raft.internal.space.SpaceReclaimer;
+import io.replistore.raft.internal.space.UsualCapacity;
 import io.replistore.raft.internal.transport.call.Peers;
 import io.replistore.raft.internal.wire.MessageHeader;
 import java.time.Duration;
@@ -105,6 +106,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
       LeaseClockSwitch leaseClock,
       LocalAttributes attributes,
       Lifecycle lifecycle,
+      UsualCapacity capacity,
       Predicate<MemberRemovedException> onObsolete) {}
 
   /**
@@ -168,6 +170,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               snapshots,
               new SpaceReclaimer(config, state, requests, requests, snapshots),
               new SpaceReserve(config.dataDirectory()),
+              base.capacity(),
               threads.space());
       control =
           new ControlPlane(

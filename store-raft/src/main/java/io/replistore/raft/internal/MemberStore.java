@@ -34,6 +34,7 @@ import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.repair.PeerReports;
 import io.replistore.raft.internal.repair.Supervisor;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.space.UsualCapacity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private final CloseDeadline deadline;
   private final ThreadFailures failures = new ThreadFailures();
   private final LocalAttributes attributes = new LocalAttributes();
+  private final UsualCapacity capacity = new UsualCapacity();
   private final Lifecycle lifecycle;
   private final StoreThreads threads;
   private final LeaseClockSwitch leaseClock;
@@ -213,6 +215,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
             leaseClock,
             attributes,
             lifecycle,
+            capacity,
             supervisor::onObsolete));
   }
 

@@ -181,16 +181,14 @@ final class RocksDatabase {
   /**
    * Includes the last level, where files keep what a reader still needed when they were written.
    */
-  void reclaim() throws RocksDBException {
+  void reclaim(Table table) throws RocksDBException {
     isReclaiming = true;
     try (CompactRangeOptions options = new CompactRangeOptions()) {
       options
           .setExclusiveManualCompaction(false)
           .setBottommostLevelCompaction(
               CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
-      for (ColumnFamilyHandle family : families.values()) {
-        db.compactRange(family, null, null, options);
-      }
+      db.compactRange(family(table), null, null, options);
     } finally {
       isReclaiming = false;
     }

@@ -194,10 +194,10 @@ public final class RocksDbStorage implements OrderedStorage {
   }
 
   @Override
-  public void reclaim() {
+  public void reclaim(Table table) {
     RocksDatabase current = acquire();
     try {
-      current.reclaim();
+      current.reclaim(table);
     } catch (RocksDBException e) {
       throw RocksDbFailures.of(root, e);
     } finally {

@@ -217,18 +217,14 @@ public final class DamagedDirectory {
     if (!Files.exists(part)) {
       return;
     }
-    if (Files.isDirectory(part) && isOnAnotherDisk(part)) {
+    if (Files.isDirectory(part) && DirectoryFiles.isOnAnotherDisk(part, root)) {
+      // The new copy must be on that disk too.
       moveContent(part, to, mustKeep);
       DurableFiles.syncDirectory(part);
     } else {
       DurableFiles.deleteTree(to);
       FileRetries.SYSTEM.move(part, to, StandardCopyOption.ATOMIC_MOVE);
     }
-  }
-
-  /** Operators may put a part on a dedicated disk, where the new copy must be too. */
-  private boolean isOnAnotherDisk(Path part) throws IOException {
-    return Files.isSymbolicLink(part) || !Files.getFileStore(part).equals(Files.getFileStore(root));
   }
 
   private static void moveContent(Path from, Path to, boolean mustKeep) throws IOException {

@@ -227,7 +227,7 @@ public final class DirectoryDisk implements MemberDisk {
 
   @Override
   public OptionalLong freeBytes() {
-    return FreeSpace.of(directory.root());
+    return files.freeBytes();
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -28,10 +29,31 @@ final class DirectoryFiles {
   /** Distinguishes the directory from a copy at the same path. Windows has no such key. */
   private final Optional<Object> key;
 
+  private final boolean isStateElsewhere;
+
   DirectoryFiles(DataDirectory directory) {
     this.directory = directory;
     identity = directory.root().resolve("IDENTITY");
     key = currentKey();
+    isStateElsewhere = isStateElsewhere(directory);
+  }
+
+  /** Operators may put a part of the directory on a dedicated disk. */
+  static boolean isOnAnotherDisk(Path part, Path root) throws IOException {
+    return Files.isSymbolicLink(part) || !Files.getFileStore(part).equals(Files.getFileStore(root));
+  }
+
+  private static boolean isStateElsewhere(DataDirectory directory) {
+    try {
+      return isOnAnotherDisk(directory.stateDirectory(), directory.root());
+    } catch (IOException e) {
+      return false; // Some containers have no mount table.
+    }
+  }
+
+  /** Unknown if the state has its own disk, because compacting it would free nothing here. */
+  OptionalLong freeBytes() {
+    return isStateElsewhere ? OptionalLong.empty() : FreeSpace.of(directory.root());
   }
 
   /** That of the log's directory, which RocksDB keeps open, so that its inode is not reused. */

@@ -21,7 +21,7 @@ record Space(long freeBytes, long usedBytes, long stateBytes) {
   static final long AMPLE_BYTES = 4096 * MIB;
 
   /** The space that this member has or could get. */
-  private long capacity() {
+  long capacity() {
     return Math.min(freeBytes, Long.MAX_VALUE / 2) + usedBytes;
   }
 
@@ -55,7 +55,9 @@ record Space(long freeBytes, long usedBytes, long stateBytes) {
     return spare() < 0 || freeBytes < 64 * MIB;
   }
 
-  /** Whether the files fit that a merge writes, if it must keep {@code liveBytes}. */
+  /**
+   * Whether the files fit that the merge of one table writes, if it must keep {@code liveBytes}.
+   */
   boolean canMerge(long liveBytes) {
     return Math.min(liveBytes, stateBytes) < freeBytes;
   }

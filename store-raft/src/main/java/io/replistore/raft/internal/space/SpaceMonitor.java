@@ -33,6 +33,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private final MemberSnapshots snapshots;
   private final SpaceReclaimer reclaimer;
   private final SpaceReserve reserve;
+  private final UsualCapacity capacity;
   private final Executor executor;
   private final LogThrottle warnings;
   private final AtomicBoolean isChecking = new AtomicBoolean();
@@ -51,12 +52,14 @@ public final class SpaceMonitor implements AutoCloseable {
       MemberSnapshots snapshots,
       SpaceReclaimer reclaimer,
       SpaceReserve reserve,
+      UsualCapacity capacity,
       Executor executor) {
     this.disk = disk;
     this.state = state;
     this.snapshots = snapshots;
     this.reclaimer = reclaimer;
     this.reserve = reserve;
+    this.capacity = capacity;
     this.executor = executor;
     this.warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
   }
@@ -102,8 +105,9 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private void follow(Space space) {
     reserve.releaseIfNeeded(space.freeBytes());
+    boolean mayBeBrief = capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
     if (!isReclaiming.get()) {
-      boolean isDue = reclaimer.isDue(space);
+      boolean isDue = !mayBeBrief && reclaimer.isDue(space);
       if (isDue || canHoldReserve(space)) {
         isReclaiming.set(true);
         if (!Tasks.isTaken(executor, () -> reclaim(space, isDue))) {

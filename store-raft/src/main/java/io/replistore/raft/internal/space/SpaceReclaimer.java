@@ -8,6 +8,7 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.storage.Table;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.snapshot.MemberSnapshots;
@@ -42,6 +43,9 @@ public final class SpaceReclaimer {
   /** Whether a backup or a corruption check kept the last run from freeing all that it could. */
   private boolean wasPinned;
 
+  /** Whether the last run had too little space to merge. */
+  private boolean lackedSpace;
+
   private StoreSize sizeAtLastRun = StoreSize.EMPTY;
 
   public SpaceReclaimer(
@@ -66,6 +70,7 @@ public final class SpaceReclaimer {
     boolean isUnpinned = wasPinned && state.store().pinnedBytes() == 0;
     return space.isTight()
         && (isUnpinned
+            || (lackedSpace && canMerge(space))
             || space.freeBytes() < freeBytesMax / 5 * 4
             || Math.max(obsolete, deleted) > Math.max(size.liveBytes() / 4, space.intervalBytes()));
   }
@@ -78,26 +83,36 @@ public final class SpaceReclaimer {
       space.historyToRetain(size).ifPresent(bytes -> compact(bytes, space));
     }
     long compacted = state.store().meta().compactRevision();
-    if (compacted > mergedRevision || wasPinned) {
+    if (compacted > mergedRevision || wasPinned || lackedSpace) {
       await(state.compactor().whenFinished(compacted)::isDone);
       wasPinned = state.store().pinnedBytes() > 0;
-      if (!canMerge(measure)) {
-        replaceSnapshot(measure);
-      }
-      if (canMerge(measure)) {
-        state.store().reclaim();
-        mergedRevision = wasPinned ? 0 : compacted;
-      }
+      lackedSpace = !merge(measure);
+      mergedRevision = wasPinned || lackedSpace ? 0 : compacted;
     }
     replaceSnapshot(measure);
     sizeAtLastRun = size;
     freeBytesMax = measure.get().freeBytes();
   }
 
-  private boolean canMerge(Supplier<Space> measure) {
-    return measure
-        .get()
-        .canMerge(state.store().meta().size().liveBytes() + state.store().pinnedBytes());
+  /**
+   * Returns whether there was enough space. Checks that for each table, because small values are in
+   * two, which together exceed the live size.
+   */
+  private boolean merge(Supplier<Space> measure) {
+    for (Table table : Table.values()) {
+      if (!canMerge(measure.get())) {
+        replaceSnapshot(measure);
+        if (!canMerge(measure.get())) {
+          return false;
+        }
+      }
+      state.store().reclaim(table);
+    }
+    return true;
+  }
+
+  private boolean canMerge(Space space) {
+    return space.canMerge(state.store().meta().size().liveBytes() + state.store().pinnedBytes());
   }
 
   private void compact(long retainedBytes, Space space) {

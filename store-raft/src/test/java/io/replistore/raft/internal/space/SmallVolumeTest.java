@@ -10,6 +10,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.raft.RaftStoreConfig;
@@ -20,6 +22,9 @@ import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.disk.SpaceReserve;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,9 +32,14 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members with real files, of which "a" reports a small volume. */
@@ -46,6 +56,8 @@ class SmallVolumeTest {
 
   /** Whether another program takes all space, also what the member frees. */
   private volatile boolean isFilling;
+
+  private volatile boolean wasOverfilled;
 
   @AfterEach
   void close() {
@@ -103,8 +115,65 @@ class SmallVolumeTest {
     restarted.kv().compact(restarted.kv().delete(KEY).header().revision());
     await()
         .atMost(TIMEOUT)
-        .until(() -> reserveBytes("a") > 0 && restarted.cluster().localHealth().healthy());
+        .until(
+            () ->
+                restarted.monitoring().diskFreeBytes().orElse(0) > 6 * MIB
+                    && restarted.cluster().localHealth().healthy());
     restarted.kv().put("last", "1");
+  }
+
+  @Test
+  void largeVolume_justFilledByAnotherProgram_keepsTheHistory() {
+    capacity = MIB * MIB;
+    ReplicatedStore store = open("a", c -> c.peers("a=a:1"));
+    overwrite(store, 2);
+
+    isFilling = true;
+    await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
+
+    assertThat(store.status().compactRevision()).isEmpty();
+  }
+
+  @Test
+  void merge_valuesStoredTwice_startsOnceATableFits_andStaysWithinTheVolume() {
+    UnaryOperator<RaftStoreConfig.Builder> config = c -> c.peers("a=a:1");
+    capacity = MIB * MIB;
+    try (ReplicatedStore store = open("a", config)) {
+      for (int i = 0; i < 40; i++) {
+        Op[] puts =
+            Stream.generate(() -> Op.put(bytes(8), bytes(1000))).limit(100).toArray(Op[]::new);
+        store.async(Runnable::run).txn(TxnRequest.when().then(puts)).join();
+      }
+      store.kv().compact(store.status().revision());
+    }
+    isFilling = true;
+    ReplicatedStore store = open("a", config, disk -> tableBytes());
+    await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
+    List<File> tables =
+        tables(root.resolve("a/state").toFile()).filter(file -> file.length() > MIB).toList();
+    assertThat(tables).isNotEmpty();
+
+    // Less than the 8 MiB of both tables.
+    setFree(6 * MIB);
+    await().atMost(TIMEOUT).until(() -> tables.stream().noneMatch(File::exists));
+    store.close();
+
+    assertThat(wasOverfilled).isFalse();
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
+  void freeBytes_stateOnAnotherDisk_isUnknown() throws IOException {
+    RaftStoreConfig config = config("a", c -> c.peers("a=a:1"));
+    try (MemberDisk disk = DirectoryDisk.open(config)) {
+      assertThat(disk.freeBytes()).isPresent();
+    }
+    Path state = root.resolve("a/state");
+    Files.createSymbolicLink(state, Files.move(state, root.resolve("other")));
+
+    try (MemberDisk disk = DirectoryDisk.open(config)) {
+      assertThat(disk.freeBytes()).isEmpty();
+    }
   }
 
   private void awaitFull(ReplicatedStore store) {
@@ -115,16 +184,46 @@ class SmallVolumeTest {
   }
 
   private void overwrite(ReplicatedStore store, int mebibytes) {
-    byte[] value = new byte[256 << 10];
     for (int i = 0; i < 4 * mebibytes; i++) {
-      random.nextBytes(value);
-      store.kv().put(KEY, Bytes.of(value));
+      store.kv().put(KEY, bytes(256 << 10));
     }
   }
 
-  private long freeBytes(long used) {
+  private Bytes bytes(int length) {
+    byte[] value = new byte[length];
+    random.nextBytes(value);
+    return Bytes.of(value);
+  }
+
+  /**
+   * Without the log and the reserve, whose sizes change in the background. Hard links count once.
+   */
+  private long tableBytes() {
+    return Stream.of("a/state", "a/snapshot")
+        .flatMap(part -> tables(root.resolve(part).toFile()))
+        .collect(Collectors.toMap(File::getName, File::length, Math::max))
+        .values()
+        .stream()
+        .reduce(0L, Long::sum);
+  }
+
+  private static Stream<File> tables(File tree) {
+    return tree.getName().endsWith(".sst")
+        ? Stream.of(tree)
+        : Stream.ofNullable(tree.listFiles()).flatMap(Stream::of).flatMap(SmallVolumeTest::tables);
+  }
+
+  private synchronized void setFree(long bytes) {
+    isFilling = false;
+    capacity += bytes;
+  }
+
+  private synchronized long freeBytes(long used) {
     if (isFilling) {
       capacity = used;
+    }
+    if (used > capacity) {
+      wasOverfilled = true;
     }
     return Math.max(0, capacity - used);
   }
@@ -133,19 +232,28 @@ class SmallVolumeTest {
     return new SpaceReserve(root.resolve(name)).bytes();
   }
 
+  private RaftStoreConfig config(String name, UnaryOperator<RaftStoreConfig.Builder> options) {
+    return options
+        .apply(RaftStoreConfig.builder())
+        .clusterName("small")
+        .self(name, name + ":1")
+        .dataDirectory(root.resolve(name))
+        .requestTimeout(TIMEOUT)
+        .allowPlaintextOutsideLoopback()
+        .build();
+  }
+
   private ReplicatedStore open(String name, UnaryOperator<RaftStoreConfig.Builder> options) {
-    RaftStoreConfig config =
-        options
-            .apply(RaftStoreConfig.builder())
-            .clusterName("small")
-            .self(name, name + ":1")
-            .dataDirectory(root.resolve(name))
-            .requestTimeout(TIMEOUT)
-            .allowPlaintextOutsideLoopback()
-            .build();
+    return open(name, options, disk -> disk.fileBytes() + reserveBytes(name));
+  }
+
+  private ReplicatedStore open(
+      String name,
+      UnaryOperator<RaftStoreConfig.Builder> options,
+      ToLongFunction<MemberDisk> used) {
+    RaftStoreConfig config = config(name, options);
     MemberDisk real = DirectoryDisk.open(config);
-    LongSupplier free =
-        () -> name.equals("a") ? freeBytes(real.fileBytes() + reserveBytes(name)) : MIB * MIB;
+    LongSupplier free = () -> name.equals("a") ? freeBytes(used.applyAsLong(real)) : MIB * MIB;
     MemberDisk disk =
         Proxies.of(
             MemberDisk.class,

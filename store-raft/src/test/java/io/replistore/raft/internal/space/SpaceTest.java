@@ -40,6 +40,18 @@ class SpaceTest {
   }
 
   @Test
+  void capacity_dropsAndStaysLow_countsAfterTheGracePeriod() {
+    UsualCapacity usual = new UsualCapacity();
+    long grace = UsualCapacity.GRACE_PERIOD.toNanos();
+
+    assertThat(usual.hasJustDropped(9 * GIB, 0)).isFalse();
+    assertThat(usual.hasJustDropped(3 * GIB, grace)).isFalse();
+    assertThat(usual.hasJustDropped(GIB, 2 * grace - 1)).isTrue();
+    assertThat(usual.hasJustDropped(GIB, 2 * grace)).isFalse();
+    assertThat(usual.hasJustDropped(GIB, 2 * grace + 1)).isFalse();
+  }
+
+  @Test
   void sharedVolume_filledByOthers_warnsAndKeepsASmallHistory() {
     Space space = new Space(0, MIB, MIB / 2);
 

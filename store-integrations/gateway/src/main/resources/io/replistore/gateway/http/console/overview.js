@@ -4,7 +4,7 @@ import { chart } from "./charts.js";
 import { duration, el, number, plural, short, size } from "./text.js";
 
 const ALARMS = {
-  NO_SPACE: "Quota exceeded: puts are rejected until space is freed",
+  NO_SPACE: "Quota exceeded or disk full: puts are rejected until space is freed",
   NO_BACKUP: "The last backup failed or is overdue",
   CERTIFICATE_EXPIRING: "A TLS certificate expires soon",
   CERTIFICATE_EXPIRED: "A TLS certificate has expired: new connections fail",
