@@ -187,9 +187,9 @@ public interface KeyValueStore {
 
   /**
    * Deletes a range in key order with many small deletes, so that other writes continue. Each step
-   * has its own revision and request timeout, and covers at most 1,000 keys and 1 MiB, or one
-   * larger entry, as of the read that precedes it. Keys that are created during the call may or may
-   * not be deleted. To stop the call, interrupt its thread.
+   * has its own revision and request timeout, and covers at most 1,000 keys, as of the read that
+   * precedes it. Keys that are created during the call may or may not be deleted. To stop the call,
+   * interrupt its thread.
    *
    * @return the total number of deleted keys, and the revision of the last step
    * @throws IndeterminateException if it fails or is interrupted after it has deleted keys. The

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
  */
 final class SteppedDelete {
   private static final int STEP_KEYS_MAX = 1_000;
-  private static final int STEP_BYTES_MAX = 1 << 20;
 
   private final KeyValueStore kv;
   private DeleteResult total;
@@ -54,7 +53,7 @@ final class SteppedDelete {
             rest,
             kv.stream(rest, RangeOptions::keysOnly)
                 .filter(entry -> !entry.createRevision().isAfter(begin)),
-            part -> split(part, kv.stream(part), this::delete));
+            part -> split(part, kv.stream(part, RangeOptions::keysOnly), this::delete));
         return total;
       } catch (CompactedException e) {
         // Likely on a full store. Continue at the current revision.
@@ -69,20 +68,17 @@ final class SteppedDelete {
     Bytes start = range.start();
     Bytes last = start;
     int keys = 0;
-    long bytes = 0;
+
     for (Iterator<KeyValue> all = entries.iterator(); all.hasNext(); ) {
       checkInterrupt();
       KeyValue entry = all.next();
-      long size = (long) entry.key().length() + entry.value().length();
-      if (keys == STEP_KEYS_MAX || (keys > 0 && bytes + size > STEP_BYTES_MAX)) {
+      if (keys == STEP_KEYS_MAX) {
         action.accept(KeyRange.closedOpen(start, entry.key()));
         start = entry.key();
         keys = 0;
-        bytes = 0;
       }
       last = entry.key();
       keys++;
-      bytes += size;
     }
     if (keys > 0) {
       // Excludes what is appended meanwhile. The direct successor could be too long for a key.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.UnavailableException;
@@ -17,6 +18,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees of a delete in steps, on any store. */
@@ -25,6 +27,8 @@ public abstract class SteppedDeleteContract extends RecipeContract {
 
   /** How many keys each step has deleted. */
   protected final List<Long> steps = new ArrayList<>();
+
+  private final List<Bytes> valuesRead = new ArrayList<>();
 
   protected final void putHundreds(String prefix, int hundreds) {
     for (int from = 0; from < 100 * hundreds; from += 100) {
@@ -53,7 +57,9 @@ public abstract class SteppedDeleteContract extends RecipeContract {
             steps.add(step.deleted());
             afterStep.run();
           }
-          return result;
+          return result instanceof Stream<?> entries
+              ? entries.peek(entry -> valuesRead.add(((KeyValue) entry).value()))
+              : result;
         };
     Class<?>[] types = {KeyValueStore.class};
     return ((KeyValueStore) Proxy.newProxyInstance(types[0].getClassLoader(), types, handler))
@@ -75,15 +81,15 @@ public abstract class SteppedDeleteContract extends RecipeContract {
     assertThat(store().kv().deleteInSteps(KeyRange.all()).deleted()).isEqualTo(2);
   }
 
+  /** A client cannot limit the bytes of a page, so the values might not fit into its heap. */
   @Test
-  void largeValues_makeStepsShorter_S4_5() {
-    for (int i = 0; i < 3; i++) {
-      store().kv().put(Bytes.utf8("k/" + i), Bytes.of(new byte[400_000]));
-    }
+  void values_areNotRead() {
+    store().kv().put("k/1", "value");
 
     deleteInSteps(() -> {});
 
-    assertThat(steps).containsExactly(2L, 1L);
+    assertThat(steps).containsExactly(1L);
+    assertThat(valuesRead).containsOnly(Bytes.empty());
   }
 
   @Test
