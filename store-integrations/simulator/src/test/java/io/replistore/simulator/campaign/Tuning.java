@@ -35,7 +35,7 @@ record Tuning(
     boolean hasTinyQuota = !fillsLogMemory && dice.oneIn(6);
     StoreLimits.Builder limits = drawLimits(dice);
     if (hasTinyQuota) {
-      limits.quotaBytes((2L + episodes) * QUOTA_BYTES_PER_EPISODE);
+      limits.quotaBytes((3L + episodes) * QUOTA_BYTES_PER_EPISODE);
     }
     if (fillsLogMemory) {
       LogFiller.allow(limits);
