@@ -176,7 +176,7 @@ final class ReadIndex {
                   && isPlausible(response.getIndex())
               ? response.getIndex()
               : NONE;
-      if (index != NONE) {
+      if (response != null && index != NONE) {
         PairRead.commitIn(response).ifPresent(node.received()::commit);
       }
       if (Thread.currentThread() == querying) {

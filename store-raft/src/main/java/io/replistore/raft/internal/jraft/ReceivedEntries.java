@@ -3,6 +3,7 @@ package io.replistore.raft.internal.jraft;
 import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -37,7 +38,7 @@ final class ReceivedEntries {
   /** The node has accepted the entries of {@code append}, and is writing them. */
   void onAccepted(AppendEntriesRequest append) {
     last = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
-    advanceTo(reported.get());
+    advanceTo(Objects.requireNonNull(reported.get()));
   }
 
   /** The leader has reported {@code commit} in a response. */
