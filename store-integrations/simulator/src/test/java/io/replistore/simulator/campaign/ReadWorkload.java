@@ -85,9 +85,10 @@ final class ReadWorkload extends RecipeWorkload {
         require(revision, min, "serializable");
         floor = Math.max(floor, revision);
       } catch (UnavailableException e) {
-        if (store.status().failure().isPresent()
-            || store.cluster().localHealth().state().equals("REPAIRING")) {
-          floor = Math.max(floor, acknowledged); // It must catch up before it serves again.
+        // It must catch up before it serves again. Once replication has restarted, it may already
+        // have the read index for that, which later writes exceed.
+        if (servingOf(store).failure() != null) {
+          floor = Math.max(floor, acknowledged);
         }
       }
     }

@@ -14,6 +14,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.lease.Leases;
+import io.replistore.core.engine.state.ServingState;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -195,10 +196,14 @@ abstract class RecipeWorkload {
 
   /** How many repairs the process of {@code part} has begun. */
   final long repairsOf(ReplicatedStore part) {
+    return servingOf(part).epoch();
+  }
+
+  final ServingState servingOf(ReplicatedStore part) {
     return parts.entrySet().stream()
         .filter(entry -> entry.getValue() == part)
         .findAny()
-        .map(entry -> StoreInternals.state(entry.getKey()).serving().epoch())
+        .map(entry -> StoreInternals.state(entry.getKey()).serving())
         .orElseThrow();
   }
 
