@@ -15,11 +15,12 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.RocksDBLogStorag
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
 
 /**
  * The Raft log in RocksDB, extended to report the cause of failures, which jraft discards. jraft
@@ -33,6 +34,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
 
   private final LogTail tail = new LogTail();
   private volatile boolean isOpen;
+  private volatile @Nullable RocksDBException writeError;
   private volatile long fileBytesMax = LogOptions.WAL_BYTES_MAX;
 
   ReportingLogStorage(String uri, RaftOptions options, MemberDisk.LogListener listener) {
@@ -190,15 +192,19 @@ class ReportingLogStorage extends RocksDBLogStorage {
     }
   }
 
-  /** After a failed write, RocksDB rejects every further write with the original error. */
+  @Override
+  protected void onWriteFailure(RocksDBException cause) {
+    writeError = cause;
+  }
+
   private StoreException writeFailure() {
-    try (WriteOptions options = new WriteOptions();
-        WriteBatch nothing = new WriteBatch()) {
-      database().write(options, nothing);
-      return new StorageException("cannot write the Raft log: " + directory, null);
-    } catch (RocksDBException e) {
-      return RocksDbFailures.of(directory, e);
-    }
+    RocksDBException cause = writeError;
+    // A write that was rejected as invalid is no evidence of damaged files.
+    return cause == null
+            || cause.getStatus() == null
+            || cause.getStatus().getCode() == Status.Code.InvalidArgument
+        ? new StorageException("cannot write the Raft log: " + directory, cause)
+        : RocksDbFailures.of(directory, cause);
   }
 
   private RocksDB database() {

@@ -66,6 +66,25 @@ class ReportingLogStorageTest {
     assertThat(filesOf(original, ".log")).hasSize(2);
   }
 
+  /** A disk can have space again a moment later, so a second write cannot find the cause. */
+  @Test
+  void write_failsOnlyOnce_reportsItsOwnCause() {
+    List<StoreException> failures = new ArrayList<>();
+    ReportingLogStorage storage =
+        new ReportingLogStorage(root.resolve("log").toString(), sync(), failures::add);
+    init(storage);
+    storage.writeOptions().setDisableWAL(true); // RocksDB rejects that for a synced write.
+
+    storage.truncatePrefix(1);
+    storage.appendEntries(List.of(entry(1)));
+    storage.shutdown();
+
+    assertThat(failures)
+        .hasSize(2)
+        .allSatisfy(failure -> assertThat(failure).hasStackTraceContaining("WAL"));
+    assertThat(failures).map(Throwable::getCause).doesNotHaveDuplicates();
+  }
+
   private Path crashed() {
     Path crashed = root.resolve("crashed");
     copy(original, crashed);
