@@ -1,5 +1,7 @@
 package io.replistore.api.lease;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The ID of a lease. IDs that the store chooses are positive random 63-bit numbers, so an ID is
  * practically never reused after its lease has ended.
@@ -28,6 +30,17 @@ public record LeaseId(long value) implements Comparable<LeaseId> {
   @Override
   public int compareTo(LeaseId other) {
     return Long.compare(value, other.value);
+  }
+
+  // Written out, because linking the generated methods would delay the first lock on every member.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof LeaseId id && value == id.value;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(value);
   }
 
   /** The value in hexadecimal, as etcd's tools show it. */

@@ -32,6 +32,8 @@ final class HashScan {
   /** Short, because a request may have to wait for the CPU that a slice occupies. */
   private static final long SLICE_NANOS = 100_000;
 
+  private static final long COLD_SLICE_NANOS = 1_000_000;
+
   /** The pause after a slice, in multiples of its duration: a scan takes 5 % of one core. */
   private static final int PAUSE_FACTOR = 19;
 
@@ -146,7 +148,7 @@ final class HashScan {
         return;
       }
       long begun = ticker.nanos();
-      if (running.advance(() -> ticker.nanos() - begun >= SLICE_NANOS)) {
+      if (running.advance(new Slice(begun)::isOver)) {
         end(new Progress(Stage.DONE, running.hash()));
       } else {
         progress = new Progress(Stage.RUNNING, progress.value() + 1);
@@ -157,6 +159,27 @@ final class HashScan {
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  /**
+   * In a cold JVM, opening the iterators takes a whole slice, which would then read one entry. So a
+   * slice lasts 5x as long as it took to reach its first entry, within limits.
+   */
+  private final class Slice {
+    private final long begunNanos;
+    private long limitNanos;
+
+    Slice(long begunNanos) {
+      this.begunNanos = begunNanos;
+    }
+
+    boolean isOver() {
+      long elapsed = ticker.nanos() - begunNanos;
+      if (limitNanos == 0) {
+        limitNanos = Math.max(SLICE_NANOS, Math.min(5 * elapsed, COLD_SLICE_NANOS));
+      }
+      return elapsed >= limitNanos;
     }
   }
 
