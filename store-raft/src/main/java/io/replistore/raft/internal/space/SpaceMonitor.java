@@ -36,6 +36,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private final UsualCapacity capacity;
   private final Executor executor;
   private final LogThrottle warnings;
+  private final LogThrottle failures;
   private final AtomicBoolean isChecking = new AtomicBoolean();
   private final AtomicBoolean isReclaiming = new AtomicBoolean();
   private volatile @Nullable Space last;
@@ -62,6 +63,7 @@ public final class SpaceMonitor implements AutoCloseable {
     this.capacity = capacity;
     this.executor = executor;
     this.warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
+    this.failures = new LogThrottle(state.ticker()::nanos, Duration.ofMinutes(10));
   }
 
   /** Checks by bytes too, because writes can fill a small volume between two periodic checks. */
@@ -135,7 +137,9 @@ public final class SpaceMonitor implements AutoCloseable {
       holdReserve(after);
       report(after);
     } catch (StoreException | CompletionException e) {
-      log.debug("cannot reclaim disk space; will retry member={}", state.self(), e);
+      if (!closed && failures.isDue()) {
+        log.warn("cannot reclaim disk space; will retry member={}", state.self(), e);
+      }
       report(space);
     } finally {
       isReclaiming.set(false);
