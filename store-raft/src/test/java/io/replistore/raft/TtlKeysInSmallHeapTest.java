@@ -12,7 +12,6 @@ import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.Op;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.PreviousRelease;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -29,26 +28,7 @@ class TtlKeysInSmallHeapTest {
   @Test
   void rollbackWindow_warnsAndThenRejects_untilTheUpgradeIsFinalized(@TempDir Path root)
       throws Exception {
-    Path output = root.resolve("output");
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Member.class.getName(),
-                root.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor()).as(Files.readString(output)).isZero();
-    } finally {
-      process.destroyForcibly();
-    }
+    SmallHeap.run(Member.class, 64, root);
   }
 
   /** The process with the small heap. */

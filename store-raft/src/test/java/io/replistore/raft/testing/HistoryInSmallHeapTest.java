@@ -6,7 +6,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsProcesses;
-import java.nio.file.Files;
+import io.replistore.raft.SmallHeap;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,25 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryInSmallHeapTest {
   @Test
   void overwrites_moreThanTheHeapHolds_compactOnlyWhenItFills(@TempDir Path root) throws Exception {
-    Path output = root.resolve("output");
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Program.class.getName())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor()).as(Files.readString(output)).isZero();
-    } finally {
-      process.destroyForcibly();
-    }
+    SmallHeap.run(Program.class, 128, root);
   }
 
   /** The process with the small heap. */

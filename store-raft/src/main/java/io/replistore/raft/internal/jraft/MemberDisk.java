@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
@@ -141,6 +142,9 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
   default long heapBytes() {
     return 0;
   }
+
+  /** A snapshot begins, after which the log is truncated. */
+  default void onSnapshot(Future<?> finished) {}
 
   /**
    * Keeps new log files below about {@code bytes}, because space is freed by whole files. Blocks.

@@ -10,6 +10,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.RaftMetaStorage;
 import java.nio.file.Path;
+import java.util.concurrent.Future;
 
 /**
  * Simulates the disk of one member on the heap. It still exists when the member has been closed,
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 public final class MemoryDisk implements MemberDisk {
   private final Path snapshots;
   private final long heapBytes;
+  private final SnapshotBackpressure pressure;
   private volatile MemoryLog log = new MemoryLog();
   private volatile MemoryVote vote = new MemoryVote();
   private volatile InMemoryStorage state = new InMemoryStorage();
@@ -34,6 +36,12 @@ public final class MemoryDisk implements MemberDisk {
   public MemoryDisk(Path snapshots, long heapBytes) {
     this.snapshots = snapshots;
     this.heapBytes = heapBytes;
+    pressure = new SnapshotBackpressure(heapBytes == 0 ? Long.MAX_VALUE : heapBytes / 16);
+  }
+
+  @Override
+  public void onSnapshot(Future<?> finished) {
+    pressure.onSnapshot(finished);
   }
 
   @Override
@@ -124,7 +132,7 @@ public final class MemoryDisk implements MemberDisk {
   private final class Storages extends DefaultJRaftServiceFactory {
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions options) {
-      return new MemoryLogStorage(log, options.isSync());
+      return new MemoryLogStorage(log, options.isSync(), pressure::onAppend);
     }
 
     @Override

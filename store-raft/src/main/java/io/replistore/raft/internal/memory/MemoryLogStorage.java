@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.memory;
 
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.internal.memory.MemoryLog.Stored;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.Configuration;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationEntry;
@@ -13,6 +14,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.LogStorageOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class MemoryLogStorage implements LogStorage {
   private final MemoryLog log;
   private final boolean sync;
+  private final LongConsumer onAppend;
   private final LogEntryEncoder encoder = LogEntryV2CodecFactory.getInstance().encoder();
   private final LogEntryDecoder decoder = LogEntryV2CodecFactory.getInstance().decoder();
 
   /** Opens {@code log}. Appended entries survive a crash only if {@code sync} is set. */
-  MemoryLogStorage(MemoryLog log, boolean sync) {
+  MemoryLogStorage(MemoryLog log, boolean sync, LongConsumer onAppend) {
+    this.onAppend = onAppend;
     this.log = log;
     this.sync = sync;
   }
@@ -91,6 +95,10 @@ final class MemoryLogStorage implements LogStorage {
       encoded.put(entry.getId().getIndex(), new Stored(encoder.encode(entry), isConfiguration));
     }
     log.append(encoded, sync);
+    onAppend.accept(
+        encoded.values().stream()
+            .mapToLong(one -> (long) one.bytes().length + MemoryBudget.ENTRY_OVERHEAD_BYTES)
+            .sum());
     return entries.size();
   }
 

@@ -116,6 +116,7 @@ public final class MemberSnapshots {
     if (running == null) {
       policy.onFinished();
     } else {
+      disk.onSnapshot(policy.whenFinished());
       flushAhead();
       running.node().snapshot(this::onTaken);
     }

@@ -30,7 +30,7 @@ class MemoryLogStorageTest {
   private final MemoryLog log = new MemoryLog();
 
   private LogStorage synced() {
-    return open(new MemoryLogStorage(log, true), new ConfigurationManager());
+    return open(new MemoryLogStorage(log, true, bytes -> {}), new ConfigurationManager());
   }
 
   private static LogStorage open(LogStorage storage, ConfigurationManager configurations) {
@@ -115,7 +115,7 @@ class MemoryLogStorageTest {
     synced().appendEntries(List.of(data(1, 1), configuration(2), data(3, 1)));
     ConfigurationManager configurations = new ConfigurationManager();
 
-    open(new MemoryLogStorage(log, true), configurations);
+    open(new MemoryLogStorage(log, true, bytes -> {}), configurations);
 
     assertThat(configurations.getLastConfiguration().getId()).isEqualTo(new LogId(2, 1));
     assertThat(configurations.getLastConfiguration().getConf().getPeers()).containsExactly(PEER);
@@ -146,7 +146,8 @@ class MemoryLogStorageTest {
   @Test
   void crash_notSynced_losesTheUnsyncedEntries() {
     synced().appendEntries(range(1, 10, 1));
-    LogStorage careless = open(new MemoryLogStorage(log, false), new ConfigurationManager());
+    LogStorage careless =
+        open(new MemoryLogStorage(log, false, bytes -> {}), new ConfigurationManager());
     careless.truncateSuffix(7);
     careless.appendEntries(range(8, 12, 2));
     assertThat(careless.getLastLogIndex()).isEqualTo(12);
