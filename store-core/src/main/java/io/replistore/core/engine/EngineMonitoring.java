@@ -56,7 +56,7 @@ record EngineMonitoring(
 
   @Override
   public long repairs() {
-    return state.serving().repairs();
+    return state.serving().now().repairs();
   }
 
   @Override

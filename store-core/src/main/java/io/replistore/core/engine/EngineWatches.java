@@ -43,7 +43,7 @@ final class EngineWatches implements Watches, AutoCloseable {
                 state.threads().background(),
                 state.ticker(),
                 state.memory(),
-                state.serving()::epoch,
+                () -> state.serving().now().epoch(),
                 state.alarmSources().blockedRecipes()));
   }
 

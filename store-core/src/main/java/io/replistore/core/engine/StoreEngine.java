@@ -168,8 +168,8 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 state.limits(),
                 state.ages(),
                 state.memory(),
-                () -> state.serving().isSuspended() ? 0 : state.store().revision(),
-                state.serving()::epoch,
+                () -> state.serving().now().isSuspended() ? 0 : state.store().revision(),
+                () -> state.serving().now().epoch(),
                 state.serving()::stalledFor,
                 state.alarmSources().blockedRecipes()),
             settings.sessions());
@@ -253,7 +253,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     return new StoreStatus(
         state.self(),
         // After a failure, the cluster state may briefly still report this member as leader.
-        state.serving().failure() == null ? cluster.role() : Role.STOPPED,
+        state.serving().now().failure() == null ? cluster.role() : Role.STOPPED,
         cluster.leader(),
         cluster.term(),
         Revision.of(meta.revision()),
@@ -263,7 +263,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
         state.limits().quotaBytes(),
         state.storageBytes(),
         state.alarms(meta),
-        Optional.ofNullable(state.serving().reportedFailure()));
+        Optional.ofNullable(state.serving().now().reportedFailure()));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.replistore.core.standalone;
 
-import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.apply.StateMachine;
@@ -103,7 +102,7 @@ final class LocalLog implements Proposer.WithIds {
   void stop() {
     applying.lock();
     try {
-      state.serving().stop(new StoreClosedException());
+      state.host().onClosed();
     } finally {
       applying.unlock();
     }

@@ -15,9 +15,9 @@ import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.engine.request.LessorAuthority;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
-import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StandaloneHost;
 import io.replistore.core.engine.state.StateThreads;
 import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.lease.Lessor;
@@ -90,7 +90,7 @@ public final class LocalStore {
                   .map(StoreThreads::ofState)
                   .orElseGet(() -> new StateThreads(dispatcher, afterApply)),
               new LessorListener(lessor),
-              Host.NONE);
+              new StandaloneHost());
       closer.add(state::close);
       log = new LocalLog(state, lessor::timeNanos, afterApply);
       // Runs before the watchers end: closing waits for running listeners, and any writes they make
@@ -112,7 +112,7 @@ public final class LocalStore {
       closer.add(() -> threads.ifPresent(StoreThreads::beginClosing));
       engine = newEngine(quota.writes(), settings);
       closer.add(failures::close);
-      failures.stopBy(state::stopAfterError);
+      failures.stopBy(error -> state.onStopped());
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;

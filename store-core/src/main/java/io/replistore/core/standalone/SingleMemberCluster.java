@@ -144,7 +144,7 @@ final class SingleMemberCluster implements ClusterState {
 
   @Override
   public LocalHealth localHealth() {
-    Optional<StoreException> failure = Optional.ofNullable(state.serving().failure());
+    Optional<StoreException> failure = Optional.ofNullable(state.serving().now().failure());
     Set<Alarm> alarms = state.alarms();
     return state
         .alarmSources()
@@ -153,7 +153,7 @@ final class SingleMemberCluster implements ClusterState {
 
   private MemberState memberState() {
     return MemberState.of(
-        Set.of(state.serving().failure() == null ? Fact.HAS_LEADER : Fact.FAILED));
+        Set.of(state.serving().now().failure() == null ? Fact.HAS_LEADER : Fact.FAILED));
   }
 
   @Override
@@ -201,7 +201,7 @@ final class SingleMemberCluster implements ClusterState {
     }
 
     private void poll() {
-      if (isClosed || state.serving().failure() instanceof StoreClosedException) {
+      if (isClosed || state.serving().now().failure() instanceof StoreClosedException) {
         return;
       }
       HealthSnapshot now = new HealthSnapshot(currentHealth(), isReady());

@@ -2,9 +2,7 @@ package io.replistore.core.engine;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
@@ -39,14 +37,15 @@ public final class RepairableStore implements AutoCloseable {
   }
 
   public void beginRepair() {
-    state().suspend(ServingState.Suspension.REPAIR, new CorruptionException("damaged"));
+    new ManualRepair(state()).suspend();
     state().threads().dispatcher().settle();
   }
 
   /** Serves again. Views that are retrying have not listed yet. */
   public void endRepair() {
-    state().restartOn(() -> ofCluster);
-    state().resume();
+    ManualRepair repair = new ManualRepair(state());
+    repair.restartOn(() -> ofCluster);
+    repair.resume();
     state().threads().dispatcher().settle();
   }
 

@@ -16,7 +16,6 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.command.Command;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
@@ -33,6 +32,7 @@ class SuspendedStateTest {
   private final LocalState state = TestState.open(new InMemoryStorage(), new ManualTicker());
   private final List<WatchSignal> ofApplication = new ArrayList<>();
   private final List<WatchSignal> ofLibrary = new ArrayList<>();
+  private final ManualRepair repair = new ManualRepair(state);
   private Revision next;
 
   @BeforeEach
@@ -43,7 +43,7 @@ class SuspendedStateTest {
     next = Revision.of(state.store().revision()).next();
     state.hub().register(KeyRange.single(KEY), WatchOptions.DEFAULT, ofApplication::add);
     state.hub().registerOwn(KeyRange.single(KEY), WatchOptions.DEFAULT, ofLibrary::add);
-    state.suspend(ServingState.Suspension.REPAIR, new CorruptionException("damaged"));
+    repair.suspend();
   }
 
   @AfterEach
@@ -58,14 +58,14 @@ class SuspendedStateTest {
 
   @Test
   void read_admittedBeforeTheRepair_neverSeesThePartialState() {
-    state.restartOn(InMemoryStorage::new);
+    repair.restartOn(InMemoryStorage::new);
     put();
     long partial = state.store().revision();
     assertThatThrownBy(() -> state.read(ReadView::revision))
         .isInstanceOf(UnavailableException.class);
 
     put();
-    state.resume();
+    repair.resume();
 
     assertThat(state.read(ReadView::revision)).isEqualTo(partial + 1);
     assertThatThrownBy(() -> state.serving().checkReadable(partial))
@@ -75,21 +75,21 @@ class SuspendedStateTest {
   @Test
   void watch_ofTheApplication_isNotifiedToListAgainOnceThatCanSucceed() {
     assertThat(ofLibrary).containsExactly(new WatchSignal.Compacted(next, next));
-    state.restartOn(InMemoryStorage::new);
+    repair.restartOn(InMemoryStorage::new);
     for (int i = 0; i < 5; i++) {
       put();
     }
     assertThat(ofApplication).isEmpty();
 
-    state.resume();
+    repair.resume();
 
     assertThat(ofApplication).containsExactly(new WatchSignal.Compacted(next, next));
   }
 
   @Test
   void watch_newHistoryIsShorter_receivesItsEvents() {
-    state.restartOn(InMemoryStorage::new);
-    state.resume();
+    repair.restartOn(InMemoryStorage::new);
+    repair.resume();
     List<WatchSignal> signals = new ArrayList<>();
     state.hub().register(KeyRange.single(KEY), WatchOptions.DEFAULT, signals::add);
 
@@ -102,14 +102,14 @@ class SuspendedStateTest {
 
   @Test
   void failure_isReportedOnlyWhileTheRepairIsOverdue() {
-    assertThat(state.serving().reportedFailure()).isNull();
+    assertThat(state.serving().now().reportedFailure()).isNull();
 
-    state.serving().onRepairOverdue();
-    assertThat(state.serving().reportedFailure()).isInstanceOf(CorruptionException.class);
+    repair.onOverdue();
+    assertThat(state.serving().now().reportedFailure()).isInstanceOf(CorruptionException.class);
     assertThat(state.serving().rejection()).isInstanceOf(UnavailableException.class);
 
-    state.restartOn(InMemoryStorage::new);
-    assertThat(state.serving().reportedFailure()).isNull();
+    repair.restartOn(InMemoryStorage::new);
+    assertThat(state.serving().now().reportedFailure()).isNull();
   }
 
   @Test
@@ -117,7 +117,7 @@ class SuspendedStateTest {
     state.abandon();
 
     assertThat(ofApplication).singleElement().isInstanceOf(WatchSignal.Closed.class);
-    assertThat(state.resume()).isFalse();
+    assertThat(repair.resume()).isFalse();
     assertThat(state.serving().rejection()).isInstanceOf(StoreClosedException.class);
   }
 }

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StandaloneHost;
 import io.replistore.core.engine.state.StateThreads;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
@@ -21,7 +22,7 @@ public final class TestState {
 
   /** A state backed by {@code storage}, which is closed with it. */
   public static LocalState open(OrderedStorage storage, Ticker ticker) {
-    return open(storage, ticker, StoreLimits.DEFAULT, Host.NONE);
+    return open(storage, ticker, StoreLimits.DEFAULT, new StandaloneHost());
   }
 
   public static LocalState open(
@@ -43,7 +44,7 @@ public final class TestState {
         new InMemoryStorage(),
         new ManualTicker(),
         limits,
-        new Host() {
+        new StandaloneHost() {
           @Override
           public void admit() {
             gate.run();

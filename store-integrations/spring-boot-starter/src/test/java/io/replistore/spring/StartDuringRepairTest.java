@@ -10,7 +10,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.engine.state.ServingState;
+import io.replistore.core.engine.state.StandaloneHost;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.gateway.EtcdGateway;
@@ -31,7 +31,9 @@ class StartDuringRepairTest {
     Field field = store.getClass().getDeclaredField("state");
     field.setAccessible(true);
     LocalState state = (LocalState) field.get(store);
-    state.suspend(ServingState.Suspension.REPAIR, new CorruptionException("damaged"));
+    StandaloneHost host = (StandaloneHost) state.host();
+    host.update(now -> now.awaitingRepair(new CorruptionException("damaged")));
+    state.onSuspended();
 
     ReplistoreAutoConfigurationTest.MEMORY
         .withBean(ReplicatedStore.class, () -> store)
@@ -48,7 +50,7 @@ class StartDuringRepairTest {
               assertThat(context.getBean(Limits.class).rate()).isEqualTo(100);
 
               state.restartOn(() -> ofCluster);
-              state.resume();
+              state.resume(revision -> host.update(now -> now.servingFrom(revision)));
 
               await().until(() -> context.getBean(Limits.class).rate() == 200);
               await().until(() -> context.getEnvironment().containsProperty("greeting"));

@@ -3,6 +3,7 @@ package io.replistore.raft.internal;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -12,13 +13,15 @@ import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberTable;
+import io.replistore.raft.internal.bootstrap.Bootstrap;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.bootstrap.MemberStart;
+import io.replistore.raft.internal.bootstrap.NodeLauncher;
 import io.replistore.raft.internal.bootstrap.SplitBrainGuard;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.corruption.CorruptionCheck;
-import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.JRaftConfiguration;
 import io.replistore.raft.internal.jraft.JRaftReplication;
 import io.replistore.raft.internal.membership.AutopilotView;
@@ -37,18 +40,25 @@ import io.replistore.raft.internal.membership.health.HealthView;
 import io.replistore.raft.internal.membership.health.Readiness;
 import io.replistore.raft.internal.membership.health.ReplicationWatchdog;
 import io.replistore.raft.internal.membership.health.SlowLeaderCheck;
+import io.replistore.raft.internal.peers.HeaderProbe;
 import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.propose.RaftProposer;
+import io.replistore.raft.internal.repair.PeerReportCollector;
 import io.replistore.raft.internal.space.SpaceMonitor;
 import io.replistore.raft.internal.upgrade.UpgradeClock;
 import io.replistore.raft.internal.wire.MessageHeader;
 import io.replistore.raft.internal.wire.ReportResponse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +73,10 @@ final class ControlPlane implements ControlLoop.Round {
   private final Prober prober;
   private final KnownPeers peers;
   private final ControlLoop loop;
+  private final MemberStart start;
+  private final DataProtection protection;
+  private final PeerReportCollector collector;
+  private final Predicate<MemberRemovedException> onObsolete;
   private final StallDetector stalls;
   private final DirectoryWatch directory;
   private final SpaceMonitor space;
@@ -87,14 +101,17 @@ final class ControlPlane implements ControlLoop.Round {
 
   ControlPlane(
       MemberContext context,
-      MemberAssembly.Base base,
+      MemberBase base,
       RequestServices requests,
       MemberNode node,
       Prober prober,
       ClusterIdGuard clusterId,
-      Standing standing,
+      NodeLauncher launcher,
+      DataProtection protection,
       SpaceMonitor space) {
     this.space = space;
+    this.protection = protection;
+    this.onObsolete = base.onObsolete();
     this.context = context;
     this.state = base.state();
     this.proposer = requests.proposer();
@@ -102,14 +119,15 @@ final class ControlPlane implements ControlLoop.Round {
     this.prober = prober;
     this.peers = prober.known();
     loop = new ControlLoop(context, base.threads().control(), this);
+    start = new MemberStart(context, base, peers, launcher, loop::react);
+    collector = new PeerReportCollector(context, prober);
     stalls = new StallDetector(context.ticker(), node, this::appliedElsewhere);
-    directory = new DirectoryWatch(context.config(), base.disk(), state, stalls);
+    directory = new DirectoryWatch(context, base.disk(), state, stalls);
     replication = new JRaftReplication(node, requests.transfer(), this::proposeNoOp);
     leader = new MembershipLeader(context, proposer, requests, prober, replication);
     upgrade = new UpgradeClock(context, peers, base.disk().upgrade(), loop);
     finalizer =
-        new UpgradeFinalizer(
-            context, prober, proposer::proposeInTerm, requests, state.serving()::reason);
+        new UpgradeFinalizer(context, prober, proposer::proposeInTerm, requests, this::rejection);
     driver =
         new MemberChangeDriver(
             context,
@@ -121,16 +139,16 @@ final class ControlPlane implements ControlLoop.Round {
                     ? OptionalLong.of(table.isEmpty() ? clusterId.own().id() : clusterId.offer())
                     : OptionalLong.empty(),
             upgrade::allowedVersion);
-    changes = new MemberChangeRequests(context, leader, state.serving()::reason);
+    changes = new MemberChangeRequests(context, leader, this::rejection);
     configured = new ConfiguredPeers(context, peers, state::fail);
-    splitBrain = new SplitBrainGuard(context, peers, prober, this::probesNonMembers);
+    splitBrain = new SplitBrainGuard(context, peers);
     watchdog = new ReplicationWatchdog(context, prober, replication);
     slowLeader =
         new SlowLeaderCheck(
             context, prober, replication, node::stateIndex, node::takeSlowestReadNanos);
     addresses = new AddressUpdates(context, prober);
-    lookup = new AddressLookup(context, base.storeThreads().events());
-    reporter = new SettingsReporter(context, () -> state.serving().failure() == null);
+    lookup = new AddressLookup(context, base.storeThreads().events(), loop::react);
+    reporter = new SettingsReporter(context, loop);
     controller =
         new MembershipController(context, loop, prober, leader, replication, configured, reporter);
     autopilot = new AutopilotView(context, controller, reporter);
@@ -140,14 +158,18 @@ final class ControlPlane implements ControlLoop.Round {
             prober,
             new ReadinessSources(state, node, peers, context, reporter, autopilot));
     health = new HealthView(context, prober, readiness, this::failure, watchdog::isStalled);
-    corruptionCheck = new CorruptionCheck(context, state, standing);
+    corruptionCheck = new CorruptionCheck(context, state, protection.standing(), loop);
     context.leadership().addListener(this::onLeadership);
     context.members().addListener(this::onTable);
   }
 
-  /** Starts the loop, once this member can send requests. */
+  /** Starts the Raft node or the bootstrap, once this member can send requests. Blocks. */
+  void startMember() {
+    start.run();
+  }
+
+  /** Starts the loop, after {@link #startMember}. */
   void start() {
-    configured.onTable();
     loop.start();
     driver.wake();
   }
@@ -157,12 +179,29 @@ final class ControlPlane implements ControlLoop.Round {
     return prober.round();
   }
 
+  /** Something has changed that the bootstrap may be waiting for. Any thread. */
+  void onEvidence() {
+    if (context.lifecycle().state().isTentative()) {
+      loop.react(() -> {});
+    }
+  }
+
+  @Override
+  public Optional<Duration> react() {
+    Optional<Duration> nextStep = bootstrap().step();
+    List<HeaderProbe> wanted = new ArrayList<>(bootstrap().probes());
+    wanted.addAll(splitBrain.probes());
+    return Stream.concat(nextStep.stream(), prober.probe(wanted).stream())
+        .min(Comparator.naturalOrder());
+  }
+
   @Override
   public void decide() {
     // Observe this member and its configuration.
     stalls.onRound();
     configured.onRound();
-    splitBrain.onRound();
+    protection.onRound();
+    checkSuperseded();
     // Keep replication going. These may transfer leadership.
     watchdog.check();
     slowLeader.check();
@@ -199,6 +238,7 @@ final class ControlPlane implements ControlLoop.Round {
   }
 
   private void onLeadership(LeaderTracker.View view) {
+    onEvidence();
     leader.onLeadership(view);
     reporter.onLeadership(view);
     context.timing().retries().soon(readiness::onChange);
@@ -213,16 +253,21 @@ final class ControlPlane implements ControlLoop.Round {
   }
 
   private void onTable() {
-    leader.onTable(context.members().table());
+    MemberTable table = context.members().table();
+    leader.onTable(table);
     driver.wake();
     node.onTable();
-    configured.onTable();
+    loop.react(() -> configured.onTable(table));
     context.timing().retries().soon(readiness::onChange);
   }
 
   /** A member that replaces an obsolete directory must not appear as removed. */
   private @Nullable StoreException failure() {
-    return state.serving().failure() == null ? null : state.serving().reason();
+    return context.lifecycle().isActive() ? null : rejection();
+  }
+
+  private @Nullable StoreException rejection() {
+    return context.lifecycle().availability().rejection();
   }
 
   private void proposeNoOp() {
@@ -231,10 +276,17 @@ final class ControlPlane implements ControlLoop.Round {
             Command.noOp(), context.leadership().view().term(), context.config().requestTimeout());
   }
 
-  /** The voters do; without a leader the learners do too, since they may have the last copy. */
-  private boolean probesNonMembers() {
-    return state.serving().failure() == null
-        && (context.members().isVoter() || context.leadership().view().leader() == null);
+  private void checkSuperseded() {
+    if (!context.members().isVoter()
+        && context.lifecycle().isActive()
+        && !readiness.state().isReady()) {
+      collector.checkSuperseded(
+          removal -> {
+            if (!onObsolete.test(removal)) {
+              state.fail(removal);
+            }
+          });
+    }
   }
 
   /**
@@ -293,6 +345,7 @@ final class ControlPlane implements ControlLoop.Round {
     if (corruptionCheck.isOverdue()) {
       alarms.put(Alarm.DATA_UNVERIFIED, "");
     }
+    protection.keptDataAlarm().ifPresent(text -> alarms.put(Alarm.DATA_SET_ASIDE, text));
     return alarms;
   }
 
@@ -311,6 +364,14 @@ final class ControlPlane implements ControlLoop.Round {
 
   Duration stalledFor() {
     return stalls.stalledFor();
+  }
+
+  Bootstrap bootstrap() {
+    return start.bootstrap();
+  }
+
+  PeerReportCollector collector() {
+    return collector;
   }
 
   ReplicationControl replication() {

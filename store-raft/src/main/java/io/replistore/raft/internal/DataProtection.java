@@ -15,7 +15,7 @@ final class DataProtection implements AutoCloseable {
   private final Standing standing;
   private final KeptDataAlarm kept;
 
-  DataProtection(RaftStoreConfig config, MemberAssembly.Base base) {
+  DataProtection(RaftStoreConfig config, MemberBase base) {
     disk = base.disk();
     state = base.state();
     standing = new Standing(disk);
@@ -29,6 +29,10 @@ final class DataProtection implements AutoCloseable {
     if (state.machine().appliedIndex() <= disk.baseIndex()) {
       standing.onEmpty();
     }
+  }
+
+  void onRound() {
+    kept.onRound();
   }
 
   Standing standing() {
@@ -55,6 +59,5 @@ final class DataProtection implements AutoCloseable {
   @Override
   public void close() {
     standing.close();
-    kept.close();
   }
 }

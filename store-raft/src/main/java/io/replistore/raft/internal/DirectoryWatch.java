@@ -9,8 +9,10 @@ import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberClock;
+import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.disk.KeptData;
 import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +39,7 @@ final class DirectoryWatch implements AutoCloseable {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final RaftStoreConfig config;
+  private final Lifecycle lifecycle;
   private final MemberDisk disk;
   private final LocalState state;
   private final StallDetector stalls;
@@ -48,8 +51,9 @@ final class DirectoryWatch implements AutoCloseable {
   @GuardedBy("lock")
   private @Nullable StorageException loss;
 
-  DirectoryWatch(RaftStoreConfig config, MemberDisk disk, LocalState state, StallDetector stalls) {
-    this.config = config;
+  DirectoryWatch(MemberContext context, MemberDisk disk, LocalState state, StallDetector stalls) {
+    this.config = context.config();
+    this.lifecycle = context.lifecycle();
     this.disk = disk;
     this.state = state;
     this.stalls = stalls;
@@ -63,7 +67,7 @@ final class DirectoryWatch implements AutoCloseable {
     }
     try {
       // A write that needed a new file may have noticed the loss first.
-      StoreException failure = state.serving().failure();
+      StoreException failure = lifecycle.availability().failure();
       if (!isEnded && (failure == null || failure instanceof StorageException)) {
         stalls.time(this::checkDisk);
       }
@@ -186,7 +190,7 @@ final class DirectoryWatch implements AutoCloseable {
   public void close() {
     lock.lock();
     try {
-      if (state.serving().failure() instanceof StorageException) {
+      if (lifecycle.availability().failure() instanceof StorageException) {
         check();
       }
       isEnded = true;

@@ -1,22 +1,17 @@
 package io.replistore.raft.internal;
 
-import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.engine.state.StoreThreads;
-import io.replistore.core.members.Incarnation;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.util.Closer;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.apply.RaftStateMachine;
-import io.replistore.raft.internal.bootstrap.Bootstrap;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.bootstrap.MissingQuorum;
-import io.replistore.raft.internal.bootstrap.RestoredMembers;
+import io.replistore.raft.internal.bootstrap.NodeLauncher;
 import io.replistore.raft.internal.clones.CloneCheck;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
@@ -27,15 +22,10 @@ import io.replistore.raft.internal.jraft.Divergence;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.leader.LeaderAges;
-import io.replistore.raft.internal.leader.LeaseClockSwitch;
-import io.replistore.raft.internal.lifecycle.Lifecycle;
-import io.replistore.raft.internal.lifecycle.Lifecycle.Event;
 import io.replistore.raft.internal.membership.ClusterParts;
 import io.replistore.raft.internal.membership.health.OperatorEvents;
 import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.peers.Prober;
-import io.replistore.raft.internal.repair.PeerReportCollector;
-import io.replistore.raft.internal.repair.PeerReports;
 import io.replistore.raft.internal.rpc.PeerService;
 import io.replistore.raft.internal.rpc.RpcCalls;
 import io.replistore.raft.internal.snapshot.MemberSnapshots;
@@ -43,16 +33,12 @@ import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.snapshot.SnapshotReads;
 import io.replistore.raft.internal.space.SpaceMonitor;
 import io.replistore.raft.internal.space.SpaceReclaimer;
-import io.replistore.raft.internal.space.UsualCapacity;
 import io.replistore.raft.internal.transport.call.Peers;
 import io.replistore.raft.internal.wire.MessageHeader;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +53,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
 
   private final RaftStoreConfig config;
   private final MemberEnvironment environment;
-  private final Base base;
+  private final MemberBase base;
   private final Closer closer = new Closer();
   private final Members members;
   private final MemberDisk disk;
@@ -78,7 +64,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   private final MemberContext context;
   private final MemberNode node;
   private final Prober prober;
-  private final BootstrapAssembly bootstrap;
+  private final NodeLauncher launcher;
   private final MemberSnapshots snapshots;
   private final SnapshotReads snapshotReads;
   private final DataProtection protection;
@@ -88,39 +74,17 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   private final ControlPlane control;
   private final LeaderTransfers transfers;
   private final ClusterParts cluster;
-  private final PeerReportCollector collector;
-  private volatile @Nullable MemberConnections connections;
 
-  /**
-   * What the components are built on. The caller closes it after them.
-   *
-   * @param threads run this incarnation's tasks
-   * @param storeThreads run application code
-   * @param onObsolete returns whether the member will repair itself
-   */
-  record Base(
-      MemberDisk disk,
-      LocalState state,
-      RaftThreads threads,
-      StoreThreads storeThreads,
-      LeaseClockSwitch leaseClock,
-      LocalAttributes attributes,
-      Lifecycle lifecycle,
-      UsualCapacity capacity,
-      Predicate<MemberRemovedException> onObsolete) {}
+  private volatile @Nullable MemberConnections connections;
 
   /**
    * On failure, closes everything that was already opened.
    *
    * @param counts creates the snapshot counter from the index of the newest snapshot
    */
-  MemberAssembly(
-      RaftStoreConfig config,
-      MemberEnvironment environment,
-      LongFunction<SnapshotCounts> counts,
-      Base base) {
+  MemberAssembly(RaftStoreConfig config, LongFunction<SnapshotCounts> counts, MemberBase base) {
     this.config = config;
-    this.environment = environment;
+    this.environment = base.environment();
     this.base = base;
     members = Members.of(config);
     disk = base.disk();
@@ -130,7 +94,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     try {
       clusterId = new ClusterIdGuard(disk);
       joinTable();
-      peers = new KnownPeers(members, this::header, this::tentative, threads.ticker());
+      peers = new KnownPeers(members, this::header, () -> control().onEvidence(), threads.ticker());
       context =
           new MemberContext(
               config,
@@ -138,15 +102,13 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               new LeaderTracker(
                   config.self(),
                   this::reasonWithoutLeader,
-                  timeout -> tentative().ifPresent(undecided -> undecided.onRequest(timeout))),
+                  timeout -> control().bootstrap().onRequest(timeout)),
               MemberClock.of(threads.ticker(), threads.calls()),
-              new RpcCalls(members, peers, this::transport, threads.calls(), threads.urgent()));
+              new RpcCalls(members, peers, this::transport, threads.calls(), threads.urgent()),
+              base.lifecycle());
       node = new MemberNode(context, state, base.onObsolete());
       prober = new Prober(context, peers, node);
-      bootstrap =
-          new BootstrapAssembly(
-              context, disk, clusterId, base.lifecycle(), prober, base.storeThreads());
-      closer.add(bootstrap::close);
+      launcher = new NodeLauncher(context, base, clusterId, this::wiring);
       snapshots =
           new MemberSnapshots(
               config,
@@ -167,6 +129,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
           new SpaceMonitor(
               disk,
               state,
+              base.lifecycle(),
               snapshots,
               new SpaceReclaimer(config, state, requests, requests, snapshots),
               new SpaceReserve(config.dataDirectory()),
@@ -174,10 +137,10 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               threads.space());
       control =
           new ControlPlane(
-              context, base, requests, node, prober, clusterId, protection.standing(), space);
+              context, base, requests, node, prober, clusterId, launcher, protection, space);
       transfers = new LeaderTransfers(context, state, requests, node);
       cluster = control.parts(requests, transfers);
-      collector = new PeerReportCollector(context, prober);
+
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;
@@ -185,12 +148,22 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   }
 
   private MessageHeader header() {
-    MessageHeader own = clusterId.header(members);
-    return tentative().map(undecided -> undecided.complete(own)).orElse(own);
+    return control.bootstrap().complete(clusterId.header(members));
   }
 
-  private Optional<Bootstrap> tentative() {
-    return bootstrap.tentative();
+  private NodeLauncher.Wiring wiring() {
+    return new NodeWiring(
+        context,
+        base,
+        node,
+        requests,
+        snapshots,
+        snapshotReads,
+        electionTimeout,
+        clusterId,
+        control,
+        Objects.requireNonNull(connections),
+        this);
   }
 
   private @Nullable Peers transport() {
@@ -224,7 +197,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
       state.fail(damage);
     }
     closer.add(clones::close);
-    clones.start(() -> startConnected(opened));
+    clones.start(this::startConnected);
     closer.add(LeaderAges.start(context, state.ages())::close);
   }
 
@@ -260,7 +233,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
       cause.addSuppressed(e);
     }
     // Halting the node makes it report an error too, which is no damage.
-    if (state.serving().failure() == null) {
+    if (context.lifecycle().isActive()) {
       state.fail(cause);
     }
   }
@@ -278,93 +251,22 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     protection.beforeSnapshotLoad(index);
   }
 
-  private void startConnected(MemberConnections connections) {
+  private void startConnected() {
     // Nothing that can fail may come between starting the node and registering its shutdown.
-    NodeStart nodeStart =
-        new NodeStart(
-            new NodeWiring(
-                context,
-                base,
-                environment.gate(),
-                node,
-                requests,
-                snapshots,
-                snapshotReads,
-                electionTimeout,
-                clusterId,
-                control,
-                connections,
-                this));
+
     closer.add(control.directory()::close);
-    closer.add(nodeStart::close);
+    closer.add(launcher::close);
     closer.add(this::leave);
     closer.add(this::reject);
     control.health().addListener(snapshots::check);
-    control.health().addListener(this::checkSuperseded);
-    int incarnation = incarnationOnDisk();
-    if (state.serving().failure() != null) {
-      standBy(incarnation);
-    } else {
-      startOrDecide(incarnation, nodeStart);
-    }
+    control.startMember();
     closer.add(
         new MemberObserver(context, state, control.health(), snapshots.counts())
             .begin(base.threads().calls(), environment.gate()::isEnded));
     control.start();
-    StoreException failure = state.serving().reportedFailure();
+    StoreException failure = context.lifecycle().availability().reportedFailure();
     if (failure != null) {
       throw failure;
-    }
-  }
-
-  /** Exchanges reports without a Raft node. The member table may be among the damaged data. */
-  private void standBy(int incarnation) {
-    members.begin(Math.max(incarnation, Incarnation.FIRST));
-    members.join();
-  }
-
-  private void checkSuperseded() {
-    if (!members.isVoter()
-        && state.serving().failure() == null
-        && !control.health().readiness().state().isReady()) {
-      collector.checkSuperseded(
-          removal -> {
-            if (!base.onObsolete().test(removal)) {
-              state.fail(removal);
-            }
-          });
-    }
-  }
-
-  private void startOrDecide(int onDisk, NodeStart nodeStart) {
-    if (onDisk == 0 && disk.base() != 0 && !members.table().isEmpty()) {
-      RestoredMembers.check(members.table(), config.peers().keySet());
-    }
-    if (hasData() || (onDisk == 0 && bootstrap.beginsAtOnce())) {
-      base.lifecycle().fire(Event.FIND_DATA);
-      startAs(Math.max(onDisk, Incarnation.FIRST), nodeStart);
-      return;
-    }
-    Bootstrap decision =
-        bootstrap.prepare(environment.listens(), nodeStart, base.threads().calls(), state::fail);
-    if (onDisk == 0) {
-      decision.start();
-    } else if (startAs(onDisk, nodeStart)) {
-      // Only the node can find out whether the log is empty.
-      decision.resume(onDisk);
-    }
-  }
-
-  /** Returns whether the node has started. */
-  private boolean startAs(int incarnation, NodeStart nodeStart) {
-    members.begin(incarnation);
-    try {
-      nodeStart.run();
-      return true;
-    } catch (CorruptionException e) {
-      state.fail(e);
-      standBy(incarnation);
-      return false;
     }
   }
 
@@ -373,7 +275,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
         .foreignPeers()
         .map(this::withOwnData)
         .or(context::handshakeFailure)
-        .or(() -> tentative().flatMap(Bootstrap::reason))
+        .or(control.bootstrap()::reason)
         .or(() -> MissingQuorum.explain(members, peers, clusterId.lastIndex(), isDamaged()))
         .or(electionTimeout::slowness);
   }
@@ -390,29 +292,12 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   }
 
   private boolean isDamaged() {
-    StoreException failure = state.serving().failure();
-    return failure instanceof CorruptionException
-        || (failure != null && state.serving().isRepairing());
-  }
-
-  /** Whether the state or a snapshot has more than the cluster's initial state. */
-  private boolean hasData() {
-    long base = disk.baseIndex();
-    return state.machine().appliedIndex() > base || disk.newestSnapshotIndex() > base;
-  }
-
-  private int incarnationOnDisk() {
-    return hasData() ? Math.max(disk.incarnation(), Incarnation.FIRST) : disk.incarnation();
+    return context.lifecycle().state().needsRepair();
   }
 
   /** See {@link LeaderTracker#needLeaderWithin}. */
   void needLeaderWithin(Duration timeout) {
     context.leadership().needLeaderWithin(timeout);
-  }
-
-  /** Starts the node without querying peers, if it is still waiting for them. */
-  void beginAlone() {
-    tentative().ifPresent(Bootstrap::beginAlone);
   }
 
   RequestServices requests() {
@@ -435,12 +320,6 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     return new Recovery.Survivor(context, prober, clusterId::lastIndex, isDamaged());
   }
 
-  Map<Alarm, String> alarms() {
-    Map<Alarm, String> alarms = control.alarms();
-    protection.keptDataAlarm().ifPresent(text -> alarms.put(Alarm.DATA_SET_ASIDE, text));
-    return alarms;
-  }
-
   ClusterParts cluster() {
     return cluster;
   }
@@ -451,10 +330,6 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
 
   boolean isLeading() {
     return context.leadership().view().isLeading();
-  }
-
-  CompletableFuture<PeerReports> collectReports() {
-    return collector.collectReports();
   }
 
   /** This member's cluster ID; 0 if there is none. */
@@ -473,7 +348,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
 
   /** Prepares a graceful shutdown, while this member still takes part in the cluster. */
   void transferVote() {
-    if (!environment.gate().isEnded() && state.serving().failure() == null) {
+    if (!environment.gate().isEnded() && context.lifecycle().isActive()) {
       cluster.autopilot().transferVote();
     }
   }
@@ -482,7 +357,10 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   void reject() {
     control.close();
     space.close();
-    requests.close(state.serving().isSuspended() ? rejection() : new StoreClosedException());
+    requests.close(
+        context.lifecycle().availability().isSuspended()
+            ? rejection()
+            : new StoreClosedException());
   }
 
   /**
@@ -496,10 +374,11 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   }
 
   private StoreException rejection() {
-    return Objects.requireNonNullElseGet(state.serving().reason(), StoreClosedException::new);
+    return Objects.requireNonNullElseGet(
+        context.lifecycle().availability().rejection(), StoreClosedException::new);
   }
 
-  /** Stops the rest of this member after its state has failed. Any thread; called once. */
+  /** Stops the rest of this member after its state has failed. Any thread. */
   void halt() {
     requests.fail(rejection());
     control.fail(rejection());

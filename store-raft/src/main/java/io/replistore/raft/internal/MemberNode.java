@@ -70,7 +70,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
 
   /** Throws the failure that stopped this member, if any. */
   void checkRuns() {
-    StoreException failure = state.serving().failure();
+    StoreException failure = context.lifecycle().availability().failure();
     if (failure != null) {
       throw failure;
     }
@@ -82,7 +82,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
       return Role.LEADER;
     }
     JRaftNode running = started;
-    if (state.serving().failure() != null) {
+    if (!context.lifecycle().isActive()) {
       return Role.STOPPED;
     }
     return running == null ? Role.LEARNER : running.idleRole();

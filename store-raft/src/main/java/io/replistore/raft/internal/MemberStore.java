@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.engine.StoreEngine;
@@ -12,6 +13,7 @@ import io.replistore.core.engine.StoreSettings;
 import io.replistore.core.engine.compaction.QuotaManager;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.engine.state.Availability;
 import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.engine.state.LocalState;
@@ -103,7 +105,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     this.environment = environment;
     this.counts = counts;
     survivesDamage = repairs || recovery.isPresent();
-    lifecycle = new Lifecycle(config.self());
+    lifecycle = new Lifecycle(config.self(), failures);
     deadline = new CloseDeadline(threadPrefix(), this::progress);
     try (ThreadFailures.Scope unused = failures.enter()) {
       disk = openDisk();
@@ -130,7 +132,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       store = newStore(onClose);
       addLimited(supervisor::close);
       closer.add(failures::close);
-      failures.stopBy(state::stopAfterError);
+      failures.stopBy(supervisor::onError);
       supervisor.start(recovery.flatMap(forced -> forced.plan(assembly().survivor())));
     } catch (CorruptionException e) {
       closer.run();
@@ -205,9 +207,9 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private MemberAssembly newAssembly() {
     return new MemberAssembly(
         config,
-        environment,
         counts,
-        new MemberAssembly.Base(
+        new MemberBase(
+            environment,
             disk,
             state,
             raftThreads,
@@ -269,23 +271,35 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   @Override
   public void onFailure(LocalState failed, StoreException cause) {
     if (assembly == null) {
-      failed.stop(cause);
+      lifecycle.fire(Event.FAIL, cause); // Nothing runs yet, and the start throws it.
     } else {
       supervisor.onFailure(cause);
     }
   }
 
   @Override
-  public void onHalted(StoreException cause) {
-    if (assembly != null) {
-      assembly().halt();
-      supervisor.onHalted(cause, assembly().node().isRemoved());
-    }
+  public Availability availability() {
+    return lifecycle.availability();
+  }
+
+  @Override
+  public void onClosed() {
+    lifecycle.fire(Event.CLOSE, new StoreClosedException());
+  }
+
+  @Override
+  public void halt() {
+    assembly().halt();
+  }
+
+  @Override
+  public boolean isRemoved() {
+    return assembly().node().isRemoved();
   }
 
   @Override
   public Map<Alarm, String> alarms() {
-    return assembly().alarms();
+    return assembly().control().alarms();
   }
 
   @Override
@@ -324,7 +338,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
 
   @Override
   public CompletableFuture<PeerReports> collectReports() {
-    return assembly().collectReports();
+    return assembly().control().collector().collectReports();
   }
 
   @Override
@@ -357,11 +371,9 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
           whileClosed.run();
           damage = null;
           disk = openDisk();
-          OrderedStorage storage = reopenState();
-          // Before the state accepts failures again, whose transitions must not be overwritten.
-          lifecycle.fire(Event.REOPEN);
-          return storage;
+          return reopenState();
         });
+    lifecycle.fire(Event.REOPEN);
     raftThreads = newRaftThreads();
     assembly = newAssembly();
     cluster.switchTo(assembly().cluster());
@@ -400,8 +412,8 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   private void closeState() {
-    StoreException failure = state.serving().failure();
-    boolean isCrash = environment.gate().isEnded() || failure != null;
+
+    boolean isCrash = environment.gate().isEnded() || !lifecycle.isActive();
     deadline.runLimited(state.compactor()::stop);
     try {
       state.endServing(); // On this thread, which may be that of a listener.
@@ -421,7 +433,6 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     } finally {
       threads.beginClosing();
       closer.run();
-      lifecycle.fire(Event.CLOSE);
     }
     if (!deadline.end()) {
       log.error(

@@ -5,8 +5,8 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.raft.internal.apply.RaftStateMachine;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.bootstrap.NodeLauncher;
 import io.replistore.raft.internal.context.MemberContext;
-import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.AppliedEntry;
 import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.internal.jraft.HistoryGuard;
@@ -21,8 +21,7 @@ import io.replistore.raft.internal.snapshot.SnapshotReads;
 /** Creates a Raft node, connects it to the other components of its member, and disconnects it. */
 record NodeWiring(
     MemberContext context,
-    MemberAssembly.Base base,
-    PauseGate gate,
+    MemberBase base,
     MemberNode node,
     RequestServices requests,
     MemberSnapshots snapshots,
@@ -31,8 +30,10 @@ record NodeWiring(
     ClusterIdGuard clusterId,
     ControlPlane control,
     MemberConnections connections,
-    RaftStateMachine.Listener listener) {
-  void connect(JRaftNode started) {
+    RaftStateMachine.Listener listener)
+    implements NodeLauncher.Wiring {
+  @Override
+  public void connect(JRaftNode started) {
     connections.connect(started);
     snapshots.counts().onStarted();
     requests.connect(started);
@@ -42,7 +43,8 @@ record NodeWiring(
     node.onStarted(started);
   }
 
-  JRaftNode start() {
+  @Override
+  public JRaftNode start() {
     LocalState state = base.state();
     RaftRpcClient client = connections.client(electionTimeout, state.timings());
     RaftStateMachine machine =
@@ -63,19 +65,19 @@ record NodeWiring(
           created,
           new JRaftNode.Environment(
               base.disk(),
-              gate,
+              base.environment().gate(),
               client,
               loaded -> onLoaded(loaded, created, client),
               node.logListener()));
     } catch (CorruptionException e) {
       // The state may have the root cause. The node only reports that it did not start.
-      StoreException cause = state.serving().failure();
+      StoreException cause = context.lifecycle().availability().failure();
       throw cause == null ? e : cause;
     }
   }
 
-  /** Stops a node that has no log entry, and leaves the rest of the member ready for another. */
-  void withdraw(JRaftNode started) {
+  @Override
+  public void withdraw(JRaftNode started) {
     connections.disconnect();
     requests.connect(null);
     node.onWithdrawn();
@@ -84,7 +86,8 @@ record NodeWiring(
   }
 
   /** Rejects peers first, because a request fails in a node that is partly shut down. */
-  void end(JRaftNode started) {
+  @Override
+  public void end(JRaftNode started) {
     connections.disconnect();
     // The node waits for a snapshot that is being saved or loaded.
     snapshotReads.close();

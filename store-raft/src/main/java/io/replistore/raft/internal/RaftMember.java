@@ -138,7 +138,7 @@ public final class RaftMember {
 
   /** Bootstraps without waiting for the other initial members, if this one has no data. */
   public void beginAlone() {
-    member.assembly().beginAlone();
+    member.assembly().control().bootstrap().beginAlone();
   }
 
   /**

@@ -27,17 +27,17 @@ record ReadinessSources(
     implements Readiness.Sources {
   @Override
   public @Nullable StoreException failure() {
-    return state.serving().reportedFailure();
+    return context.lifecycle().availability().reportedFailure();
   }
 
   @Override
   public boolean isRepairing() {
-    return state.serving().isRepairing();
+    return context.lifecycle().availability().isRepairing();
   }
 
   @Override
   public boolean isSuspended() {
-    return state.serving().isSuspended();
+    return context.lifecycle().availability().isSuspended();
   }
 
   @Override

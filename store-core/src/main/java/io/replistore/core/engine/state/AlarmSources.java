@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** The conditions behind a member's alarms. They are evaluated on each query and must not block. */
 public final class AlarmSources {
   private final Host host;
-  private final ServingState serving;
+
   private final QuotaAlarm quota;
   private final LeaseMemory leases;
   private final CertificateMonitor certificates;
@@ -31,13 +31,12 @@ public final class AlarmSources {
 
   AlarmSources(
       Host host,
-      ServingState serving,
       QuotaAlarm quota,
       LeaseMemory leases,
       CertificateMonitor certificates,
       RejectedConfigs rejectedConfigs) {
     this.host = host;
-    this.serving = serving;
+
     this.quota = quota;
     this.leases = leases;
     this.certificates = certificates;
@@ -74,7 +73,7 @@ public final class AlarmSources {
     Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
     alarms.addAll(certificates.alarms());
     alarms.addAll(host.alarms().keySet());
-    if (serving.isRepairing() || dataCheck().isDisputed()) {
+    if (host.availability().isRepairing() || dataCheck().isDisputed()) {
       alarms.add(Alarm.CORRUPT);
     }
     if (!rejectedConfigs.byPrefix().isEmpty()) {

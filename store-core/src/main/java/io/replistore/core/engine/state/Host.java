@@ -14,8 +14,15 @@ import java.util.OptionalLong;
  * block.
  */
 public interface Host {
-  /** For a store without other members. */
-  Host NONE = new Host() {};
+  Availability availability();
+
+  /**
+   * Stops or suspends the member, and then notifies {@code state}. Only the first failure counts.
+   */
+  void onFailure(LocalState state, StoreException cause);
+
+  /** From now on, requests must fail because the store is closed. */
+  void onClosed();
 
   /**
    * Called first by every request, on the thread of its caller. Tests block here to pause a member.
@@ -26,14 +33,6 @@ public interface Host {
   default Duration stalledFor() {
     return Duration.ZERO;
   }
-
-  /** Chooses between {@link LocalState#stop} and {@link LocalState#suspend} for a failure. */
-  default void onFailure(LocalState state, StoreException cause) {
-    state.stop(cause);
-  }
-
-  /** Called when the state has been stopped or suspended. */
-  default void onHalted(StoreException cause) {}
 
   /**
    * The alarms that replication raises, each with the text that local health adds, which may be

@@ -30,7 +30,6 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
-import io.replistore.core.util.ThreadFailures;
 import io.replistore.core.watch.WatchHub;
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -74,9 +74,6 @@ public final class LocalState implements AutoCloseable {
   private final AlarmSources alarmSources;
   private final AtomicBoolean hasEnded = new AtomicBoolean();
 
-  /** Whether {@link #stop} has run to its end. */
-  private volatile boolean hasStopped;
-
   /** Opens the state with the default memory budget, except for the size of the key cache. */
   public LocalState(
       MemberId self,
@@ -94,7 +91,7 @@ public final class LocalState implements AutoCloseable {
         ticker,
         threads,
         leaseListener,
-        Host.NONE);
+        new StandaloneHost());
   }
 
   /**
@@ -111,7 +108,7 @@ public final class LocalState implements AutoCloseable {
       LeaseListener leaseListener,
       Host host) {
     this.host = host;
-    this.serving = new ServingState(host, ThreadFailures.current());
+    this.serving = new ServingState(host);
     this.self = self;
     this.limits = limits;
     this.memory = memory;
@@ -123,7 +120,7 @@ public final class LocalState implements AutoCloseable {
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
     this.alarmSources =
-        new AlarmSources(host, serving, quotaAlarm, leaseMemory, certificates, rejectedConfigs);
+        new AlarmSources(host, quotaAlarm, leaseMemory, certificates, rejectedConfigs);
     Commits commits = new Commits();
     this.store = openStore(storage, commits, memory.cacheBytes());
     try {
@@ -302,7 +299,7 @@ public final class LocalState implements AutoCloseable {
         meta.size().liveBytes(),
         storageBytes(),
         alarms(meta),
-        Optional.ofNullable(serving.failure()).map(StoreException::describe));
+        Optional.ofNullable(serving.now().failure()).map(StoreException::describe));
   }
 
   /** The alarms that are raised. */
@@ -392,41 +389,16 @@ public final class LocalState implements AutoCloseable {
     host.onFailure(this, cause);
   }
 
-  /** Stops serving: all watchers end with {@code cause}, and every later request fails with it. */
-  public void stop(StoreException cause) {
-    if (serving.stop(cause)) {
-      abort(cause);
-      host.onHalted(cause);
-      hasStopped = true;
-    }
-  }
-
-  /** Like {@link #stop}, but also ends a repair, and completes a stop that an error cut short. */
-  public void stopAfterError(Throwable error) {
-    if (!hasStopped) {
-      StoreException cause = ServingState.failureOf(error);
-      serving.abort(cause);
-      StoreException first = Objects.requireNonNullElse(serving.failure(), cause);
-      abort(first);
-      host.onHalted(first);
-    }
-  }
-
-  /** Like {@link #stop}, for a member that is suspended. */
-  public void abort(StoreException cause) {
-    serving.abort(cause);
+  /** The host has stopped serving: ends the watchers and the waiting reads. Idempotent. */
+  public void onStopped() {
+    StoreException cause = Objects.requireNonNull(serving.now().cause());
     hub.fail(cause);
     gate.fail(cause);
   }
 
-  /** Stops serving until {@link #resume}. Returns false if this member had already failed. */
-  public boolean suspend(ServingState.Suspension kind, StoreException cause) {
-    if (!serving.suspend(kind, cause)) {
-      return false;
-    }
+  /** The host has suspended serving: holds the watchers until {@link #resume}. */
+  public void onSuspended() {
     hub.invalidate();
-    host.onHalted(cause);
-    return true;
   }
 
   /** Closes the storage, then continues on {@code opened}. Apply must have stopped. */
@@ -437,14 +409,18 @@ public final class LocalState implements AutoCloseable {
     machine.reloadAfter(() -> store.replaceStorage(next));
     hub.rewind();
     gate.reached(store.revision());
-    serving.restart();
   }
 
-  /** Serves again once the data is replaced. Returns false if this member has failed meanwhile. */
-  public boolean resume() {
+  /**
+   * Releases the watchers once the member has caught up.
+   *
+   * @param serveFrom makes the host serve from a revision; false if the member has failed meanwhile
+   * @return its result
+   */
+  public boolean resume(LongPredicate serveFrom) {
     long revision = store.revision();
     ages().limitTo(revision);
-    return hub.releaseHeld(!serving.isRepairing(), () -> serving.resume(revision));
+    return hub.releaseHeld(!serving.now().isRepairing(), () -> serveFrom.test(revision));
   }
 
   /**
@@ -475,7 +451,7 @@ public final class LocalState implements AutoCloseable {
     if (hasEnded.getAndSet(true)) {
       return;
     }
-    serving.abort(new StoreClosedException());
+    host.onClosed();
     gate.fail(new StoreClosedException());
     ages.stop();
     tableFlush.stop();

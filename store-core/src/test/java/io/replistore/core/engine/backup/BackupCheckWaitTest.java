@@ -10,8 +10,8 @@ import io.replistore.core.BackupFolder;
 import io.replistore.core.engine.TestState;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.state.ClusterState;
-import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StandaloneHost;
 import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.recipes.Proxies;
@@ -38,7 +38,7 @@ class BackupCheckWaitTest {
           new InMemoryStorage(),
           clock,
           StoreLimits.DEFAULT,
-          new Host() {
+          new StandaloneHost() {
             @Override
             public DataCheck dataCheck() {
               return new EndlessCheck();

@@ -230,6 +230,14 @@ public final class InvariantHooks {
     }
   }
 
+  /** A bug of the store, so it fails every simulation. */
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.lifecycle.Lifecycle")
+  public static void onIllegal(Object lifecycle, Object state, Object event) {
+    if (Task.active() != null) {
+      fail("fires the illegal event " + event + " in the state " + state);
+    }
+  }
+
   private static Drive drive() {
     return (Drive) Objects.requireNonNull(SystemHooks.disk());
   }

@@ -14,7 +14,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.lease.Leases;
-import io.replistore.core.engine.state.ServingState;
+import io.replistore.core.engine.state.Availability;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -199,11 +199,11 @@ abstract class RecipeWorkload {
     return servingOf(part).epoch();
   }
 
-  final ServingState servingOf(ReplicatedStore part) {
+  final Availability servingOf(ReplicatedStore part) {
     return parts.entrySet().stream()
         .filter(entry -> entry.getValue() == part)
         .findAny()
-        .map(entry -> StoreInternals.state(entry.getKey()).serving())
+        .map(entry -> StoreInternals.state(entry.getKey()).serving().now())
         .orElseThrow();
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.raft.internal.peers.PeerState;
+import io.replistore.raft.internal.peers.Responses;
 import io.replistore.raft.internal.wire.MessageHeader;
 
 /**
@@ -28,6 +29,17 @@ enum BootstrapReport {
   NOT_RESTORED,
   /** Its data does not come from the backup that this member starts from, if any. */
   OTHER_BACKUP;
+
+  /** As below. Silence does not take back that an instance was ready, or had a cluster's data. */
+  static BootstrapReport of(Responses peer, long base, boolean isBound) {
+    MessageHeader last = peer.last();
+    BootstrapReport reported =
+        last == null ? UNKNOWN : of(peer.state(), last, base, isBound, peer.wasEmpty());
+    if (peer.isUnreachable() && reported != READY && reported != IN_CLUSTER) {
+      return UNREACHABLE;
+    }
+    return peer.isOlderRelease() ? OLDER_RELEASE : reported;
+  }
 
   /**
    * Interprets a response.

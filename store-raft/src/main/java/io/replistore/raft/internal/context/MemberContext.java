@@ -3,6 +3,7 @@ package io.replistore.raft.internal.context;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
 import io.replistore.raft.internal.wire.PeerCall;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +15,8 @@ public record MemberContext(
     Members members,
     LeaderTracker leadership,
     MemberClock timing,
-    PeerCalls calls) {
+    PeerCalls calls,
+    Lifecycle lifecycle) {
 
   public Ticker ticker() {
     return timing.ticker();

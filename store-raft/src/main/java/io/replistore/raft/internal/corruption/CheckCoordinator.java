@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.corruption;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.time.Ticker;
@@ -17,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,17 +39,15 @@ final class CheckCoordinator {
   private final Members members;
   private final Ticker ticker;
   private final CorruptionCheck local;
+  private final Executor loop;
 
-  @GuardedBy("this")
+  // Only used by the control loop.
   private @Nullable CompletableFuture<Void> requested;
-
-  @GuardedBy("this")
   private boolean isRunning;
-
-  @GuardedBy("this")
   private long notBeforeNanos;
 
-  CheckCoordinator(MemberContext context, CorruptionCheck local) {
+  CheckCoordinator(MemberContext context, CorruptionCheck local, Executor loop) {
+    this.loop = loop;
     this.context = context;
     this.members = context.members();
     this.ticker = context.ticker();
@@ -57,34 +55,46 @@ final class CheckCoordinator {
     this.notBeforeNanos = ticker.nanos();
   }
 
-  /** Requests a check, unless one is running. Completes when it is over, or will not be soon. */
+  /**
+   * Requests a check, unless one is running. Completes when it is over, or will not be soon. Any
+   * thread.
+   */
   CompletableFuture<Void> request() {
-    CompletableFuture<Void> done;
-    synchronized (this) {
-      if (requested == null) {
-        requested = new CompletableFuture<>();
-      }
-      boolean isSoon = notBeforeNanos - ticker.nanos() <= WAIT_MAX.toNanos();
-      done = isSoon ? requested : CompletableFuture.completedFuture(null);
+    return CompletableFuture.supplyAsync(this::onRequest, loop).thenCompose(done -> done);
+  }
+
+  private CompletableFuture<Void> onRequest() {
+    if (requested == null) {
+      requested = new CompletableFuture<>();
     }
-    context.timing().retries().soon(this::startIfRequested);
+    boolean isSoon = notBeforeNanos - ticker.nanos() <= WAIT_MAX.toNanos();
+    CompletableFuture<Void> done = isSoon ? requested : CompletableFuture.completedFuture(null);
+    startIfRequested();
     return done;
   }
 
   /** Starts a requested check once the gap after the last one is over. */
   void startIfRequested() {
     long now = ticker.nanos();
-    synchronized (this) {
-      if (requested == null || isRunning || now - notBeforeNanos < 0) {
-        return;
-      }
-      isRunning = true;
+    if (requested == null || isRunning || now - notBeforeNanos < 0) {
+      return;
     }
+    isRunning = true;
     LeaderTracker.View view = context.leadership().view();
-    // After a failover the members still have the scans of the previous leader's round.
-    Retries.begin(
-        () -> run(local.unfinished().orElseGet(() -> newRound(Set.of())), view),
-        (done, failure) -> onEnd(now, failure));
+    // Not on the loop, because replacing a scan waits for the disk.
+    context
+        .timing()
+        .retries()
+        .soon(
+            () ->
+                Retries.begin(
+                    () -> run(firstRound(), view),
+                    (done, failure) -> loop.execute(() -> onEnd(now, failure))));
+  }
+
+  /** After a failover the members still have the scans of the previous leader's round. */
+  private Round firstRound() {
+    return local.unfinished().orElseGet(() -> newRound(Set.of()));
   }
 
   private Round newRound(Set<MemberId> suspects) {
@@ -161,13 +171,11 @@ final class CheckCoordinator {
     }
     long now = ticker.nanos();
     long interval = context.config().corruptionCheckInterval().toNanos();
-    CompletableFuture<Void> done;
-    synchronized (this) {
-      notBeforeNanos = now + Math.min((now - startNanos) * GAP_FACTOR, interval);
-      isRunning = false;
-      done = requested;
-      requested = null;
-    }
+
+    notBeforeNanos = now + Math.min((now - startNanos) * GAP_FACTOR, interval);
+    isRunning = false;
+    CompletableFuture<Void> done = requested;
+    requested = null;
     if (done != null) {
       done.complete(null);
     }

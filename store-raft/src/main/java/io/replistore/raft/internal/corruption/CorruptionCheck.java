@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,19 +64,15 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final CheckCoordinator leader;
   private final UnverifiedAlarm unverified;
   private final Standing standing;
-  private volatile String dispute = "";
-  private volatile Set<MemberId> disputants = Set.of();
+  private final Executor loop;
 
-  @GuardedBy("this")
+  /** The last result without a majority; null if there was none since this member was opened. */
+  private volatile @Nullable Result dispute;
+
+  // Only used by the control loop.
   private long dueNanos;
-
-  @GuardedBy("this")
   private long copiedIndex;
-
-  @GuardedBy("this")
   private long requestedTerm;
-
-  @GuardedBy("this")
   private long requestedNanos;
 
   @GuardedBy("this")
@@ -87,14 +84,16 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   @GuardedBy("this")
   private boolean isClosed;
 
-  public CorruptionCheck(MemberContext context, LocalState state, Standing standing) {
+  public CorruptionCheck(
+      MemberContext context, LocalState state, Standing standing, Executor loop) {
+    this.loop = loop;
     this.standing = standing;
     this.context = context;
     this.members = context.members();
     this.ticker = context.ticker();
     this.state = state;
     this.interval = context.config().corruptionCheckInterval();
-    this.leader = new CheckCoordinator(context, this);
+    this.leader = new CheckCoordinator(context, this, loop);
     this.unverified = new UnverifiedAlarm(log, ticker, members.cluster(), members.self(), interval);
     this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
   }
@@ -107,12 +106,12 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     return !interval.isZero()
         && !members.isAlone()
         && members.table().version().supports(Feature.CORRUPTION_CHECK)
-        && state.serving().failure() == null;
+        && context.lifecycle().isActive();
   }
 
-  /** To be called after each round of health checks, which saves a timer. */
+  /** A step of the control loop. */
   public void onRound() {
-    if ((members.isAlone() || interval.isZero()) && state.serving().failure() == null) {
+    if ((members.isAlone() || interval.isZero()) && context.lifecycle().isActive()) {
       // No check would ever end the dispute.
       record(() -> standing.setDisputed(false));
     }
@@ -126,7 +125,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     leader.startIfRequested();
   }
 
-  private synchronized boolean shouldQuery(long term) {
+  private boolean shouldQuery(long term) {
     long now = ticker.nanos();
     if (copiedIndex != standing.copiedIndex()) {
       // Soon, because the cluster lacks a witness until then. Not at once: a check may stop a
@@ -157,8 +156,18 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   /** What the dispute is about and how to end it; empty if there is none. */
   public String describeDispute() {
-    return isDisputed() && state.serving().failure() == null
-        ? "members hold different data" + dispute + "; " + REMEDY
+    Result last = dispute;
+    String details =
+        last == null
+            ? ""
+            : " at revision "
+                + last.round().revision()
+                + " ("
+                + describe(last)
+                + describeCopies(last)
+                + ")";
+    return isDisputed() && context.lifecycle().isActive()
+        ? "members hold different data" + details + "; " + REMEDY
         : "";
   }
 
@@ -211,7 +220,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     HashScan replaced;
     HashScan started;
     synchronized (this) {
-      if (isClosed || state.serving().failure() != null) {
+      if (isClosed || !context.lifecycle().isActive()) {
         return Progress.UNABLE;
       }
       polledNanos = ticker.nanos();
@@ -239,10 +248,10 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     if (verdict.kind() == Verdict.Kind.DISPUTED) {
       onDispute(result);
     } else if (!verdict.isConclusive()) {
-      unverified.onMissed(
+      onMissed(
           "too few members delivered a hash: " + result.hashes().keySet() + describeCopies(result));
     } else if (hashedIndex.isEmpty()) {
-      unverified.onMissed("this member was left out, because it lagged or its scan failed");
+      onMissed("this member was left out, because it lagged or its scan failed");
     } else {
       onMajority(result, verdict, hashedIndex.getAsLong());
     }
@@ -270,15 +279,12 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   }
 
   private void onDispute(Result result) {
-    boolean isNews = !isDisputed() || !disputants.equals(result.hashes().keySet());
-    disputants = result.hashes().keySet();
-    dispute =
-        " at revision "
-            + result.round().revision()
-            + " ("
-            + describe(result)
-            + describeCopies(result)
-            + ")";
+    Result before = dispute;
+    boolean isNews =
+        !isDisputed()
+            || before == null
+            || !before.hashes().keySet().equals(result.hashes().keySet());
+    dispute = result;
     if (isNews) {
       log.error(
           "members hold different data and no majority of independent voters agrees: {} store={} member={} revision={} hashes={} unverifiedCopies={}",
@@ -314,7 +320,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
     // The mark makes a repair keep the data, even after a restart: a majority can be wrong.
     standing.setDisputed(isOutvoted);
-    unverified.onVerified();
+    loop.execute(unverified::onVerified);
     dueIn(interval.toNanos());
     if (isOutvoted) {
       state.fail(
@@ -337,8 +343,12 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
   }
 
-  private synchronized void dueIn(long nanos) {
-    dueNanos = ticker.nanos() + nanos;
+  private void onMissed(String reason) {
+    loop.execute(() -> unverified.onMissed(reason));
+  }
+
+  private void dueIn(long nanos) {
+    loop.execute(() -> dueNanos = ticker.nanos() + nanos);
   }
 
   /** The hashes, each with the members that have it. */

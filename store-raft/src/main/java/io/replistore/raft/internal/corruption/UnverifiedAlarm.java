@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.corruption;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -8,7 +7,8 @@ import org.slf4j.Logger;
 
 /**
  * Reports that the corruption check keeps failing to verify this member. Each member judges only
- * itself, so a new leader needs no history, and a member that is down raises nothing.
+ * itself, so a new leader needs no history, and a member that is down raises nothing. Runs on the
+ * control loop; any thread may read the alarm.
  */
 final class UnverifiedAlarm {
   private static final int INTERVALS_MAX = 3;
@@ -26,17 +26,9 @@ final class UnverifiedAlarm {
   private final MemberId self;
   private final long limitNanos;
   private volatile boolean isRaised;
-
-  @GuardedBy("this")
   private long unverifiedNanos;
-
-  @GuardedBy("this")
   private long observedNanos;
-
-  @GuardedBy("this")
   private long warnedNanos;
-
-  @GuardedBy("this")
   private String reason = NO_RESULT;
 
   UnverifiedAlarm(Logger log, Ticker ticker, String store, MemberId self, Duration interval) {
@@ -58,7 +50,7 @@ final class UnverifiedAlarm {
    *
    * @param isExpected whether checks should verify this member at all
    */
-  synchronized void observe(boolean isExpected, boolean hasLeader) {
+  void observe(boolean isExpected, boolean hasLeader) {
     long now = ticker.nanos();
     long elapsed = now - observedNanos;
     observedNanos = now;
@@ -72,7 +64,6 @@ final class UnverifiedAlarm {
     }
   }
 
-  @GuardedBy("this")
   private void raise(long now) {
     if (isRaised && now - warnedNanos < WARNING_PERIOD.toNanos()) {
       return;
@@ -88,12 +79,12 @@ final class UnverifiedAlarm {
   }
 
   /** A check has ended without verifying this member. */
-  synchronized void onMissed(String reason) {
+  void onMissed(String reason) {
     this.reason = reason;
   }
 
   /** A check has compared this member with a majority of voters. */
-  synchronized void onVerified() {
+  void onVerified() {
     if (isRaised) {
       log.info("data is verified again store={} member={}", store, self);
     }
@@ -101,7 +92,6 @@ final class UnverifiedAlarm {
     reset();
   }
 
-  @GuardedBy("this")
   private void reset() {
     unverifiedNanos = 0;
     reason = NO_RESULT;

@@ -40,7 +40,7 @@ public final class KnownPeers {
 
   private final Members members;
   private final Supplier<MessageHeader> own;
-  private final Supplier<Optional<? extends Listener>> listener;
+  private final Runnable onExchange;
   private final Ticker ticker;
   private final AtomicReference<PeerTable> table = new AtomicReference<>(PeerTable.EMPTY);
 
@@ -50,27 +50,15 @@ public final class KnownPeers {
   private final LogThrottle mismatches;
   private volatile long leadingSinceNanos;
 
-  /** Receives each exchange, for a decision that depends on their order. */
-  public interface Listener {
-    void onHeader(MemberId id, MessageHeader header, Optional<MemberReport> report);
-
-    /** Called with the header of any request from a member of a cluster. */
-    void onClusterRequest(MessageHeader header);
-
-    void onOlderRelease(MemberId id);
-
-    void onSilence(MemberId id);
-  }
-
-  /** {@code own} is this member's header; {@code listener} is present until it has a log entry. */
+  /**
+   * {@code own} is this member's header; {@code onExchange} runs when {@link Responses} have
+   * changed.
+   */
   public KnownPeers(
-      Members members,
-      Supplier<MessageHeader> own,
-      Supplier<Optional<? extends Listener>> listener,
-      Ticker ticker) {
+      Members members, Supplier<MessageHeader> own, Runnable onExchange, Ticker ticker) {
     this.members = members;
     this.own = own;
-    this.listener = listener;
+    this.onExchange = onExchange;
     this.ticker = ticker;
     mismatches = new LogThrottle(ticker::nanos, Duration.ofMinutes(1));
     leadingSinceNanos = ticker.nanos();
@@ -96,6 +84,11 @@ public final class KnownPeers {
     table.updateAndGet(change);
   }
 
+  void recordExchange(UnaryOperator<PeerTable> change) {
+    update(change);
+    onExchange.run();
+  }
+
   /**
    * Called with a header received from a member.
    *
@@ -119,10 +112,8 @@ public final class KnownPeers {
             && before.isForeign() == isForeign
             && before.wasContactedSince(leadingSinceNanos);
     if (!isKnown) {
-      Contact contact = new Contact(true, header, latest, isForeign, ticker.nanos());
-      update(peers -> peers.with(id, peer -> peer.with(contact)));
+      recordExchange(peers -> peers.withHeader(id, header, latest, isForeign, ticker.nanos()));
     }
-    listener.get().ifPresent(undecided -> undecided.onHeader(id, header, latest));
     if (isForeign) {
       logMismatch(id.name(), header);
       return Optional.of(describeMismatch(id, header));
@@ -148,8 +139,8 @@ public final class KnownPeers {
 
   /** Called with the header of every request, whose sender need not be a member. */
   public void onRequest(MessageHeader sender) {
-    if (sender.clusterId().isCertain()) {
-      listener.get().ifPresent(undecided -> undecided.onClusterRequest(sender));
+    if (sender.clusterId().isCertain() && members.incarnation(members.self()).number() == 0) {
+      recordExchange(peers -> peers.withUnnamed(sender));
     }
   }
 
@@ -163,20 +154,21 @@ public final class KnownPeers {
 
   /** Called when a member does not understand headers. */
   public void onOlderRelease(MemberId id) {
-    recordWithoutHeader(id, true);
-    listener.get().ifPresent(undecided -> undecided.onOlderRelease(id));
+    recordWithoutHeader(id, Responses::withOlderRelease);
   }
 
   public void onSilence(MemberId id) {
-    recordWithoutHeader(id, false);
-    listener.get().ifPresent(undecided -> undecided.onSilence(id));
+    recordWithoutHeader(id, Responses::withSilence);
   }
 
-  private void recordWithoutHeader(MemberId id, boolean isReachable) {
+  private void recordWithoutHeader(MemberId id, UnaryOperator<Responses> result) {
     long now = ticker.nanos();
     UnaryOperator<Peer> change =
-        peer -> peer.with(new Contact(isReachable, null, Optional.empty(), peer.isForeign(), now));
-    update(peers -> peers.with(id, change));
+        peer ->
+            peer.with(
+                new Contact(
+                    result.apply(peer.responses()), Optional.empty(), peer.isForeign(), now));
+    recordExchange(peers -> peers.with(id, change));
   }
 
   public void onAnnouncement(MemberSettings settings) {

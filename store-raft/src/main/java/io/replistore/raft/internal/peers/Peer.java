@@ -27,19 +27,23 @@ public record Peer(
   static final Peer UNKNOWN = new Peer(null, null, null, null);
 
   /**
-   * An exchange of headers.
+   * The exchanges of headers.
    *
-   * @param header null if it did not respond, or runs 0.1.0
-   * @param report the last report of the incarnation in {@code header}
+   * @param report the last report of the incarnation that responds
    * @param isForeign whether its last header had another cluster ID. Silence does not take that
    *     back
    */
   record Contact(
-      boolean isReachable,
-      @Nullable MessageHeader header,
-      Optional<MemberReport> report,
-      boolean isForeign,
-      long nanos) {}
+      Responses responses, Optional<MemberReport> report, boolean isForeign, long nanos) {
+    boolean isReachable() {
+      return responses.silences() == 0;
+    }
+
+    /** Null if it did not respond, or runs 0.1.0. */
+    @Nullable MessageHeader header() {
+      return responses.current().orElse(null);
+    }
+  }
 
   /**
    * A status request.
@@ -86,6 +90,10 @@ public record Peer(
     }
     MessageHeader header = contact.header();
     return header == null ? PeerState.OLDER_RELEASE : PeerState.of(own, header, contact.report());
+  }
+
+  public Responses responses() {
+    return contact == null ? Responses.NONE : contact.responses();
   }
 
   /** Its header, unless it has missed a request since. */

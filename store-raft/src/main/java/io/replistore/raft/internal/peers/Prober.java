@@ -10,11 +10,13 @@ import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.context.PeerCalls.Target;
 import io.replistore.raft.internal.context.Retries;
 import io.replistore.raft.internal.peers.Peer.Poll;
-import io.replistore.raft.internal.wire.MessageHeader;
 import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.ReportResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,13 +24,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The only class that requests the status of other instances. The results go to the {@link
  * PeerTable}. No method blocks.
  */
-public final class Prober implements HeaderProbe {
+public final class Prober {
   /** Enough for the first TLS handshake of a JVM. An address that drops packets costs this. */
   public static final Duration FIRST_CONTACT_TIMEOUT = Duration.ofSeconds(3);
 
@@ -103,11 +106,13 @@ public final class Prober implements HeaderProbe {
         context.leadership().view().isLeading()
             ? OptionalLong.of(context.config().electionTimeout().toNanos() * ANNOUNCEMENT_TIMEOUTS)
             : OptionalLong.empty();
+    // Until it has a log entry, a member must not forget any instance that has had data.
+    boolean keepsAll = context.lifecycle().state().isTentative();
     known.update(
         peers ->
             peers.pruned(
                 members.table(),
-                Set.copyOf(members.contacts()),
+                keepsAll ? peers.names() : Set.copyOf(members.contacts()),
                 announcementNanos,
                 context.ticker().nanos()));
     return pollAll(regularTargets(), timeout);
@@ -235,11 +240,56 @@ public final class Prober implements HeaderProbe {
     return cause instanceof PeerCalls.IsolatedException ? Presence.ISOLATED : Presence.ABSENT;
   }
 
-  @Override
-  public CompletableFuture<Optional<MessageHeader>> exchange(String address, MemberId target) {
-    return context
-        .calls()
-        .exchangeHeaders(
-            Target.at(target, address), PeerCall.REPORT, members.self(), HEADER_TIMEOUT);
+  /**
+   * Sends those of {@code wanted} that are due, and forgets all other addresses. Of two probes for
+   * one address, the first counts. Only for the control loop.
+   *
+   * @return when to call this again; empty if nothing is wanted
+   */
+  public Optional<Duration> probe(List<HeaderProbe> wanted) {
+    Set<String> addresses = new HashSet<>();
+    List<Duration> pauses = new ArrayList<>();
+    for (HeaderProbe probe : wanted) {
+      if (addresses.add(probe.address())) {
+        pauses.add(sendIfDue(probe));
+      }
+    }
+    known.update(peers -> peers.withOnlyAddresses(addresses));
+    return pauses.stream().min(Comparator.naturalOrder());
+  }
+
+  private Duration sendIfDue(HeaderProbe probe) {
+    long now = context.ticker().nanos();
+    PeerTable.Probed last = known.table().probed(probe.address()).orElse(null);
+    if (last != null && last.isPending()) {
+      return probe.interval();
+    }
+    if (last != null
+        && last.interval().equals(probe.interval())
+        && now - last.sentNanos() < probe.interval().toNanos()) {
+      return probe.interval().minusNanos(now - last.sentNanos());
+    }
+    known.update(peers -> peers.withProbe(probe, now));
+    Target target = Target.at(probe.target(), probe.address());
+    Retries.begin(
+        () ->
+            context
+                .calls()
+                .exchangeHeaders(target, PeerCall.REPORT, members.self(), HEADER_TIMEOUT),
+        (header, error) -> {
+          if (error != null) {
+            onProbed(probe, Responses::withSilence);
+          } else if (header.isEmpty()) {
+            onProbed(probe, Responses::withOlderRelease);
+          } else {
+            onProbed(probe, before -> before.with(header.get(), Optional.empty()));
+            probe.onHeader().accept(header.get());
+          }
+        });
+    return probe.interval();
+  }
+
+  private void onProbed(HeaderProbe probe, UnaryOperator<Responses> result) {
+    known.recordExchange(peers -> peers.withProbeResult(probe.address(), result));
   }
 }

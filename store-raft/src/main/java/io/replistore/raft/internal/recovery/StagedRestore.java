@@ -14,7 +14,6 @@ import io.replistore.core.backup.TimedTarget;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.BackupStage;
 import io.replistore.raft.internal.bootstrap.BaseIds;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import java.io.IOException;
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Implements {@code restoreFrom}. The backup is restored into a staging directory, so the member
  * stays empty, and can still join a cluster, until all initial members have the same backup.
  */
-public final class StagedRestore implements BackupStage, AutoCloseable {
+public final class StagedRestore implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StagedRestore.class);
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
@@ -74,7 +73,11 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
     this.executor = executor;
   }
 
-  @Override
+  /**
+   * Reads the target in the background. One call at a time.
+   *
+   * @return identifies the prepared state; 0 if the target has no backup
+   */
   public CompletableFuture<Long> prepare() {
     return CompletableFuture.supplyAsync(this::read, executor);
   }
@@ -130,7 +133,8 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
     Thread.interrupted(); // The thread belongs to a pool.
   }
 
-  private synchronized void requireOpen() {
+  @GuardedBy("this")
+  private void requireOpen() {
     if (isClosed) {
       throw new StoreClosedException();
     }

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.time.SystemTicker;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.MemberEnvironment;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
@@ -14,6 +15,7 @@ import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
 import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.peers.Peer;
 import io.replistore.raft.internal.peers.PeerState;
@@ -88,15 +90,15 @@ record Survey(Trigger trigger, Map<MemberId, Finding> findings, Optional<String>
             Peers.open(
                 MemberEnvironment.real(config).network(), local, book, new Offline(), ticker)) {
       ClusterIdGuard clusterId = new ClusterIdGuard(disk);
-      KnownPeers known =
-          new KnownPeers(members, () -> clusterId.header(members), Optional::empty, ticker);
+      KnownPeers known = new KnownPeers(members, () -> clusterId.header(members), () -> {}, ticker);
       MemberContext context =
           new MemberContext(
               config,
               members,
               new LeaderTracker(left.member()),
               MemberClock.of(ticker, Runnable::run),
-              new RpcCalls(members, known, () -> peers, Runnable::run, Runnable::run));
+              new RpcCalls(members, known, () -> peers, Runnable::run, Runnable::run),
+              new Lifecycle(members.self(), new ThreadFailures()));
       return take(context, new Prober(context, known, new Offline()), trigger);
     }
   }

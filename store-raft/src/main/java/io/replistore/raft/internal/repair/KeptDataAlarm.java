@@ -1,8 +1,6 @@
 package io.replistore.raft.internal.repair;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.disk.KeptData;
@@ -10,13 +8,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports {@link KeptData} in the log and in health, until an operator has removed it. */
-public final class KeptDataAlarm implements AutoCloseable {
+public final class KeptDataAlarm {
   private static final Logger log = LoggerFactory.getLogger(KeptDataAlarm.class);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
@@ -30,18 +30,19 @@ public final class KeptDataAlarm implements AutoCloseable {
   private final Ticker ticker;
   private final Executor executor;
   private volatile List<KeptData.Entry> entries = List.of();
-  private volatile boolean isClosed;
 
-  @GuardedBy("this")
-  private boolean isPolling;
+  // Only used by the control loop.
+  private Future<?> listing = CompletableFuture.completedFuture(null);
+  private long listedNanos;
 
   public KeptDataAlarm(RaftStoreConfig config, LocalState state) {
     this.config = config;
     ticker = state.ticker();
+    listedNanos = ticker.nanos();
     executor = state.threads().background();
   }
 
-  /** Lists the directory now, and then periodically until it is empty. Blocks. */
+  /** Lists the directory. Blocks. */
   public synchronized void refresh() {
     try {
       List<KeptData.Entry> found = new KeptData(config.dataDirectory()).list();
@@ -50,17 +51,15 @@ public final class KeptDataAlarm implements AutoCloseable {
     } catch (IOException e) {
       log.warn("cannot list the data that was set aside store={}", config.clusterName(), e);
     }
-    if (!entries.isEmpty() && !isPolling) {
-      isPolling = true;
-      ticker.schedule(
-          POLL_INTERVAL, () -> Tasks.executeOrRetry(executor, ticker, this::poll, () -> {}));
-    }
   }
 
-  private synchronized void poll() {
-    isPolling = false;
-    if (!isClosed) {
-      refresh();
+  /** A step of the control loop, which lists the directory in the background until it is empty. */
+  public void onRound() {
+    if (!entries.isEmpty()
+        && listing.isDone()
+        && ticker.nanos() - listedNanos >= POLL_INTERVAL.toNanos()) {
+      listedNanos = ticker.nanos();
+      listing = CompletableFuture.runAsync(this::refresh, executor);
     }
   }
 
@@ -87,10 +86,5 @@ public final class KeptDataAlarm implements AutoCloseable {
                 ", ",
                 "data that was set aside may hold writes that the cluster lacks: ",
                 "; " + REMEDY));
-  }
-
-  @Override
-  public void close() {
-    isClosed = true;
   }
 }

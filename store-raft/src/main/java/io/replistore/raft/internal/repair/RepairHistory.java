@@ -2,17 +2,16 @@ package io.replistore.raft.internal.repair;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,9 +32,8 @@ final class RepairHistory {
   private final Path file;
   private final Ticker ticker;
 
-  /** The monotonic times of the repairs. */
-  @GuardedBy("this")
-  private final List<Long> recent = new ArrayList<>();
+  /** The monotonic times of the repairs. One thread at a time writes it. */
+  private volatile List<Long> times = List.of();
 
   RepairHistory(Path dataDirectory, Ticker ticker) {
     this.file = dataDirectory.resolve("REPAIRS");
@@ -46,13 +44,11 @@ final class RepairHistory {
   void load() {
     long now = ticker.epochMillis();
     List<Long> ages = read().stream().map(millis -> now - millis).toList();
-    synchronized (this) {
-      for (long age : ages) {
-        if (age <= WINDOW.toMillis()) {
-          recent.add(ticker.nanos() - TimeUnit.MILLISECONDS.toNanos(Math.max(0, age)));
-        }
-      }
-    }
+    times =
+        ages.stream()
+            .filter(age -> age <= WINDOW.toMillis())
+            .map(age -> ticker.nanos() - TimeUnit.MILLISECONDS.toNanos(Math.max(0, age)))
+            .toList();
     if (ages.stream().anyMatch(age -> age < 0)) {
       // The clock was set back. Unless they are redated, these repairs count anew at each start.
       save();
@@ -76,9 +72,7 @@ final class RepairHistory {
 
   /** Counts a repair. Blocks. */
   void add() {
-    synchronized (this) {
-      recent.add(ticker.nanos());
-    }
+    times = Stream.concat(recent(), Stream.of(ticker.nanos())).toList();
     save();
   }
 
@@ -90,24 +84,21 @@ final class RepairHistory {
     }
   }
 
-  private synchronized String text() {
-    expire();
+  private String text() {
     long nanos = ticker.nanos();
     long millis = ticker.epochMillis();
-    return recent.stream()
+    return recent()
         .map(at -> (millis - TimeUnit.NANOSECONDS.toMillis(nanos - at)) + "\n")
         .collect(Collectors.joining());
   }
 
-  synchronized boolean isAtLimit() {
-    expire();
-    return recent.size() >= REPAIRS_MAX;
+  boolean isAtLimit() {
+    return recent().count() >= REPAIRS_MAX;
   }
 
-  @GuardedBy("this")
-  private void expire() {
+  private Stream<Long> recent() {
     long now = ticker.nanos();
-    recent.removeIf(at -> now - at > WINDOW.toNanos());
+    return times.stream().filter(at -> now - at <= WINDOW.toNanos());
   }
 
   /** What to do about a member that {@link #isAtLimit}. */

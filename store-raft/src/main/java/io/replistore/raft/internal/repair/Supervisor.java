@@ -8,9 +8,8 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.engine.state.Availability;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.engine.state.ServingState;
-import io.replistore.core.engine.state.ServingState.Suspension;
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
@@ -70,18 +69,18 @@ public final class Supervisor implements AutoCloseable {
   private final boolean mayRecover;
   private final Lifecycle lifecycle;
   private final LocalState state;
-  private final ServingState serving;
+
   private final Member member;
   private final ExecutorService thread;
+  private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   private final ReentrantLock restarting = new ReentrantLock();
 
   private final RepairHistory history;
 
-  private volatile boolean isStarted;
-
-  /** Only used by the thread. */
+  // Only used by the thread.
+  private long epoch;
   private Duration spacePoll = SPACE_POLL_MIN;
 
   /** The member that is supervised. */
@@ -93,6 +92,12 @@ public final class Supervisor implements AutoCloseable {
     List<MemberId> voters();
 
     CompletableFuture<PeerReports> collectReports();
+
+    /** Fails the pending requests and stops the Raft node. Idempotent. */
+    void halt();
+
+    /** Whether the member has already logged that it was removed. */
+    boolean isRemoved();
 
     /**
      * Moves the data aside and starts as a new incarnation. Blocks.
@@ -137,7 +142,7 @@ public final class Supervisor implements AutoCloseable {
     this.config = config;
     this.isEnabled = isEnabled;
     this.state = state;
-    this.serving = state.serving();
+
     this.member = member;
     history = new RepairHistory(config.dataDirectory(), state.ticker());
     if (isEnabled) {
@@ -160,21 +165,30 @@ public final class Supervisor implements AutoCloseable {
   public void onFailure(StoreException cause) {
     boolean isExcluded =
         cause instanceof MemberRemovedException || cause instanceof InvalidConfigException;
-    if (isExcluded && serving.failure() != null) {
-      abort(cause);
+    if (isExcluded) {
+      stop(Event.ABORT, cause);
     } else if (cause instanceof CorruptionException damage) {
       if (mayRepair()) {
-        suspend(Suspension.REPAIR, withRemedy(damage, config), Event.DAMAGE);
-      } else if (mayRecover && !isStarted) {
-        suspend(Suspension.REPAIR, unrepairable(damage), Event.DAMAGE);
-      } else if (serving.failure() == null) {
-        state.stop(unrepairable(damage));
+        suspendAfterFailure(Event.DAMAGE, withRemedy(damage, config));
+      } else if (mayRecover && !started.isDone()) {
+        suspendAfterFailure(Event.DAMAGE, unrepairable(damage));
+      } else if (lifecycle.isActive()) {
+        stop(Event.FAIL, unrepairable(damage));
       }
     } else if (DiskSpace.isCauseOf(cause, config.dataDirectory())) {
-      suspend(Suspension.REOPEN, cause, Event.FILL_DISK);
+      suspendAfterFailure(Event.FILL_DISK, cause);
     } else {
-      state.stop(cause);
+      stop(Event.FAIL, cause);
     }
+  }
+
+  /**
+   * An error has ended a thread. Called again if this runs out of memory, and then completes the
+   * stop.
+   */
+  public void onError(Throwable error) {
+    stop(Event.ABORT, Availability.failureOf(error));
+    onStopped();
   }
 
   /** Also logs the limit, because the exception may have a remedy already. */
@@ -195,40 +209,47 @@ public final class Supervisor implements AutoCloseable {
    */
   public boolean onObsolete(MemberRemovedException removal) {
     if (mayRepair()) {
-      suspend(Suspension.REPAIR, removal, Event.REPLACE);
-      if (lifecycle.state() == State.DAMAGED) {
-        lifecycle.fire(Event.REPLACE);
-      }
+      suspendAfterFailure(Event.REPLACE, removal);
     }
-    return serving.isSuspended() && mayRepair();
+    return lifecycle.availability().isSuspended() && mayRepair();
   }
 
-  private void suspend(Suspension kind, StoreException cause, Event event) {
-    if (state.suspend(kind, cause)) {
-      lifecycle.fire(event);
+  private void suspendAfterFailure(Event event, StoreException cause) {
+    if (lifecycle.fire(event, cause).filter(State::isActive).isPresent()) {
+      onSuspended();
       log.error(
-          kind == Suspension.REPAIR
-              ? "store suspended for self-repair; intervene only if it does not resume store={} member={}"
-              : "store suspended because its disk is full; it reopens when there is space store={} member={}",
+          event == Event.FILL_DISK
+              ? "store suspended because its disk is full; it reopens when there is space store={} member={}"
+              : "store suspended for self-repair; intervene only if it does not resume store={} member={}",
           config.clusterName(),
           config.self(),
           cause);
-      if (isStarted) {
-        Tasks.isTaken(thread, this::run);
+    }
+  }
+
+  /** Each suspension has its own task, so nothing reopens before it has been halted. */
+  private void onSuspended() {
+    long suspension = lifecycle.availability().epoch();
+    state.onSuspended();
+    member.halt();
+    Tasks.isTaken(thread, () -> run(suspension));
+  }
+
+  private void stop(Event event, StoreException cause) {
+    if (lifecycle.fire(event, cause).isPresent()) {
+      try {
+        onStopped();
+      } finally {
+        if (!member.isRemoved()) {
+          log.error("store stopped store={} member={}", config.clusterName(), config.self(), cause);
+        }
       }
     }
   }
 
-  /** Called when the state has been stopped or suspended. */
-  public void onHalted(StoreException cause, boolean isRemoved) {
-    if (!serving.isSuspended() && lifecycle.fire(Event.STOP) && !isRemoved) {
-      log.error("store stopped store={} member={}", config.clusterName(), config.self(), cause);
-    }
-  }
-
-  private void abort(StoreException cause) {
-    state.abort(cause);
-    lifecycle.fire(Event.STOP);
+  private void onStopped() {
+    state.onStopped();
+    member.halt();
   }
 
   private boolean mayRepair() {
@@ -252,17 +273,14 @@ public final class Supervisor implements AutoCloseable {
    * prevent the repair forever.
    */
   public void start(Optional<Runnable> recovery) {
-    if (recovery.isPresent() && lifecycle.fire(Event.FORCE)) {
-      state.suspend(Suspension.REOPEN, new UnavailableException("forceNewCluster is in progress"));
-      member.reopen(recovery.get());
+    recovery.ifPresent(this::recover);
+    if (mayRecover && !mayRepair()) {
+      throwIfDamaged();
     }
-    if (mayRecover && !mayRepair() && serving.failure() instanceof CorruptionException damage) {
-      throw damage;
-    }
-    isStarted = true;
-    if (serving.isSuspended()) {
+    started.complete(null);
+    if (lifecycle.availability().isSuspended()) {
       // Not completeOnTimeout: the JDK's timer thread never ends, and pins our class loader.
-      CompletableFuture<Void> over = CompletableFuture.runAsync(this::run, thread).copy();
+      CompletableFuture<Void> over = CompletableFuture.runAsync(() -> {}, thread);
       Ticker.Timer timer =
           state.ticker().schedule(config.requestTimeout(), () -> over.complete(null));
       over.join();
@@ -270,9 +288,28 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private void run() {
+  private void recover(Runnable recovery) {
+    Optional<State> from =
+        lifecycle.fire(Event.FORCE, new UnavailableException("forceNewCluster is in progress"));
+    if (from.isPresent()) {
+      if (from.get().isActive()) {
+        onSuspended();
+      }
+      member.reopen(recovery);
+    }
+  }
+
+  private void throwIfDamaged() {
+    if (lifecycle.availability().failure() instanceof CorruptionException damage) {
+      throw damage;
+    }
+  }
+
+  private void run(long suspension) {
+    epoch = suspension;
+    await(started);
     try {
-      while (isActive()) {
+      while (isPending()) {
         switch (lifecycle.state()) {
           case DAMAGED, OBSOLETE -> awaitTurn().ifPresent(this::restartEmpty);
           case DISK_FULL -> reopenIfSpace();
@@ -280,50 +317,51 @@ public final class Supervisor implements AutoCloseable {
         }
       }
     } catch (RuntimeException | Error e) {
-      boolean isRepair = serving.isRepairing();
-      log.error(
-          isRepair ? "repair failed store={} member={}" : "store stopped store={} member={}",
-          config.clusterName(),
-          config.self(),
-          e);
+      boolean isRepair = lifecycle.availability().isRepairing();
+      if (isRepair) {
+        log.error("repair failed store={} member={}", config.clusterName(), config.self(), e);
+      }
       StoreException failure =
           StoreException.unexpected(isRepair ? "the repair failed" : "reopening failed", e);
-      abort(failure instanceof CorruptionException damage ? withRemedy(damage, config) : failure);
+      stop(
+          Event.ABORT,
+          failure instanceof CorruptionException damage ? withRemedy(damage, config) : failure);
     }
   }
 
-  private boolean isActive() {
-    return serving.isSuspended() && !closed.isDone();
+  /** Whether the suspension that the thread handles still lasts. */
+  private boolean isPending() {
+    Availability now = lifecycle.availability();
+    return now.isSuspended() && now.epoch() == epoch && !closed.isDone();
   }
 
   private void reopenIfSpace() {
     if (!pause(spacePoll)) {
       return;
     }
-    whileActive(() -> new SpaceReserve(config.dataDirectory()).release());
+    whilePending(() -> new SpaceReserve(config.dataDirectory()).release());
     boolean hasSpace = FreeSpace.isAvailable(config.dataDirectory());
     // The space may come from deleting the data, and the member would then start empty.
-    whileActive(member::requireFiles);
+    whilePending(member::requireFiles);
     if (!hasSpace) {
       return;
     }
     spacePoll = Collections.min(List.of(spacePoll.multipliedBy(2), SPACE_POLL_MAX));
     try {
-      whileActive(() -> member.reopen(() -> {}));
+      whilePending(() -> member.reopen(() -> {}));
     } catch (StoreException e) {
       if (!DiskSpace.isCauseOf(e, config.dataDirectory())) {
         throw e;
       }
       onFailure(e);
-      lifecycle.fire(Event.FILL_DISK); // Also if the previous failure was not cleared yet.
     }
   }
 
   /** Runs a step that closing must not interrupt. */
-  private void whileActive(Runnable step) {
+  private void whilePending(Runnable step) {
     restarting.lock();
     try {
-      if (isActive()) {
+      if (isPending()) {
         step.run();
       }
     } finally {
@@ -333,8 +371,8 @@ public final class Supervisor implements AutoCloseable {
 
   /** Returns the reports that permit the repair; empty if it was cancelled. */
   private Optional<PeerReports> awaitTurn() {
-    if (!isEnabled && serving.failure() instanceof CorruptionException damage) {
-      throw damage; // It was kept open for a recovery, and found just as the start ended.
+    if (!isEnabled) {
+      throwIfDamaged(); // It was kept open for a recovery, and found just as the start ended.
     }
     long stopped = state.ticker().nanos();
     long yielding = stopped;
@@ -367,7 +405,7 @@ public final class Supervisor implements AutoCloseable {
       if (decision.action() == Action.WAIT) {
         yielding = state.ticker().nanos();
         if (stoppedFor.compareTo(OVERDUE) >= 0) {
-          serving.onRepairOverdue();
+          lifecycle.fire(Event.OVERDUE);
         }
       }
     }
@@ -389,7 +427,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void restartEmpty(PeerReports reports) {
-    whileActive(
+    whilePending(
         () -> {
           member.restartEmpty(reports.leadersView().map(Supervisor::newestRevision).orElse(0L));
           // Counted last: until it is closed, a replaced incarnation keeps reporting the same
@@ -409,8 +447,8 @@ public final class Supervisor implements AutoCloseable {
 
   private void resumeIfCaughtUp() {
     boolean isCaughtUp = await(member.catchUp().thenApply(done -> true)).isPresent();
-    boolean wasRepair = serving.isRepairing();
-    if (isCaughtUp && state.resume()) {
+    boolean wasRepair = lifecycle.availability().isRepairing();
+    if (isCaughtUp && lifecycle.state() == State.RUNNING && state.resume(lifecycle::resume)) {
       spacePoll = SPACE_POLL_MIN;
       log.info(
           wasRepair
@@ -428,7 +466,7 @@ public final class Supervisor implements AutoCloseable {
   private boolean pause(Duration delay) {
     CompletableFuture<Boolean> due = new CompletableFuture<>();
     state.ticker().schedule(delay, () -> due.complete(true));
-    return await(due).isPresent() && isActive();
+    return await(due).isPresent() && isPending();
   }
 
   /** The result; empty if {@code future} fails or this is closed. */

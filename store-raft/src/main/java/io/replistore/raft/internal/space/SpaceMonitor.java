@@ -8,6 +8,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.LogThrottle;
 import io.replistore.raft.internal.disk.SpaceReserve;
 import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
 import io.replistore.raft.internal.snapshot.MemberSnapshots;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -30,6 +31,7 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private final MemberDisk disk;
   private final LocalState state;
+  private final Lifecycle lifecycle;
   private final MemberSnapshots snapshots;
   private final SpaceReclaimer reclaimer;
   private final SpaceReserve reserve;
@@ -50,6 +52,7 @@ public final class SpaceMonitor implements AutoCloseable {
   public SpaceMonitor(
       MemberDisk disk,
       LocalState state,
+      Lifecycle lifecycle,
       MemberSnapshots snapshots,
       SpaceReclaimer reclaimer,
       SpaceReserve reserve,
@@ -57,6 +60,7 @@ public final class SpaceMonitor implements AutoCloseable {
       Executor executor) {
     this.disk = disk;
     this.state = state;
+    this.lifecycle = lifecycle;
     this.snapshots = snapshots;
     this.reclaimer = reclaimer;
     this.reserve = reserve;
@@ -84,7 +88,7 @@ public final class SpaceMonitor implements AutoCloseable {
     try {
       Space space = measure().orElse(null);
       last = space;
-      if (space != null && state.serving().failure() == null) {
+      if (space != null && lifecycle.isActive()) {
         follow(space);
       }
     } catch (StoreException e) {
@@ -147,7 +151,7 @@ public final class SpaceMonitor implements AutoCloseable {
   }
 
   private void holdReserve(Space space) {
-    if (!closed && state.serving().failure() == null && canHoldReserve(space)) {
+    if (!closed && lifecycle.isActive() && canHoldReserve(space)) {
       reserve.hold(space.reserveBytes());
     }
   }

@@ -7,16 +7,14 @@ import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
-import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.lifecycle.Lifecycle;
 import io.replistore.raft.internal.wire.ClusterId;
 import io.replistore.raft.internal.wire.MessageHeader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
@@ -35,41 +33,41 @@ class BootstrapTest {
   private final FakeNode node = new FakeNode(start -> decisions.add(start.incarnation()));
   private final ManualTicker ticker = new ManualTicker();
 
-  private Bootstrap bootstrap(Rule rule, long base) {
+  private EmptyMember bootstrap(Rule rule, long base) {
     Members members = new Members("test", A, Map.of(A, "h:1", B, "h:2", C, "h:3"));
     return bootstrap(members, rule, base);
   }
 
-  private Bootstrap bootstrap(Members members, Rule rule, long base) {
-    Bootstrap bootstrap = unstarted(members, rule, base);
+  private EmptyMember bootstrap(Members members, Rule rule, long base) {
+    EmptyMember bootstrap = unstarted(members, rule, base);
     bootstrap.start();
     return bootstrap;
   }
 
-  private Bootstrap unstarted(Members members, Rule rule, long base) {
-    return new Bootstrap(
+  private EmptyMember unstarted(Members members, Rule rule, long base) {
+    return new EmptyMember(
         members,
-        MemberClock.of(ticker, Runnable::run),
-        new Bootstrap.Settings(
+        ticker,
+        new BootstrapSettings(
             rule,
+            members.others(),
             base,
             rule == Rule.ALONE
                 ? new Listening(BootstrapPolicy.WAIT_MIN, BootstrapPolicy.LISTENING_MIN)
                 : Listening.NONE,
-            Optional.empty(),
-            Optional.empty()),
-        node,
-        new Lifecycle(members.self()));
+            false,
+            false),
+        node);
   }
 
-  private Bootstrap majorityWithoutC() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
-    bootstrap.onHeader(B, NEW, Optional.empty());
+  private EmptyMember majorityWithoutC() {
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    bootstrap.onHeader(B, NEW);
     miss(bootstrap, C);
     return bootstrap;
   }
 
-  private static void miss(Bootstrap bootstrap, MemberId id) {
+  private static void miss(EmptyMember bootstrap, MemberId id) {
     for (int i = 0; i < SILENCES; i++) {
       bootstrap.onSilence(id);
     }
@@ -77,12 +75,12 @@ class BootstrapTest {
 
   @Test
   void onHeader_allAreNew_bootstraps() {
-    Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
-    bootstrap.onHeader(B, NEW, Optional.empty());
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
+    bootstrap.onHeader(B, NEW);
     assertThat(decisions).isEmpty();
     assertThat(bootstrap.reason()).get().asString().contains("[c]");
 
-    bootstrap.onHeader(C, NEW, Optional.empty());
+    bootstrap.onHeader(C, NEW);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
     assertThat(bootstrap.reason()).isEmpty();
   }
@@ -98,17 +96,17 @@ class BootstrapTest {
 
   @Test
   void majority_memberWithDataStartsLate_joinsIt() {
-    Bootstrap bootstrap = majorityWithoutC();
+    EmptyMember bootstrap = majorityWithoutC();
     bootstrap.onRequest(Duration.ofMinutes(1));
     ticker.advance(Duration.ofSeconds(9));
-    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(C, BOOTSTRAPPED);
     ticker.advance(Duration.ofHours(1));
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
 
   @Test
   void onRequest_majority_bootstrapsAtHalfOfTheShortestTimeout() {
-    Bootstrap bootstrap = majorityWithoutC();
+    EmptyMember bootstrap = majorityWithoutC();
     ticker.advance(Duration.ofSeconds(5));
     bootstrap.onRequest(Duration.ofSeconds(Long.MAX_VALUE));
     bootstrap.onRequest(Duration.ofSeconds(4));
@@ -123,7 +121,7 @@ class BootstrapTest {
   void onHeader_peerNeedsALeader_bootstrapsAfterTheShortestWait() {
     MessageHeader sent =
         new MessageHeader(ClusterId.NONE, false, 0, 0, ClusterVersion.CURRENT, true, true, false);
-    majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])), Optional.empty());
+    majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])));
     assertThat(decisions).isEmpty();
     ticker.advance(BootstrapPolicy.WAIT_MIN);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
@@ -131,15 +129,14 @@ class BootstrapTest {
 
   @Test
   void onHeader_unreachableMemberReturnsWithEntries_isNoLongerIgnored() {
-    majorityWithoutC()
-        .onHeader(C, new MessageHeader(new ClusterId(5, false), true, 1, 0), Optional.empty());
+    majorityWithoutC().onHeader(C, new MessageHeader(new ClusterId(5, false), true, 1, 0));
     ticker.advance(Duration.ofHours(1));
     assertThat(decisions).isEmpty();
   }
 
   @Test
   void onSilence_noPeerResponds_neverBootstraps() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
     miss(bootstrap, B);
     miss(bootstrap, C);
     ticker.advance(Duration.ofHours(1));
@@ -148,25 +145,25 @@ class BootstrapTest {
 
   @Test
   void reason_bootstrapIsDisabled_namesTheOptionWhenAllFoundersAreNew() {
-    Bootstrap bootstrap = bootstrap(Rule.NEVER, 0);
-    bootstrap.onHeader(B, NEW, Optional.empty());
+    EmptyMember bootstrap = bootstrap(Rule.NEVER, 0);
+    bootstrap.onHeader(B, NEW);
     assertThat(bootstrap.reason())
         .get()
         .asString()
         .contains("[c]")
         .doesNotContain("neverBootstraps");
 
-    bootstrap.onHeader(C, NEW, Optional.empty());
+    bootstrap.onHeader(C, NEW);
     assertThat(decisions).isEmpty();
     assertThat(bootstrap.reason()).get().asString().contains("neverBootstraps()");
   }
 
   @Test
   void onHeader_aClusterExists_joinsAsAnotherIncarnation() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
 
-    bootstrap.onHeader(B, BOOTSTRAPPED, Optional.empty());
-    bootstrap.onHeader(C, NEW, Optional.empty());
+    bootstrap.onHeader(B, BOOTSTRAPPED);
+    bootstrap.onHeader(C, NEW);
 
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
     assertThat(node.withdrawals).isZero();
@@ -174,10 +171,10 @@ class BootstrapTest {
 
   @Test
   void onHeader_peerOnlyWaitsToJoin_neitherJoinsNorBootstrapsWithoutIt() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
 
-    bootstrap.onHeader(B, WAITING, Optional.empty());
-    bootstrap.onHeader(C, NEW, Optional.empty());
+    bootstrap.onHeader(B, WAITING);
+    bootstrap.onHeader(C, NEW);
     ticker.advance(Duration.ofHours(1));
 
     assertThat(decisions).isEmpty();
@@ -186,9 +183,9 @@ class BootstrapTest {
 
   @Test
   void joining_clusterGoesSilent_keepsWaiting() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
-    bootstrap.onHeader(B, BOOTSTRAPPED, Optional.empty());
-    bootstrap.onHeader(C, NEW, Optional.empty());
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    bootstrap.onHeader(B, BOOTSTRAPPED);
+    bootstrap.onHeader(C, NEW);
 
     miss(bootstrap, B);
     ticker.advance(Duration.ofHours(1));
@@ -198,14 +195,14 @@ class BootstrapTest {
 
   @Test
   void joining_allInitialMembersRespondEmpty_decidesAgain() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
     bootstrap.onClusterRequest(BOOTSTRAPPED);
-    bootstrap.onHeader(B, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(B, BOOTSTRAPPED);
     miss(bootstrap, C);
 
-    bootstrap.onHeader(B, NEW, Optional.empty());
+    bootstrap.onHeader(B, NEW);
     assertThat(node.withdrawals).as("c may have the data").isZero();
-    bootstrap.onHeader(C, NEW, Optional.empty());
+    bootstrap.onHeader(C, NEW);
 
     assertThat(node.withdrawals).isOne();
     assertThat(decisions).hasSize(2).endsWith(Incarnation.FIRST);
@@ -213,13 +210,15 @@ class BootstrapTest {
 
   @Test
   void joining_learnerWithTheDataGoesSilent_keepsWaiting() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
     MemberId learner = MemberId.of("learner");
-    bootstrap.onHeader(learner, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(learner, BOOTSTRAPPED);
 
     miss(bootstrap, learner);
-    bootstrap.onHeader(B, NEW, Optional.empty());
-    bootstrap.onHeader(C, WAITING, Optional.empty());
+    ticker.advance(Duration.ofMinutes(11));
+    CompletableFuture<?> unused = bootstrap.poll();
+    bootstrap.onHeader(B, NEW);
+    bootstrap.onHeader(C, WAITING);
 
     assertThat(node.withdrawals).isZero();
   }
@@ -236,22 +235,22 @@ class BootstrapTest {
 
   @Test
   void bootstrapping_memberWithDataArrivesBeforeTheFirstEntry_joinsIt() {
-    Bootstrap bootstrap = majorityWithoutC();
+    EmptyMember bootstrap = majorityWithoutC();
     ticker.advance(BootstrapPolicy.MAJORITY_WAIT);
 
-    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(C, BOOTSTRAPPED);
 
     assertThat(decisions).hasSize(2).last().matches(one -> one > Incarnation.FIRST);
   }
 
   @Test
   void bootstrapping_peerCommitsFirstOrThisMemberHasEntries_keepsTheDecision() {
-    Bootstrap bootstrap = majorityWithoutC();
+    EmptyMember bootstrap = majorityWithoutC();
     ticker.advance(BootstrapPolicy.MAJORITY_WAIT);
 
-    bootstrap.onHeader(B, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(B, BOOTSTRAPPED);
     node.hasEntries = true;
-    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(C, BOOTSTRAPPED);
 
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
@@ -259,11 +258,11 @@ class BootstrapTest {
   @Test
   void bootstrapping_restoredAndALearnerOfTheOldClusterCalls_keepsTheDecision() {
     MessageHeader restored = new MessageHeader(new ClusterId(6, false), false, 0, 9);
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 9);
-    bootstrap.onHeader(B, restored, Optional.empty());
-    bootstrap.onHeader(C, restored, Optional.empty());
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 9);
+    bootstrap.onHeader(B, restored);
+    bootstrap.onHeader(C, restored);
 
-    bootstrap.onHeader(MemberId.of("learner"), BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(MemberId.of("learner"), BOOTSTRAPPED);
 
     assertThat(node.withdrawals).isZero();
     assertThat(decisions).containsExactly(Incarnation.FIRST);
@@ -271,13 +270,13 @@ class BootstrapTest {
 
   @Test
   void bootstrapping_restoredAndAnInitialMemberHasOldData_waitsOnlyWhileItResponds() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 9);
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 9);
     MessageHeader restored = new MessageHeader(new ClusterId(6, false), false, 0, 9);
-    bootstrap.onHeader(B, restored, Optional.empty());
+    bootstrap.onHeader(B, restored);
     miss(bootstrap, C);
     ticker.advance(BootstrapPolicy.WAIT_MIN);
 
-    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(C, BOOTSTRAPPED);
     assertThat(bootstrap.reason()).get().asString().contains("different backup");
     miss(bootstrap, C);
     ticker.advance(Duration.ofMinutes(1));
@@ -288,7 +287,7 @@ class BootstrapTest {
 
   @Test
   void onOlderRelease_startsAsTheFirstIncarnation() {
-    Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
     bootstrap.onOlderRelease(B);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
@@ -305,23 +304,21 @@ class BootstrapTest {
 
   @Test
   void onHeader_othersHaveAnotherBackupOrNone_waits() {
-    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 8);
-    bootstrap.onHeader(B, NEW, Optional.empty());
-    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
+    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 8);
+    bootstrap.onHeader(B, NEW);
+    bootstrap.onHeader(C, BOOTSTRAPPED);
     assertThat(decisions).isEmpty();
     assertThat(bootstrap.reason()).get().asString().contains("different backup", "[b, c]");
 
-    bootstrap.onHeader(
-        B, new MessageHeader(new ClusterId(5, false), false, 0, 8), Optional.empty());
-    bootstrap.onHeader(
-        C, new MessageHeader(new ClusterId(5, false), false, 0, 8), Optional.empty());
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(5, false), false, 0, 8));
+    bootstrap.onHeader(C, new MessageHeader(new ClusterId(5, false), false, 0, 8));
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
   @Test
   void onHeader_emptyMemberOfARestoredCluster_joins() {
-    Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
-    bootstrap.onHeader(B, new MessageHeader(new ClusterId(5, true), true, 1, 8), Optional.empty());
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(5, true), true, 1, 8));
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
 }

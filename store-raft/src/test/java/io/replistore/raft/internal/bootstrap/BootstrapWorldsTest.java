@@ -8,10 +8,7 @@ import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
-import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.lifecycle.Lifecycle;
-import io.replistore.raft.internal.peers.HeaderProbe;
 import io.replistore.raft.internal.wire.ClusterId;
 import io.replistore.raft.internal.wire.MessageHeader;
 import java.io.IOException;
@@ -102,7 +99,7 @@ class BootstrapWorldsTest {
 
     final int startsAt;
     Members members;
-    Bootstrap bootstrap;
+    EmptyMember bootstrap;
     Bootstrap.Start start;
 
     Node(World world, MemberId id, long target, int startsAt) {
@@ -114,20 +111,21 @@ class BootstrapWorldsTest {
 
     void open() {
       members = new Members("test", id, world.addresses);
-      Optional<HeaderProbe> discovery =
-          Optional.of((address, any) -> later(Optional.of(RUNNING), false));
+      FakeNode node = new FakeNode(decided -> start = decided);
+      node.backup = () -> later(2 * target, target == UNREADABLE);
       bootstrap =
-          new Bootstrap(
+          new EmptyMember(
               members,
-              MemberClock.of(world.ticker, Runnable::run),
-              new Bootstrap.Settings(
+              world.ticker,
+              new BootstrapSettings(
                   world.rule,
+                  members.others(),
                   0,
                   new Listening(BootstrapPolicy.LISTENING_MIN, BootstrapPolicy.LISTENING_MIN),
-                  discovery.filter(probe -> world.existing == Existing.DISCOVERED),
-                  Optional.of(() -> later(2 * target, target == UNREADABLE))),
-              new FakeNode(decided -> start = decided),
-              new Lifecycle(members.self()));
+                  world.existing == Existing.DISCOVERED,
+                  true),
+              node);
+      bootstrap.fake.calls.headers = () -> later(Optional.of(RUNNING), false);
       bootstrap.start();
     }
 
@@ -142,7 +140,7 @@ class BootstrapWorldsTest {
     }
 
     MessageHeader header() {
-      Bootstrap.Status status = bootstrap.status();
+      MessageHeader status = bootstrap.header();
       int incarnation = start == null ? 0 : start.incarnation();
       return new MessageHeader(
           ClusterId.NONE,
@@ -180,8 +178,8 @@ class BootstrapWorldsTest {
       if (other.bootstrap == null || world.random.nextInt(10) == 0) {
         bootstrap.onSilence(other.id);
       } else {
-        other.bootstrap.onHeader(id, header(), Optional.empty());
-        bootstrap.onHeader(other.id, other.header(), Optional.empty());
+        other.bootstrap.onHeader(id, header());
+        bootstrap.onHeader(other.id, other.header());
       }
     }
   }

@@ -7,9 +7,7 @@ import io.replistore.core.NeedsManySeeds;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
-import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.lifecycle.Lifecycle;
 import io.replistore.raft.internal.wire.ClusterId;
 import io.replistore.raft.internal.wire.MessageHeader;
 import java.util.ArrayList;
@@ -17,7 +15,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -44,7 +41,7 @@ class ClusterIdModelTest {
 
     boolean up;
     boolean started;
-    Bootstrap bootstrap;
+    EmptyMember bootstrap;
     final Map<Node, Boolean> othersWithData = new HashMap<>();
 
     @Override
@@ -69,18 +66,17 @@ class ClusterIdModelTest {
       started = incarnation != 0;
       Map<MemberId, String> all = new HashMap<>();
       NAMES.forEach(name -> all.put(name, name + ":1"));
+      Members members = new Members("test", id, all);
       bootstrap =
-          new Bootstrap(
-              new Members("test", id, all),
-              MemberClock.of(new ManualTicker(), Runnable::run),
-              new Bootstrap.Settings(
-                  Rule.ALL, 0, Listening.NONE, Optional.empty(), Optional.empty()),
+          new EmptyMember(
+              members,
+              new ManualTicker(),
+              new BootstrapSettings(Rule.ALL, members.others(), 0, Listening.NONE, false, false),
               new FakeNode(
                   decided -> {
                     incarnation = decided.incarnation();
                     started = true;
-                  }),
-              new Lifecycle(id));
+                  }));
       if (!started) {
         bootstrap.start();
       }
@@ -89,7 +85,7 @@ class ClusterIdModelTest {
     void receive(Node other) {
       othersWithData.put(other, other.entries > 0);
       if (!started) {
-        bootstrap.onHeader(other.id, other.header(), Optional.empty());
+        bootstrap.onHeader(other.id, other.header());
       }
     }
 

@@ -2,12 +2,14 @@ package io.replistore.raft.internal.bootstrap;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Records the decisions of a {@link Bootstrap}. */
 final class FakeNode implements Bootstrap.Node {
   private final Consumer<Bootstrap.Start> onStart;
   boolean hasEntries;
   int withdrawals;
+  Supplier<CompletableFuture<Long>> backup = CompletableFuture::new;
 
   FakeNode(Consumer<Bootstrap.Start> onStart) {
     this.onStart = onStart;
@@ -24,8 +26,13 @@ final class FakeNode implements Bootstrap.Node {
   }
 
   @Override
-  public CompletableFuture<Boolean> withdraw() {
+  public boolean withdraw() {
     withdrawals++;
-    return CompletableFuture.completedFuture(true);
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<Long> prepareBackup() {
+    return backup.get();
   }
 }

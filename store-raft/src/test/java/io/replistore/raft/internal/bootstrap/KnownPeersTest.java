@@ -36,7 +36,7 @@ class KnownPeersTest {
 
   private final ClusterIdGuard guard = new ClusterIdGuard(new MemoryDisk(Path.of("unused")));
   private final KnownPeers peers =
-      new KnownPeers(members, () -> guard.header(members), Optional::empty, ticker);
+      new KnownPeers(members, () -> guard.header(members), () -> {}, ticker);
 
   /** The member table of a cluster bootstrapped by an older release. */
   private final MemberTable table =

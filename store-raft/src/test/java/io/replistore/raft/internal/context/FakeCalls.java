@@ -2,6 +2,7 @@ package io.replistore.raft.internal.context;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.command.Outcome;
+import io.replistore.raft.internal.wire.MessageHeader;
 import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -11,8 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Peers whose responses the test controls. */
@@ -41,6 +44,15 @@ public final class FakeCalls implements PeerCalls {
 
   /** Calls to these members fail immediately without being sent. */
   public final Set<MemberId> unreachable = new HashSet<>();
+
+  /** The response to each exchange of headers. */
+  public Supplier<CompletableFuture<Optional<MessageHeader>>> headers = CompletableFuture::new;
+
+  @Override
+  public <Q> CompletableFuture<Optional<MessageHeader>> exchangeHeaders(
+      Target target, PeerCall<Q, ?> call, Q request, Duration timeout) {
+    return headers.get();
+  }
 
   @Override
   public boolean closesConnections(MemberId member) {

@@ -3,7 +3,9 @@ package io.replistore.raft.internal.context;
 import io.replistore.core.engine.request.ReadYourWrites;
 import io.replistore.core.engine.state.RevisionGate;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
@@ -56,6 +58,7 @@ public final class FakeContext {
         members,
         leadership,
         MemberClock.of(ticker, Runnable::run),
-        calls);
+        calls,
+        new Lifecycle(members.self(), new ThreadFailures()));
   }
 }

@@ -60,7 +60,7 @@ class OverdueCheckTest {
     context.leadership.follow(B, 1);
     check =
         new CorruptionCheck(
-            context.with(o -> o.corruptionCheckInterval(interval)), state, standing);
+            context.with(o -> o.corruptionCheckInterval(interval)), state, standing, Runnable::run);
   }
 
   @AfterEach

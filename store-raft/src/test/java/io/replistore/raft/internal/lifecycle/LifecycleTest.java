@@ -3,6 +3,8 @@ package io.replistore.raft.internal.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.lifecycle.Lifecycle.Event;
 import io.replistore.raft.internal.lifecycle.Lifecycle.State;
 import java.io.IOException;
@@ -24,14 +26,26 @@ class LifecycleTest {
   private static final Path MANUAL = Path.of("../docs/internals/membership.md");
 
   /** The diagram draws these as one box. */
-  private static final String ACTIVE = "OPENING DECIDING BOOTSTRAPPING JOINING WITHDRAWING RUNNING";
+  private static final String ACTIVE = "OPENING DECIDING BOOTSTRAPPING JOINING RUNNING";
 
   private static final String SUSPENDED = "DAMAGED OBSOLETE DISK_FULL RECOVERING";
 
   private static Lifecycle after(List<Event> events) {
-    Lifecycle lifecycle = new Lifecycle(MemberId.of("a"));
-    events.forEach(lifecycle::fire);
+    Lifecycle lifecycle = new Lifecycle(MemberId.of("a"), new ThreadFailures());
+    // RESUME applies only after a suspension.
+    fire(lifecycle, Event.FILL_DISK);
+    fire(lifecycle, Event.REOPEN);
+    events.forEach(event -> fire(lifecycle, event));
     return lifecycle;
+  }
+
+  private static boolean fire(Lifecycle lifecycle, Event event) {
+    return switch (event) {
+      case RESUME -> lifecycle.resume(1);
+      case DAMAGE, REPLACE, FILL_DISK, FORCE, FAIL, ABORT, CLOSE ->
+          lifecycle.fire(event, new StoreClosedException()).isPresent();
+      default -> lifecycle.fire(event);
+    };
   }
 
   /** Fires every event in every state that can be reached. */
@@ -42,7 +56,7 @@ class LifecycleTest {
     for (State from = open.poll(); from != null; from = open.poll()) {
       for (Event event : Event.values()) {
         Lifecycle lifecycle = after(paths.get(from));
-        if (!lifecycle.fire(event)) {
+        if (!fire(lifecycle, event)) {
           assertThat(lifecycle.state()).isEqualTo(from);
           continue;
         }

@@ -9,11 +9,13 @@ import io.replistore.api.error.MemberNotFoundException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
 import io.replistore.raft.internal.membership.autopilot.SettingsReporter;
 import io.replistore.raft.internal.membership.change.MemberChangeRequests;
 import io.replistore.raft.internal.wire.AutopilotCodec;
@@ -50,7 +52,8 @@ class MembershipViewTest {
           leadership,
           MemberClock.of(new ManualTicker(), Runnable::run),
           (target, kind, payload, timeout) ->
-              CompletableFuture.completedFuture(response(kind, payload)));
+              CompletableFuture.completedFuture(response(kind, payload)),
+          new Lifecycle(MemberId.of("a"), new ThreadFailures()));
 
   /** Set when the store of a has stopped. */
   private StoreException rejection;
@@ -67,7 +70,7 @@ class MembershipViewTest {
           null,
           requests,
           null,
-          new AutopilotView(context, null, new SettingsReporter(context, () -> true)),
+          new AutopilotView(context, null, new SettingsReporter(context, Runnable::run)),
           null,
           null);
   private final MembershipView membership = new MembershipView(() -> parts);

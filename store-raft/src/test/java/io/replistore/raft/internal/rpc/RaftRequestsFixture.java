@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A {@link RaftRequests} with a fake node, and the requests that a peer sends to it. */
@@ -52,8 +51,7 @@ abstract class RaftRequestsFixture {
                 .<PeerService.Route<?, ?>>map(RaftRequestsFixture::notLeader)
                 .toList()),
         offers,
-        new KnownPeers(
-            members, () -> clusterId.header(members), Optional::empty, new ManualTicker()),
+        new KnownPeers(members, () -> clusterId.header(members), () -> {}, new ManualTicker()),
         clusterId,
         new RaftRequests.Executors(
             Runnable::run, RaftRequestsFixture::runOthers, RaftRequestsFixture::runUrgent));

@@ -10,9 +10,11 @@ import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.lifecycle.Lifecycle;
 import io.replistore.raft.internal.membership.health.FakeHealth;
 import io.replistore.raft.internal.peers.Prober;
 import io.replistore.raft.internal.wire.ClusterId;
@@ -47,7 +49,8 @@ class UpgradeClockTest {
           fake.get().timing(),
           (target, call, payload, timeout) ->
               CompletableFuture.completedFuture(
-                  new RpcCodec.Response.Done(new RpcCodec.Payload(REPORT))));
+                  new RpcCodec.Response.Done(new RpcCodec.Payload(REPORT))),
+          new Lifecycle(MemberId.of("a"), new ThreadFailures()));
   private final Prober prober = FakeHealth.prober(context, () -> 1);
   private final UpgradeClock clock =
       new UpgradeClock(context, prober.known(), UpgradeStorage.NONE, Runnable::run);

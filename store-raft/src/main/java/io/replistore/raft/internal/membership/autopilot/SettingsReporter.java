@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 
 /**
  * Reports this instance's cluster settings to the leader. An instance that knows no leader, because
@@ -39,20 +39,20 @@ public final class SettingsReporter {
   private final Members members;
   private final LeaderTracker leadership;
   private final Duration timeout;
-  private final BooleanSupplier isServing;
-  private final AtomicInteger turn = new AtomicInteger();
-  private volatile LeaderTracker.View reported;
 
-  /** Only used by {@link #check}, which one thread calls at a time. */
+  private final AtomicInteger turn = new AtomicInteger();
+  private final Executor loop;
+
+  // Only used by the control loop.
+  private LeaderTracker.View reported;
   private int roundsSince;
 
   private volatile boolean isLeaving;
   private volatile boolean isYielding;
   private volatile boolean isWaiting;
 
-  /** A member announces nothing once {@code isServing} is false. */
-  public SettingsReporter(MemberContext context, BooleanSupplier isServing) {
-    this.isServing = isServing;
+  public SettingsReporter(MemberContext context, Executor loop) {
+    this.loop = loop;
     this.context = context;
     config = context.config();
     retries = context.timing().retries();
@@ -85,7 +85,10 @@ public final class SettingsReporter {
 
   private boolean announces() {
     boolean hasSettings = config.voters().isPresent() || config.neverVotes();
-    return hasSettings && !isLeaving && isServing.getAsBoolean() && !leadership.view().isLeading();
+    return hasSettings
+        && !isLeaving
+        && context.lifecycle().isActive()
+        && !leadership.view().isLeading();
   }
 
   /**
@@ -114,7 +117,7 @@ public final class SettingsReporter {
         });
   }
 
-  /** Must be called periodically. */
+  /** A step of the control loop. */
   public void check() {
     if (!announces()) {
       return;
@@ -130,7 +133,7 @@ public final class SettingsReporter {
                 (isMember, error) -> {
                   isWaiting = error == null && !isMember;
                   if (error == null && isMember) {
-                    reported = view;
+                    loop.execute(() -> reported = view);
                   }
                 });
   }

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.membership.change;
 
+import io.replistore.core.threads.Tasks;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.wire.AddressForm;
@@ -8,8 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,31 +24,30 @@ public final class AddressLookup {
 
   private final MemberContext context;
   private final Executor executor;
-  private final AtomicBoolean isQuerying = new AtomicBoolean();
-  private volatile long requestedNanos;
-  private volatile boolean isFailing;
+  private final Executor loop;
+
+  // Only used by the control loop.
+  private boolean isQuerying;
+  private long requestedNanos;
+  private boolean isFailing;
 
   /** Discovery is application code that may block, and runs on {@code executor}. */
-  public AddressLookup(MemberContext context, Executor executor) {
+  public AddressLookup(MemberContext context, Executor executor, Executor loop) {
+    this.loop = loop;
     this.context = context;
     this.executor = executor;
     requestedNanos = context.ticker().nanos() - WITH_LEADER.toNanos();
   }
 
-  /** Must be called periodically. */
+  /** A step of the control loop. */
   public void check() {
     if (context.config().discovery().isEmpty()) {
       return;
     }
     boolean hasLeader = context.leadership().view().leader() != null;
     long pause = (hasLeader ? WITH_LEADER : WITHOUT_LEADER).toNanos();
-    if (context.ticker().nanos() - requestedNanos >= pause
-        && isQuerying.compareAndSet(false, true)) {
-      try {
-        executor.execute(() -> query(context.config().discovery().get()));
-      } catch (RejectedExecutionException | OutOfMemoryError e) {
-        isQuerying.set(false); // the store is being closed, or the system has no thread left
-      }
+    if (context.ticker().nanos() - requestedNanos >= pause && !isQuerying) {
+      isQuerying = Tasks.isTaken(executor, () -> query(context.config().discovery().get()));
     }
   }
 
@@ -56,22 +55,24 @@ public final class AddressLookup {
     try {
       List<String> found = discovery.find().stream().limit(ADDRESSES_MAX).toList();
       context.members().addresses().onDiscovered(found.stream().filter(this::isUsable).toList());
-      isFailing = false;
+      loop.execute(() -> onEnd(null));
     } catch (IOException | RuntimeException | Error e) {
-      // An application's error must not stop the member. Log only once until discovery succeeds
-      // again.
-      if (!isFailing) {
-        log.warn(
-            "member discovery failed; using the last known addresses store={} member={}",
-            context.members().cluster(),
-            context.members().self(),
-            e);
-      }
-      isFailing = true;
-    } finally {
-      requestedNanos = context.ticker().nanos();
-      isQuerying.set(false);
+      // An application's error must not stop the member.
+      loop.execute(() -> onEnd(e));
     }
+  }
+
+  private void onEnd(@Nullable Throwable failure) {
+    requestedNanos = context.ticker().nanos();
+    isQuerying = false;
+    if (failure != null && !isFailing) {
+      log.warn(
+          "member discovery failed; using the last known addresses store={} member={}",
+          context.members().cluster(),
+          context.members().self(),
+          failure);
+    }
+    isFailing = failure != null;
   }
 
   private boolean isUsable(String address) {

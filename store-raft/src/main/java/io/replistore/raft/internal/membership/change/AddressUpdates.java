@@ -25,7 +25,7 @@ public final class AddressUpdates {
 
   private final Prober prober;
 
-  private volatile long committedBefore;
+  private long committedBefore;
 
   public AddressUpdates(MemberContext context, Prober prober) {
     this.context = context;
@@ -34,7 +34,7 @@ public final class AddressUpdates {
     this.prober = prober;
   }
 
-  /** Must be called periodically. */
+  /** A step of the control loop. */
   public void check() {
     SortedMap<MemberId, String> news = members.addresses().rumours(members.others());
     // Without a leader, this member's copy of the table may be stale.

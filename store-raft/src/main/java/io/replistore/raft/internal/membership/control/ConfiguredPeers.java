@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.membership.control;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
@@ -36,6 +35,8 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>A larger cluster is never changed: the list may predate its membership changes.
+ *
+ * <p>Runs on the control loop; any thread may read the alarm.
  */
 public final class ConfiguredPeers {
   private static final Logger log = LoggerFactory.getLogger(ConfiguredPeers.class);
@@ -53,20 +54,13 @@ public final class ConfiguredPeers {
   private final Consumer<StoreException> stop;
 
   /** Everyone who has been a member since this one was opened; a peer that left is not missing. */
-  @GuardedBy("this")
   private final Set<MemberId> seen = new HashSet<>();
 
-  @GuardedBy("this")
   private List<MemberId> logged = List.of();
-
-  @GuardedBy("this")
   private List<MemberId> lastMissing = List.of();
-
-  @GuardedBy("this")
   private long missingSinceNanos;
 
   /** Stays set beyond three voters, until all configured peers vote. */
-  @GuardedBy("this")
   private boolean isGrowing;
 
   private volatile boolean isAlarming;
@@ -88,6 +82,7 @@ public final class ConfiguredPeers {
     this.members = context.members();
     this.known = known;
     this.stop = stop;
+    compare(members.table());
   }
 
   /** Whether the cluster is smaller than configured because peers have not joined it. */
@@ -111,7 +106,7 @@ public final class ConfiguredPeers {
     }
   }
 
-  synchronized Growth growth() {
+  Growth growth() {
     MemberTable table = members.table();
     Map<MemberId, String> missing = new LinkedHashMap<>();
     compare(table).forEach(id -> missing.put(id, config.peers().getOrDefault(id, "")));
@@ -123,13 +118,13 @@ public final class ConfiguredPeers {
         : Growth.NONE;
   }
 
-  /** To be called on open and when the table has changed. */
-  public void onTable() {
-    compare(members.table());
+  /** To be called with each new table. */
+  public void onTable(MemberTable table) {
+    compare(table);
   }
 
   /** Updates the alarm, and returns the peers that are missing from {@code table}. */
-  private synchronized List<MemberId> compare(MemberTable table) {
+  private List<MemberId> compare(MemberTable table) {
     if (table.get(members.self()).isEmpty()) {
       return List.of();
     }
@@ -150,7 +145,7 @@ public final class ConfiguredPeers {
     return missing;
   }
 
-  private synchronized void warnIfLasting(List<MemberId> missing, MemberTable table) {
+  private void warnIfLasting(List<MemberId> missing, MemberTable table) {
     long now = context.ticker().nanos();
     if (!missing.equals(lastMissing)) {
       lastMissing = missing;

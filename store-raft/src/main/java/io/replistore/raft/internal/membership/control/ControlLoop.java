@@ -7,8 +7,10 @@ import io.replistore.raft.internal.context.Retries;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,8 @@ public final class ControlLoop implements Executor {
   private volatile boolean closed;
 
   // Only used by the thread.
+  private boolean isStarted;
+  private Ticker.@Nullable Timer reaction;
   private boolean isPolling;
   private boolean isRoundWanted;
 
@@ -40,6 +44,14 @@ public final class ControlLoop implements Executor {
     CompletableFuture<Void> poll();
 
     void decide();
+
+    /**
+     * Runs the steps that must not wait for the slowest poll: at the start, after each round, and
+     * on demand.
+     *
+     * @return when they are due again; empty if only with the next round
+     */
+    Optional<Duration> react();
 
     boolean isIdle();
 
@@ -59,6 +71,11 @@ public final class ControlLoop implements Executor {
 
   /** Starts a round now, and periodically from then on. */
   public void start() {
+    react(() -> isStarted = true);
+    tick();
+  }
+
+  private void tick() {
     if (!closed) {
       execute(() -> begin(this::scheduleNext));
       round.onTick();
@@ -72,6 +89,38 @@ public final class ControlLoop implements Executor {
           isRoundWanted = true;
           begin(() -> {});
         });
+  }
+
+  /**
+   * Runs {@code event} on the loop's thread, and then {@link Round#react}. Neither runs once the
+   * loop is closed.
+   */
+  public void react(Runnable event) {
+    execute(
+        () -> {
+          runStep(event);
+          runStep(this::reactNow);
+        });
+  }
+
+  private void reactNow() {
+    if (isStarted) {
+      Optional<Duration> pause = round.react();
+      if (reaction != null) {
+        reaction.cancel();
+      }
+      reaction = pause.map(delay -> ticker.schedule(delay, () -> react(() -> {}))).orElse(null);
+    }
+  }
+
+  private void runStep(Runnable step) {
+    try {
+      if (!closed) {
+        step.run();
+      }
+    } catch (RuntimeException | OutOfMemoryError e) {
+      log.warn("a round of the control loop failed; the next one follows as usual", e);
+    }
   }
 
   /** Runs {@code task} on the loop's thread, between two steps. */
@@ -93,11 +142,8 @@ public final class ControlLoop implements Executor {
 
   private void end(Runnable then) {
     try {
-      if (!closed) {
-        round.decide();
-      }
-    } catch (RuntimeException | OutOfMemoryError e) {
-      log.warn("a round of the control loop failed; the next one follows as usual", e);
+      runStep(round::decide);
+      runStep(this::reactNow);
     } finally {
       isPolling = false;
       then.run();
@@ -112,7 +158,7 @@ public final class ControlLoop implements Executor {
     try {
       delay = !closed && round.isIdle() ? interval.multipliedBy(IDLE_INTERVALS) : interval;
     } finally {
-      ticker.schedule(delay, this::start);
+      ticker.schedule(delay, this::tick);
     }
   }
 

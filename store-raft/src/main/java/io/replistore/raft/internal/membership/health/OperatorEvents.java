@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.membership.health;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.LeaderAbsence;
 import io.replistore.api.cluster.Member;
@@ -38,44 +37,18 @@ public final class OperatorEvents {
   private final String store;
   private final MemberId self;
   private final Ticker ticker;
-
-  @GuardedBy("this")
   private Optional<MemberId> leader = Optional.empty();
-
-  @GuardedBy("this")
   private long term;
-
-  @GuardedBy("this")
   private long leaderlessSince;
-
-  @GuardedBy("this")
   private boolean isLossLogged;
-
-  @GuardedBy("this")
   private String loggedReason = "";
-
-  @GuardedBy("this")
   private long reasonLoggedNanos;
-
-  @GuardedBy("this")
   private final Map<MemberId, Long> silentSince = new HashMap<>();
-
-  @GuardedBy("this")
   private final Set<MemberId> silent = new HashSet<>();
-
-  @GuardedBy("this")
   private Map<MemberId, Member> members = Map.of();
-
-  @GuardedBy("this")
   private boolean isFull;
-
-  @GuardedBy("this")
   private long compacted;
-
-  @GuardedBy("this")
   private long snapshotsTaken;
-
-  @GuardedBy("this")
   private long snapshotsReceived;
 
   /**
@@ -129,15 +102,14 @@ public final class OperatorEvents {
         known);
   }
 
-  /** Logs what has changed since the last observation. */
-  public synchronized void check(Observation now) {
+  /** Logs what has changed since the last observation. One thread at a time. */
+  public void check(Observation now) {
     checkLeader(now.health(), now.reason(), now.awaitsAdmission() ? ADMISSION_TIMEOUT : TIMEOUT);
     checkSilence(now.health());
     checkMembers(now.members());
     checkData(now);
   }
 
-  @GuardedBy("this")
   private void checkLeader(ClusterHealth health, Optional<String> reason, Duration timeout) {
     if (health.leader().isPresent()) {
       long newTerm = health.term().value();
@@ -183,7 +155,6 @@ public final class OperatorEvents {
    * Logged even after a general warning, because starting members or waiting would not help, and
    * again when it changes, because the remedy changes with it.
    */
-  @GuardedBy("this")
   private void logReason(String reason) {
     if (loggedReason.isEmpty()
         || (!reason.equals(loggedReason) && isOver(reasonLoggedNanos, TIMEOUT))) {
@@ -228,7 +199,6 @@ public final class OperatorEvents {
   }
 
   /** Only the leader monitors all other members. */
-  @GuardedBy("this")
   private void checkSilence(ClusterHealth health) {
     if (!health.leader().equals(Optional.of(self))) {
       silentSince.clear();
@@ -258,7 +228,6 @@ public final class OperatorEvents {
     return ticker.nanos() - sinceNanos >= timeout.toNanos();
   }
 
-  @GuardedBy("this")
   private void checkMembers(List<Member> now) {
     Map<MemberId, Member> before = members;
     Map<MemberId, Member> present = new HashMap<>();
@@ -284,7 +253,6 @@ public final class OperatorEvents {
         .forEach(id -> log.info("member removed store={} member={} other={}", store, self, id));
   }
 
-  @GuardedBy("this")
   private void checkData(Observation now) {
     if (now.isFull() && !isFull) {
       log.warn(

@@ -7,6 +7,7 @@ import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.Members;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class ControlLoopTest implements ControlLoop.Round {
   private Runnable decision = () -> {};
   private boolean isIdle;
   private int rounds;
+  private int reactions;
 
   @Override
   public CompletableFuture<Void> poll() {
@@ -39,6 +41,28 @@ class ControlLoopTest implements ControlLoop.Round {
 
   @Override
   public void onTick() {}
+
+  @Override
+  public Optional<Duration> react() {
+    reactions++;
+    return Optional.of(Duration.ofMillis(100));
+  }
+
+  @Test
+  void react_whileAPollHangs_runsOnDemandAndWhenDue() {
+    poll = CompletableFuture::new;
+    loop.react(() -> {});
+    assertThat(reactions).as("before the start").isZero();
+
+    loop.start();
+    loop.react(() -> {});
+    fake.ticker.advance(Duration.ofMillis(100));
+    assertThat(reactions).isEqualTo(3);
+
+    loop.close();
+    fake.ticker.advance(Duration.ofMinutes(1));
+    assertThat(reactions).isEqualTo(3);
+  }
 
   @Test
   void start_pollsAndStepsThrow_theNextRoundFollows() {

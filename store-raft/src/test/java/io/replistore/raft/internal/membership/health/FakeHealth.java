@@ -63,7 +63,7 @@ public final class FakeHealth {
       LongSupplier committed,
       Predicate<MemberId> hasData) {
     KnownPeers known =
-        new KnownPeers(context.members(), () -> header(true), Optional::empty, context.ticker());
+        new KnownPeers(context.members(), () -> header(true), () -> {}, context.ticker());
     Stream.of("b", "c", "d", "e")
         .map(MemberId::of)
         .forEach(id -> known.onHeader(id, header(hasData.test(id)), Optional.empty()));
