@@ -109,7 +109,31 @@ public enum Alarm {
    *
    * @since 0.5.0
    */
-  LOW_DISK_SPACE(false);
+  LOW_DISK_SPACE(false),
+
+  /**
+   * An empty instance was started with the name of a running member. That instance stops and keeps
+   * the alarm; the member raises it for 10 minutes. {@link LocalHealth#reason} has both addresses.
+   *
+   * @since 0.5.0
+   */
+  DUPLICATE_NAME(false),
+
+  /**
+   * At least 4 of the last 8 fsyncs of this member's Raft log took 500 ms or more. The alarm ends
+   * with faster ones, or 5 minutes after the last slow one.
+   *
+   * @since 0.5.0
+   */
+  SLOW_DISK(false),
+
+  /**
+   * The members that this one needs for its requests have repeatedly responded late or not at all
+   * in the last minute, as with packet loss. {@link LocalHealth#reason} names them.
+   *
+   * @since 0.5.0
+   */
+  SLOW_NETWORK(false);
 
   private final boolean isCritical;
 

@@ -18,6 +18,7 @@ package io.replistore.api.cluster;
  *     alarm
  * @param reason a human-readable reason why it is not healthy; empty if it is, unless it has the
  *     alarm {@link Alarm#DATA_SET_ASIDE}, {@link Alarm#LOW_DISK_SPACE}, {@link
+ *     Alarm#DUPLICATE_NAME}, {@link Alarm#SLOW_DISK}, {@link Alarm#SLOW_NETWORK}, {@link
  *     Alarm#TOO_MANY_LEASES} or {@link Alarm#RECIPE_BLOCKED}
  * @since 0.3.0
  */

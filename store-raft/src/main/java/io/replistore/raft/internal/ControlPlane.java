@@ -18,6 +18,8 @@ import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.bootstrap.MemberStart;
 import io.replistore.raft.internal.bootstrap.NodeLauncher;
 import io.replistore.raft.internal.bootstrap.SplitBrainGuard;
+import io.replistore.raft.internal.clones.CloneCheck;
+import io.replistore.raft.internal.clones.NameCheck;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.ReplicationControl;
@@ -39,7 +41,9 @@ import io.replistore.raft.internal.membership.control.MembershipController;
 import io.replistore.raft.internal.membership.health.HealthView;
 import io.replistore.raft.internal.membership.health.Readiness;
 import io.replistore.raft.internal.membership.health.ReplicationWatchdog;
+import io.replistore.raft.internal.membership.health.SlowDiskCheck;
 import io.replistore.raft.internal.membership.health.SlowLeaderCheck;
+import io.replistore.raft.internal.membership.health.SlowNetworkCheck;
 import io.replistore.raft.internal.peers.HeaderProbe;
 import io.replistore.raft.internal.peers.KnownPeers;
 import io.replistore.raft.internal.peers.Prober;
@@ -77,6 +81,9 @@ final class ControlPlane implements ControlLoop.Round {
   private final DataProtection protection;
   private final PeerReportCollector collector;
   private final Predicate<MemberRemovedException> onObsolete;
+  private final NameCheck names;
+  private final SlowDiskCheck slowDisk;
+  private final SlowNetworkCheck slowNetwork;
   private final StallDetector stalls;
   private final DirectoryWatch directory;
   private final SpaceMonitor space;
@@ -107,6 +114,7 @@ final class ControlPlane implements ControlLoop.Round {
       Prober prober,
       ClusterIdGuard clusterId,
       NodeLauncher launcher,
+      CloneCheck clones,
       DataProtection protection,
       SpaceMonitor space) {
     this.space = space;
@@ -149,6 +157,9 @@ final class ControlPlane implements ControlLoop.Round {
     addresses = new AddressUpdates(context, prober);
     lookup = new AddressLookup(context, base.storeThreads().events(), loop::react);
     reporter = new SettingsReporter(context, loop);
+    names = new NameCheck(context, prober, reporter.own(), loop, clones::rejectAsDuplicate);
+    slowDisk = new SlowDiskCheck(context, node::syncTimes);
+    slowNetwork = new SlowNetworkCheck(context, peers, replication);
     controller =
         new MembershipController(context, loop, prober, leader, replication, configured, reporter);
     autopilot = new AutopilotView(context, controller, reporter);
@@ -188,6 +199,7 @@ final class ControlPlane implements ControlLoop.Round {
 
   @Override
   public Optional<Duration> react() {
+    names.step();
     Optional<Duration> nextStep = bootstrap().step();
     List<HeaderProbe> wanted = new ArrayList<>(bootstrap().probes());
     wanted.addAll(splitBrain.probes());
@@ -199,12 +211,15 @@ final class ControlPlane implements ControlLoop.Round {
   public void decide() {
     // Observe this member and its configuration.
     stalls.onRound();
+    slowDisk.onRound();
     configured.onRound();
+    names.onRound();
     protection.onRound();
     checkSuperseded();
     // Keep replication going. These may transfer leadership.
     watchdog.check();
     slowLeader.check();
+    slowNetwork.onRound();
     // Spread addresses and settings.
     addresses.check();
     lookup.check();
@@ -223,7 +238,7 @@ final class ControlPlane implements ControlLoop.Round {
 
   @Override
   public boolean isIdle() {
-    return health.isIdle();
+    return health.isIdle() && !slowNetwork.isSuspected();
   }
 
   /** The checks may block on the disk, so they have another thread. */
@@ -346,6 +361,9 @@ final class ControlPlane implements ControlLoop.Round {
       alarms.put(Alarm.DATA_UNVERIFIED, "");
     }
     protection.keptDataAlarm().ifPresent(text -> alarms.put(Alarm.DATA_SET_ASIDE, text));
+    names.alarm().ifPresent(text -> alarms.put(Alarm.DUPLICATE_NAME, text));
+    slowDisk.alarm().ifPresent(text -> alarms.put(Alarm.SLOW_DISK, text));
+    slowNetwork.alarm().ifPresent(text -> alarms.put(Alarm.SLOW_NETWORK, text));
     return alarms;
   }
 
@@ -364,6 +382,10 @@ final class ControlPlane implements ControlLoop.Round {
 
   Duration stalledFor() {
     return stalls.stalledFor();
+  }
+
+  NameCheck names() {
+    return names;
   }
 
   Bootstrap bootstrap() {

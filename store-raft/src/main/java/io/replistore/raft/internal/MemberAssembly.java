@@ -64,6 +64,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   private final MemberContext context;
   private final MemberNode node;
   private final Prober prober;
+  private final CloneCheck clones;
   private final NodeLauncher launcher;
   private final MemberSnapshots snapshots;
   private final SnapshotReads snapshotReads;
@@ -108,6 +109,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               base.lifecycle());
       node = new MemberNode(context, state, base.onObsolete());
       prober = new Prober(context, peers, node);
+      clones = new CloneCheck(context, prober, disk::recordClone, this::onClone);
       launcher = new NodeLauncher(context, base, clusterId, this::wiring);
       snapshots =
           new MemberSnapshots(
@@ -137,7 +139,16 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               threads.space());
       control =
           new ControlPlane(
-              context, base, requests, node, prober, clusterId, launcher, protection, space);
+              context,
+              base,
+              requests,
+              node,
+              prober,
+              clusterId,
+              launcher,
+              clones,
+              protection,
+              space);
       transfers = new LeaderTransfers(context, state, requests, node);
       cluster = control.parts(requests, transfers);
 
@@ -180,7 +191,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     if (damage == null) {
       protection.onOpened();
     }
-    CloneCheck clones = new CloneCheck(context, prober, disk::recordClone, this::onClone);
+
     PeerRoutes routes =
         new PeerRoutes(context, state, requests, control, transfers, base.attributes());
     MemberConnections opened =

@@ -108,10 +108,11 @@ final class MemberConnections implements AutoCloseable {
 
   /**
    * Closes the port of a clone that the original's cluster could discover, and would then use in
-   * place of the original. Other clones keep rejecting requests, which exposes their peers.
+   * place of the original. So could that of an empty duplicate, which has announced its address.
+   * Other clones keep rejecting requests, which exposes their peers.
    */
   void onClone() {
-    if (context.config().discovery().isPresent()) {
+    if (context.config().discovery().isPresent() || context.members().otherAddress().isEmpty()) {
       context.timing().retries().soon(this::close);
     }
   }

@@ -10,6 +10,7 @@ import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.SyncTimes;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.jraft.TimeoutNow;
@@ -37,6 +38,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
   private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
   private final AtomicLong slowestReadNanos = new AtomicLong();
   private volatile @Nullable JRaftNode started;
+  private volatile SyncTimes syncTimes = SyncTimes.FAST;
   private volatile OptionalLong syncBeganNanos = OptionalLong.empty();
 
   /** {@code onObsolete} returns whether the member will repair itself. */
@@ -163,6 +165,10 @@ final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
     return syncBeganNanos;
   }
 
+  SyncTimes syncTimes() {
+    return syncTimes;
+  }
+
   /** The longest read from the log's files since the last call. */
   long takeSlowestReadNanos() {
     return slowestReadNanos.getAndSet(0);
@@ -201,6 +207,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
         // jraft creates the log's thread, and its error handler ends that thread if memory is out.
         Thread.currentThread().setUncaughtExceptionHandler(whenLogThreadEnds);
         state.timings().onLogStep(LogStep.SYNC, nanos);
+        syncTimes = syncTimes().with(nanos, context.ticker().nanos());
       }
 
       @Override

@@ -15,6 +15,7 @@ import io.replistore.raft.internal.rpc.PeerService.Route;
 import io.replistore.raft.internal.rpc.PeerService.Sender;
 import io.replistore.raft.internal.wire.CommitPoint;
 import io.replistore.raft.internal.wire.MemberSettings;
+import io.replistore.raft.internal.wire.MessageHeader;
 import io.replistore.raft.internal.wire.PeerCall;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,14 @@ record PeerRoutes(
   }
 
   private CompletableFuture<Boolean> announce(MemberSettings settings, Sender from) {
+    MessageHeader sender = from.header();
+    if (settings.member().equals(context.members().self())
+        && !settings.address().equals(context.members().selfAddress())
+        && sender != null
+        && !sender.hasEntries()) {
+      control.names().onNamesake(settings.address());
+      return notLeader();
+    }
     boolean isForAnyMember = !from.target().equals(context.members().self());
     return isForAnyMember && !isLeading()
         ? control.reporter().forward(settings)

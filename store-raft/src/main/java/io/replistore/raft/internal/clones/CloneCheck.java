@@ -175,6 +175,7 @@ public final class CloneCheck implements AutoCloseable {
     if (closed) {
       return;
     }
+    closed = rejection != null;
     members.isolation().set(rejection != null);
     if (rejection != null) {
       reject(rejection);
@@ -183,6 +184,11 @@ public final class CloneCheck implements AutoCloseable {
     boolean hasLeader = context.leadership().view().leader() != null;
     Duration pause = hasLeader ? BETWEEN_ROUNDS_WITH_LEADER : BETWEEN_ROUNDS;
     context.timing().retries().after(pause, new CompletableFuture<Void>(), this::round);
+  }
+
+  /** Stops this instance for good, because {@link NameCheck} has found the member of its name. */
+  public void rejectAsDuplicate(String reason) {
+    end(new Rejection(reason, true));
   }
 
   private void reject(Rejection rejection) {

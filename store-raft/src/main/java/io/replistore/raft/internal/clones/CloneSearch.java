@@ -29,12 +29,12 @@ record CloneSearch(Members members, PeerCalls calls, Prober prober) {
     if (MemberAddresses.isNowhere(other.address())) {
       return completedFuture(Optional.empty());
     }
+    return originalKnownTo(new PeerCalls.Target(other.id(), other.address(), true), tried);
+  }
+
+  CompletableFuture<Optional<Duplicate>> originalKnownTo(PeerCalls.Target other, String tried) {
     return calls
-        .call(
-            new PeerCalls.Target(other.id(), other.address(), true),
-            PeerCall.ADDRESS,
-            members.self(),
-            Prober.FIRST_CONTACT_TIMEOUT)
+        .call(other, PeerCall.ADDRESS, members.self(), Prober.FIRST_CONTACT_TIMEOUT)
         .handle((known, error) -> error == null ? known.getValue() : tried)
         .thenCompose(
             address ->

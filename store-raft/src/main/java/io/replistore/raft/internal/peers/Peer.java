@@ -51,7 +51,11 @@ public record Peer(
    * @param response its last response, which may be to an earlier request
    * @param error why the last request failed; null if it succeeded
    */
-  record Poll(@Nullable ReportResponse response, long respondedNanos, @Nullable String error) {}
+  record Poll(
+      @Nullable ReportResponse response,
+      long respondedNanos,
+      @Nullable String error,
+      LatePolls late) {}
 
   /**
    * An announcement.
@@ -66,13 +70,27 @@ public record Peer(
     return new Peer(next, poll, announcement, sighting);
   }
 
-  Peer with(Poll next) {
+  Peer withResponse(ReportResponse response, long sentNanos, long now) {
+    return with(
+        new Poll(response, now, null, late().with(now - sentNanos, error().isPresent(), now)));
+  }
+
+  private LatePolls late() {
+    return poll == null ? LatePolls.NONE : poll.late();
+  }
+
+  /** How often it has responded late in the last minute; at most 20. */
+  public long latePolls(long now) {
+    return late().recent(now).count();
+  }
+
+  private Peer with(Poll next) {
     return new Peer(contact, next, announcement, sighting);
   }
 
   /** Keeps the last response. */
   Peer withFailedPoll(String error) {
-    return with(new Poll(poll == null ? null : poll.response(), reportedNanos(), error));
+    return with(new Poll(poll == null ? null : poll.response(), reportedNanos(), error, late()));
   }
 
   Peer with(Announcement next) {

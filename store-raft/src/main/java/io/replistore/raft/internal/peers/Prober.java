@@ -9,7 +9,6 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PeerCalls;
 import io.replistore.raft.internal.context.PeerCalls.Target;
 import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.peers.Peer.Poll;
 import io.replistore.raft.internal.wire.PeerCall;
 import io.replistore.raft.internal.wire.ReportResponse;
 import java.time.Duration;
@@ -129,8 +128,9 @@ public final class Prober {
     if (id.equals(members.self())) {
       return CompletableFuture.completedFuture(Optional.of(self.report()));
     }
+    long sentNanos = context.ticker().nanos();
     return request(Target.member(id), members.self(), limit)
-        .handle((response, error) -> record(id, response, error));
+        .handle((response, error) -> record(id, sentNanos, response, error));
   }
 
   private CompletableFuture<ReportResponse> request(
@@ -143,7 +143,7 @@ public final class Prober {
   }
 
   private Optional<MemberReport> record(
-      MemberId id, ReportResponse response, @Nullable Throwable error) {
+      MemberId id, long sentNanos, ReportResponse response, @Nullable Throwable error) {
     if (error != null) {
       Throwable failure = Futures.cause(error);
       Throwable cause = failure instanceof PeerCalls.NotSentException ? failure.getCause() : null;
@@ -151,8 +151,8 @@ public final class Prober {
       known.update(peers -> peers.with(id, peer -> peer.withFailedPoll(reason)));
       return Optional.empty();
     }
-    Poll poll = new Poll(response, context.ticker().nanos(), null);
-    known.update(peers -> peers.with(id, peer -> peer.with(poll)));
+    long now = context.ticker().nanos();
+    known.update(peers -> peers.with(id, peer -> peer.withResponse(response, sentNanos, now)));
     if (response.isRequesterReplaced()) {
       self.onReplaced();
     } else if (response.isRequesterRemoved()) {
