@@ -4,7 +4,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.tls.Plaintext;
 import io.replistore.core.util.LocalAddresses;
-import io.replistore.raft.internal.wire.AddressForm;
+import io.replistore.raft.internal.common.wire.AddressForm;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -13,8 +13,9 @@ import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.MajorityAliveException;
-import io.replistore.raft.internal.recovery.BackupRestore;
-import io.replistore.raft.internal.recovery.ForceNewCluster;
+import io.replistore.raft.internal.RaftMember;
+import io.replistore.raft.internal.control.recovery.BackupRestore;
+import io.replistore.raft.internal.control.recovery.ForceNewCluster;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -67,7 +68,9 @@ public final class RaftRecovery {
    */
   public static BackupSummary restore(
       RaftStoreConfig config, Path backup, UnaryOperator<RestoreOptions> options) {
-    return BackupRestore.restore(config, backup, options.apply(RestoreOptions.DEFAULT)).summary();
+    return BackupRestore.restore(
+            RaftMember::replay, config, backup, options.apply(RestoreOptions.DEFAULT))
+        .summary();
   }
 
   /**
@@ -83,7 +86,8 @@ public final class RaftRecovery {
    */
   public static BackupSummary backup(
       Path directory, Path file, UnaryOperator<BackupOptions> options) {
-    return ForceNewCluster.backup(directory, file, options.apply(BackupOptions.DEFAULT));
+    return ForceNewCluster.backup(
+        RaftMember::replay, directory, file, options.apply(BackupOptions.DEFAULT));
   }
 
   /**
@@ -95,7 +99,7 @@ public final class RaftRecovery {
    * @since 0.4.0
    */
   public static DirectorySummary summarize(Path directory) {
-    return ForceNewCluster.summarize(directory);
+    return ForceNewCluster.summarize(RaftMember::replay, directory);
   }
 
   /**
@@ -157,7 +161,8 @@ public final class RaftRecovery {
    */
   public static DirectorySummary forceNewCluster(
       RaftStoreConfig config, Path survivor, Set<MemberId> assumedLost) {
-    return ForceNewCluster.forceNewCluster(config, survivor, Set.copyOf(assumedLost));
+    return ForceNewCluster.forceNewCluster(
+        RaftMember::replay, config, survivor, Set.copyOf(assumedLost));
   }
 
   /**

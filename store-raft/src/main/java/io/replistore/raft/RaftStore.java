@@ -11,9 +11,9 @@ import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UnsupportedFormatException;
-import io.replistore.raft.internal.ClusterName;
 import io.replistore.raft.internal.RaftMember;
-import io.replistore.raft.internal.recovery.ForcedRecovery;
+import io.replistore.raft.internal.control.recovery.ForcedRecovery;
+import io.replistore.raft.internal.io.ClusterName;
 import java.util.Optional;
 
 /**
@@ -58,7 +58,7 @@ public final class RaftStore {
    */
   public static ReplicatedStore open(RaftStoreConfig config) {
     return RaftMember.openStore(
-        config, () -> LoopbackName.alsoBind(config), ForcedRecovery.of(config));
+        config, () -> LoopbackName.alsoBind(config), ForcedRecovery.of(RaftMember::replay, config));
   }
 
   /**

@@ -9,7 +9,7 @@ import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.engine.StoreSettings;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.util.HostPort;
-import io.replistore.raft.internal.bootstrap.RecoveryPoint;
+import io.replistore.raft.internal.common.identity.RecoveryPoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

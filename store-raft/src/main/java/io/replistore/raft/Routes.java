@@ -3,7 +3,7 @@ package io.replistore.raft;
 import io.replistore.core.util.HostNames;
 import io.replistore.core.util.HostPort;
 import io.replistore.core.util.LocalAddresses;
-import io.replistore.raft.internal.wire.AddressForm;
+import io.replistore.raft.internal.common.wire.AddressForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;

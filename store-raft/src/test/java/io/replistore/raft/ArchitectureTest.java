@@ -15,14 +15,16 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.Architectures;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import io.replistore.core.PublicSignatures;
+import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.members.MemberChange;
-import io.replistore.raft.internal.membership.change.MembershipLeader;
-import io.replistore.raft.internal.membership.control.MembershipController;
-import io.replistore.raft.internal.wire.PeerCall;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.control.membership.change.MembershipLeader;
+import io.replistore.raft.internal.control.membership.plan.MembershipController;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between packages and on third-party libraries. */
@@ -35,49 +37,64 @@ class ArchitectureTest {
           .withImportOption(at -> !at.contains("/shaded/"))
           .importPackages("io.replistore.raft");
 
-  /** The packages of a member, and what each of them may import. */
+  /** The layers of a member, lowest first. The assembly is above them. */
+  private static final List<String> LAYERS = List.of("common", "io", "data", "control");
+
+  /**
+   * What each package may import besides {@code common}. The class at the top of a layer wires its
+   * packages.
+   */
   private static final Map<String, Set<String>> MAY_IMPORT =
       Map.ofEntries(
-          entry("wire", Set.of()),
-          entry("transport", Set.of()),
-          entry("context", Set.of("wire")),
-          entry("lifecycle", Set.of()),
-          entry("peers", Set.of("context", "wire")),
-          entry("upgrade", Set.of("context", "peers", "wire")),
-          entry("clones", Set.of("context", "peers", "wire")),
-          entry("bootstrap", Set.of("context", "lifecycle", "peers", "wire")),
-          entry("propose", Set.of("context", "wire")),
-          entry("corruption", Set.of("context", "wire")),
-          entry("repair", Set.of("context", "bootstrap", "disk", "lifecycle", "peers", "wire")),
-          entry("read", Set.of("context", "wire")),
-          entry("leader", Set.of("context", "propose", "read", "wire")),
-          entry("membership", Set.of("context", "peers", "propose", "wire")),
-          entry("jraft", Set.of("context", "bootstrap", "corruption", "read", "upgrade", "wire")),
-          entry("disk", Set.of("bootstrap", "corruption", "jraft", "upgrade", "wire")),
-          entry("memory", Set.of("bootstrap", "jraft", "wire")),
-          entry("snapshot", Set.of("context", "disk", "jraft")),
-          entry("space", Set.of("context", "disk", "jraft", "snapshot")),
-          entry("apply", Set.of("context", "jraft", "snapshot", "wire")),
-          entry("rpc", Set.of("context", "bootstrap", "jraft", "peers", "transport", "wire")),
+          entry("io.transport", Set.of()),
+          entry("io.jraft", Set.of()),
+          entry("io.disk", Set.of("io.jraft")),
+          entry("io.memory", Set.of("io.jraft")),
+          entry("io.rpc", Set.of("io.jraft", "io.transport")),
+          entry("data.propose", Set.of()),
+          entry("data.read", Set.of()),
+          entry("data.leader", Set.of("data.propose", "data.read")),
+          entry("data.snapshot", Set.of("io.disk", "io.jraft")),
+          entry("data.apply", Set.of("data.snapshot", "io.jraft")),
+          entry("data.space", Set.of("data.snapshot", "io.disk", "io.jraft")),
+          entry("control.loop", Set.of("data.leader", "data.space", "io.jraft")),
+          entry("control.clones", Set.of()),
+          entry("control.corruption", Set.of("io.jraft")),
+          entry("control.health", Set.of("io.jraft")),
+          entry("control.upgrade", Set.of("io.jraft")),
           entry(
-              "recovery",
+              "control.membership",
+              Set.of("control.loop", "data.leader", "data.propose", "io.jraft")),
+          entry(
+              "control.recovery",
+              Set.of("data.snapshot", "io.disk", "io.jraft", "io.rpc", "io.transport")),
+          entry(
+              "control.bootstrap",
+              Set.of("control.loop", "control.recovery", "io.disk", "io.jraft")),
+          entry(
+              "control.repair",
               Set.of(
-                  "member",
-                  "snapshot",
-                  "context",
-                  "disk",
-                  "bootstrap",
-                  "jraft",
-                  "peers",
-                  "rpc",
-                  "transport",
-                  "wire")));
+                  "control.corruption", "control.health", "control.loop", "io.disk", "io.jraft")),
+          entry("control.view", Set.of("control.health", "control.membership", "data.snapshot")));
+
+  @Test
+  void layers_importOnlyDownwards() {
+    for (int i = 0; i < LAYERS.size(); i++) {
+      Stream<String> above = LAYERS.stream().skip(i + 1L).map(name -> INTERNAL + "." + name + "..");
+      noClasses()
+          .that()
+          .resideInAPackage(INTERNAL + "." + LAYERS.get(i) + "..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(Stream.concat(Stream.of(INTERNAL), above).toArray(String[]::new))
+          .check(CLASSES);
+    }
+  }
 
   @Test
   void packages_importOnlyAllowedPackages() {
     LayeredArchitecture packages =
         Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers();
-    packages = packages.layer("member").definedBy(INTERNAL);
     for (String name : MAY_IMPORT.keySet()) {
       packages = packages.layer(name).definedBy(INTERNAL + "." + name + "..");
     }
@@ -98,10 +115,28 @@ class ArchitectureTest {
         CLASSES.stream()
             .map(JavaClass::getPackageName)
             .filter(name -> name.startsWith(INTERNAL + "."))
-            .map(name -> name.substring(INTERNAL.length() + 1).split("\\.")[0])
+            .map(name -> name.substring(INTERNAL.length() + 1).replaceAll("^(\\w+\\.\\w+).*", "$1"))
+            .filter(name -> !LAYERS.contains(name) && !name.startsWith("common."))
             .collect(Collectors.toSet());
 
     assertThat(found).isEqualTo(MAY_IMPORT.keySet());
+  }
+
+  @Test
+  void transport_knowsNothingOfMembers() {
+    noClasses()
+        .that()
+        .resideInAPackage(INTERNAL + ".io.transport..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(INTERNAL + ".common..")
+        .check(CLASSES);
+  }
+
+  /** The life cycle says where a member is; the engine's gate only follows it. */
+  @Test
+  void servingState_isNotConsulted() {
+    noClasses().should().dependOnClassesThat().belongToAnyOf(ServingState.class).check(CLASSES);
   }
 
   @Test
@@ -127,11 +162,11 @@ class ArchitectureTest {
   @Test
   void wire_dependsOnlyOnApiEngineAndHessian() {
     classes()
-        .that(resideInAnyPackage(INTERNAL + ".wire.."))
+        .that(resideInAnyPackage(INTERNAL + ".common.wire.."))
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
-            INTERNAL + ".wire..",
+            INTERNAL + ".common.wire..",
             "io.replistore.api..",
             "io.replistore.core..",
             SHADED + "caucho..",
@@ -146,7 +181,7 @@ class ArchitectureTest {
         .that()
         .doNotHaveSimpleName("Prober")
         .and()
-        .resideOutsideOfPackages(INTERNAL + ".rpc", INTERNAL + ".wire")
+        .resideOutsideOfPackages(INTERNAL + ".io.rpc", INTERNAL + ".common.wire")
         .and()
         .doNotHaveSimpleName("PeerRoutes")
         .should()
@@ -176,17 +211,17 @@ class ArchitectureTest {
   void libraries_areConfinedToFewPackages() {
     knownTo(
         "alipay..",
-        "jraft",
-        "jraft.timer",
-        "disk",
-        "memory",
-        "apply",
-        "snapshot",
-        "bootstrap",
-        "rpc");
-    knownTo("protobuf..", "jraft", "snapshot", "bootstrap", "rpc");
-    knownTo("netty..", "transport.tcp");
-    knownTo("caucho..", "wire");
+        "io.jraft",
+        "io.jraft.timer",
+        "io.disk",
+        "io.memory",
+        "io.rpc",
+        "data.apply",
+        "data.snapshot",
+        "common.identity");
+    knownTo("protobuf..", "io.jraft", "io.rpc", "data.snapshot", "common.identity");
+    knownTo("netty..", "io.transport.tcp");
+    knownTo("caucho..", "common.wire");
   }
 
   private static void knownTo(String library, String... packages) {

@@ -20,7 +20,7 @@ class ClusterLogTest {
         .anyMatch(line -> line.contains("quorum regained"))); // a busy machine may lose quorum
 
     String bootstrap =
-        "WARN io.replistore.raft.internal.bootstrap.NodeLauncher - bootstrapping a new, EMPTY";
+        "WARN io.replistore.raft.internal.control.bootstrap.NodeLauncher - bootstrapping a new, EMPTY";
     assertThat(lines).filteredOn(line -> line.contains(bootstrap)).hasSize(3);
     assertThat(lines)
         .filteredOn(line -> !line.contains(bootstrap))

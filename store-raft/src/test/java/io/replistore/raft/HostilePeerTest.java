@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.NeedsSockets;
-import io.replistore.raft.internal.wire.Hostile;
-import io.replistore.raft.internal.wire.Marker;
+import io.replistore.raft.internal.common.wire.Hostile;
+import io.replistore.raft.internal.common.wire.Marker;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.core.Backup;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.storage.DurableFiles;
-import io.replistore.raft.internal.disk.KeptData;
+import io.replistore.raft.internal.io.disk.KeptData;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;

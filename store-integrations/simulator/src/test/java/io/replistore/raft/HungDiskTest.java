@@ -7,7 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.raft.internal.disk.DirectoryDisk;
+import io.replistore.raft.internal.io.disk.DirectoryDisk;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;

@@ -11,7 +11,7 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.view.LiveView;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.raft.internal.disk.ClosedDirectory;
+import io.replistore.raft.internal.io.disk.ClosedDirectory;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.disk.DamagedDirectory;
+import io.replistore.raft.internal.io.disk.DamagedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

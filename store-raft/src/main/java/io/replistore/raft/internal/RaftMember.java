@@ -1,12 +1,18 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.jraft.NodeProgress;
-import io.replistore.raft.internal.snapshot.SnapshotCounts;
-import io.replistore.raft.internal.wire.ClusterId;
+import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.common.wire.ClusterId;
+import io.replistore.raft.internal.control.recovery.Recovery;
+import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.io.MemberEnvironment;
+import io.replistore.raft.internal.io.jraft.MemberNode;
+import io.replistore.raft.internal.io.jraft.NodeProgress;
+import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -95,12 +101,27 @@ public final class RaftMember {
   }
 
   /**
-   * Applies the entire log, including uncommitted entries, and waits for that to finish. Only for a
-   * member that no peer can reach.
-   *
-   * @return the last entry
+   * Applies the entire log of a data directory, including uncommitted entries, on a member that no
+   * peer can reach.
    */
-  public LastEntry applyAll() {
+  public static DirectorySummary replay(RaftStoreConfig config) {
+    RaftMember alone =
+        open(config, MemberEnvironment.onDisk(new InProcessNetwork(0), new PauseGate()));
+    try (ReplicatedStore store = alone.store()) {
+      LastEntry last = alone.applyAll();
+      return new DirectorySummary(
+          config.clusterName(),
+          config.self(),
+          alone.clusterId(),
+          store.cluster().members(),
+          new Term(last.term()),
+          last.index(),
+          store.status().revision(),
+          List.of());
+    }
+  }
+
+  private LastEntry applyAll() {
     beginAlone();
     awaitUnlessStopped(() -> node().whenStarted().isDone());
     NodeProgress progress = node().whenStarted().join().progress();
@@ -125,7 +146,7 @@ public final class RaftMember {
   }
 
   /** The last entry of a log. */
-  public record LastEntry(long term, long index) {}
+  private record LastEntry(long term, long index) {}
 
   /** Ends the wait for unreachable initial members, as a request that needs a leader does. */
   public void needLeader() {

@@ -3,9 +3,9 @@
  * store-raft.
  *
  * <p>Threads: jraft's <b>apply thread</b> calls only {@link
- * io.replistore.raft.internal.apply.RaftStateMachine}; the <b>completer</b> completes proposals, so
- * that no dependent action of a caller runs on the apply thread; the <b>clock</b> enforces
- * deadlines; the <b>events</b> thread calls leadership listeners.
+ * io.replistore.raft.internal.data.apply.RaftStateMachine}; the <b>completer</b> completes
+ * proposals, so that no dependent action of a caller runs on the apply thread; the <b>clock</b>
+ * enforces deadlines; the <b>events</b> thread calls leadership listeners.
  */
 @NullMarked
 package io.replistore.raft.internal;

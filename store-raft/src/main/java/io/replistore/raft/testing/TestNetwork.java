@@ -1,7 +1,7 @@
 package io.replistore.raft.testing;
 
 import io.replistore.api.error.InvalidArgumentException;
-import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
+import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

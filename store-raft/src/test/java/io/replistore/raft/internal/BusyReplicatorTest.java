@@ -8,7 +8,7 @@ import io.replistore.api.kv.GetResult;
 import io.replistore.core.OwnThread;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.ChangingCluster;
-import io.replistore.raft.internal.jraft.PeerIds;
+import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import java.nio.file.Path;

@@ -2,8 +2,9 @@ package io.replistore.raft.internal;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.snapshot.SnapshotCounts;
-import io.replistore.raft.internal.snapshot.SnapshotCounts.Step;
+import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.data.snapshot.SnapshotCounts.Step;
+import io.replistore.raft.internal.io.MemberEnvironment;
 import java.util.Arrays;
 import java.util.List;
 

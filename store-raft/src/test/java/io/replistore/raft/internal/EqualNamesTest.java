@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.recipes.Proxies;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.jraft.MemberDisk;
-import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
+import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.io.MemberEnvironment;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.memory.MemoryDisk;
+import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.recipes.Proxies;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.jraft.JRaftNode;
-import io.replistore.raft.internal.jraft.MemberDisk;
-import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
+import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.io.MemberEnvironment;
+import io.replistore.raft.internal.io.jraft.JRaftNode;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.memory.MemoryDisk;
+import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.threads.ScopedTicker;
 import io.replistore.core.time.SystemTicker;
-import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.jraft.timer.NoHeartbeats;
-import io.replistore.raft.internal.jraft.timer.RaftTimers;
+import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.io.jraft.timer.NoHeartbeats;
+import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

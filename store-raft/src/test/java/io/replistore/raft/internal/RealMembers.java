@@ -1,6 +1,7 @@
 package io.replistore.raft.internal;
 
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.io.MemberEnvironment;
 
 /** Opens production members for tests that need access to internals. */
 public final class RealMembers {

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.snapshot.SnapshotCounts;
-import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
+import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.io.MemberEnvironment;
+import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;

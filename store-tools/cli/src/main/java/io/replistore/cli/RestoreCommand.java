@@ -9,7 +9,8 @@ import io.replistore.core.backup.Restored;
 import io.replistore.core.backup.format.BackedUpLease;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.recovery.BackupRestore;
+import io.replistore.raft.internal.RaftMember;
+import io.replistore.raft.internal.control.recovery.BackupRestore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -101,7 +102,8 @@ final class RestoreCommand implements Callable<Integer> {
     if (!SnapshotFile.isSnapshot(file)) {
       String name = clusterName(file);
       Restored restored =
-          BackupRestore.restore(config(name), file, options(RestoreOptions.DEFAULT));
+          BackupRestore.restore(
+              RaftMember::replay, config(name), file, options(RestoreOptions.DEFAULT));
       print(restored.summary().keys(), name);
       printDeviations(restored);
       return Replistore.DONE;

@@ -1,12 +1,12 @@
 package io.replistore.simulator.device;
 
-import io.replistore.raft.internal.transport.ConnectFailure;
-import io.replistore.raft.internal.transport.Connection;
-import io.replistore.raft.internal.transport.ConnectionListener;
-import io.replistore.raft.internal.transport.Frame;
-import io.replistore.raft.internal.transport.HandshakeRejection;
-import io.replistore.raft.internal.transport.Hello;
-import io.replistore.raft.internal.transport.RemoteMember;
+import io.replistore.raft.internal.io.transport.ConnectFailure;
+import io.replistore.raft.internal.io.transport.Connection;
+import io.replistore.raft.internal.io.transport.ConnectionListener;
+import io.replistore.raft.internal.io.transport.Frame;
+import io.replistore.raft.internal.io.transport.HandshakeRejection;
+import io.replistore.raft.internal.io.transport.Hello;
+import io.replistore.raft.internal.io.transport.RemoteMember;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.replistore.simulator.device;
 
 import io.replistore.api.error.AddressInUseException;
-import io.replistore.raft.internal.transport.LocalMember;
-import io.replistore.raft.internal.transport.Network;
-import io.replistore.raft.internal.transport.NetworkPort;
+import io.replistore.raft.internal.io.transport.LocalMember;
+import io.replistore.raft.internal.io.transport.Network;
+import io.replistore.raft.internal.io.transport.NetworkPort;
 import io.replistore.simulator.runtime.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;

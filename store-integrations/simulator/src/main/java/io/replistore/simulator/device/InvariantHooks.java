@@ -8,7 +8,7 @@ import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberTable;
-import io.replistore.raft.internal.jraft.GuardedNode;
+import io.replistore.raft.internal.io.jraft.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -31,7 +31,7 @@ public final class InvariantHooks {
   private static final String JRAFT = "io.replistore.raft.shaded.alipay.sofa.jraft.";
   private static final String NODE = JRAFT + "core.NodeImpl";
   private static final String LOG = JRAFT + "storage.impl.RocksDBLogStorage";
-  private static final String DIRECTORY = "io.replistore.raft.internal.disk.DataDirectory";
+  private static final String DIRECTORY = "io.replistore.raft.internal.io.disk.DataDirectory";
   private static final String VOTE = "meta/vote";
   private static final String IDENTITY = "IDENTITY";
 
@@ -144,7 +144,7 @@ public final class InvariantHooks {
     return count;
   }
 
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.jraft.GuardedNode")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.jraft.GuardedNode")
   public static void handleAppendEntriesRequest(
       Object node, AppendEntriesRequest request, Object closure) {
     Member member = member();
@@ -203,7 +203,7 @@ public final class InvariantHooks {
   }
 
   /** Only the first failure counts; the member ignores those that follow from it. */
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.repair.Supervisor")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.control.repair.Supervisor")
   public static void onFailure(Object supervisor, StoreException cause) {
     Member member = member();
     if (member == null || member.failedSupervisor == supervisor) {
@@ -221,7 +221,7 @@ public final class InvariantHooks {
     }
   }
 
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.repair.Supervisor")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.control.repair.Supervisor")
   public static void onObsolete(Object supervisor, MemberRemovedException removal) {
     Member member = member();
     if (member != null && member.failedSupervisor != supervisor) {
@@ -231,7 +231,7 @@ public final class InvariantHooks {
   }
 
   /** A bug of the store, so it fails every simulation. */
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.lifecycle.Lifecycle")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.common.lifecycle.Lifecycle")
   public static void onIllegal(Object lifecycle, Object state, Object event) {
     if (Task.active() != null) {
       fail("fires the illegal event " + event + " in the state " + state);

@@ -1,12 +1,12 @@
 package io.replistore.simulator.device;
 
 import io.replistore.core.util.DaemonThreadFactory;
-import io.replistore.raft.internal.transport.ConnectFailure;
-import io.replistore.raft.internal.transport.ConnectionListener;
-import io.replistore.raft.internal.transport.LocalMember;
-import io.replistore.raft.internal.transport.Network;
-import io.replistore.raft.internal.transport.NetworkPort;
-import io.replistore.raft.internal.transport.RemoteMember;
+import io.replistore.raft.internal.io.transport.ConnectFailure;
+import io.replistore.raft.internal.io.transport.ConnectionListener;
+import io.replistore.raft.internal.io.transport.LocalMember;
+import io.replistore.raft.internal.io.transport.Network;
+import io.replistore.raft.internal.io.transport.NetworkPort;
+import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.simulator.runtime.Killed;
 import java.util.Optional;
 import java.util.concurrent.Executor;

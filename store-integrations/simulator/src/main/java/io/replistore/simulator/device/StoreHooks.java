@@ -5,7 +5,7 @@ import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 
 import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.transport.Network;
+import io.replistore.raft.internal.io.transport.Network;
 import io.replistore.raft.shaded.lang.NonRejectingPool;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.PoolHooks;
@@ -20,13 +20,13 @@ public final class StoreHooks {
   private StoreHooks() {}
 
   /** Gives each member that {@code RaftStore.open} opens the simulated network. */
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.MemberEnvironment")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.MemberEnvironment")
   public static @Nullable Network tcp(RaftStoreConfig config) {
     return Task.current() == null ? null : World.current().fabric();
   }
 
   /** A run must not depend on the free space of the real disk. */
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.disk.FreeSpace", methods = "of")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.disk.FreeSpace", methods = "of")
   public static OptionalLong freeSpace(Path directory) {
     return OptionalLong.empty();
   }
@@ -41,7 +41,7 @@ public final class StoreHooks {
   }
 
   /** A killed member never leaves this static list, which would keep its whole run on the heap. */
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.jraft.SharedExecutor")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.jraft.SharedExecutor")
   public static void add(Object executor, ThreadFailures member) {
     if (Task.current() != null) {
       World.current().atEnd(() -> forget(executor, member));

@@ -10,7 +10,8 @@ import java.util.Objects;
 public final class CodeHooks {
   private static final String OBJECT = "java.lang.Object";
   private static final String LOG_FORMATTER = "org.slf4j.helpers.MessageFormatter";
-  private static final String SHARED_EXECUTOR = "io.replistore.raft.internal.jraft.SharedExecutor";
+  private static final String SHARED_EXECUTOR =
+      "io.replistore.raft.internal.io.jraft.SharedExecutor";
 
   private CodeHooks() {}
 

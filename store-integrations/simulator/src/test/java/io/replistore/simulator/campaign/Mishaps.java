@@ -8,7 +8,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.context.MemberAddresses;
+import io.replistore.raft.internal.common.context.MemberAddresses;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;

@@ -1,5 +1,0 @@
-/** Applies committed Raft entries to the store's state. */
-@NullMarked
-package io.replistore.raft.internal.apply;
-
-import org.jspecify.annotations.NullMarked;

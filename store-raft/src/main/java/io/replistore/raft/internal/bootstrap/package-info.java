@@ -1,8 +1,0 @@
-/**
- * Cluster bootstrap and cluster IDs. Isolates two clusters with the same name, which can arise when
- * members lose their data and bootstrap again.
- */
-@NullMarked
-package io.replistore.raft.internal.bootstrap;
-
-import org.jspecify.annotations.NullMarked;

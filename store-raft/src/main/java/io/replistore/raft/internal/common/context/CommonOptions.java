@@ -1,0 +1,20 @@
+package io.replistore.raft.internal.common.context;
+
+import io.replistore.core.engine.StoreSettings;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.raft.RaftStoreConfig;
+
+/** Not a method of {@link RaftStoreConfig}, where it would expose an internal type. */
+public final class CommonOptions {
+  private CommonOptions() {}
+
+  /** Validates and returns the options that a member has in common with other stores. */
+  public static StoreSettings of(RaftStoreConfig config) {
+    return new StoreSettings(
+        config.limits(),
+        config.requestTimeout(),
+        config.sessionTtl(),
+        config.sessionSafetyMargin(),
+        MemoryBudget.ofMember(config.memoryBytes()).withCacheBytes(config.cacheBytes()));
+  }
+}

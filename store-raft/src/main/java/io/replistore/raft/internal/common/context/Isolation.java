@@ -1,0 +1,29 @@
+package io.replistore.raft.internal.common.context;
+
+import io.replistore.api.cluster.MemberId;
+import java.util.UUID;
+
+/**
+ * Whether this member is cut off from all others because it may be a clone. While it is, it rejects
+ * every request and sends only probes. Any thread.
+ */
+public final class Isolation {
+  private final MemberId prober = MemberId.of("probe-" + UUID.randomUUID());
+  private volatile boolean isOn;
+
+  public boolean isOn() {
+    return isOn;
+  }
+
+  public void set(boolean on) {
+    isOn = on;
+  }
+
+  /**
+   * The sender's name in this process's probes. By it, a member recognizes that its old address is
+   * only another name for its new one.
+   */
+  public MemberId prober() {
+    return prober;
+  }
+}

@@ -1,0 +1,44 @@
+package io.replistore.raft.internal.common.peers;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The recent polls of a member that took much longer than its round trip. TCP hides lost packets,
+ * but each costs a retransmission timeout of at least 200 ms.
+ *
+ * @param roundTripNanos the shortest recent poll
+ * @param times when the late responses arrived, oldest first
+ */
+record LatePolls(long roundTripNanos, List<Long> times) {
+  /** The assumed round trip leaves room for members in different regions. */
+  static final LatePolls NONE = new LatePolls(Duration.ofMillis(300).toNanos(), List.of());
+
+  private static final long LATE_NANOS = Duration.ofMillis(150).toNanos();
+  private static final long WINDOW_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** Late polls within this time count once, so that a count takes time to build up. */
+  private static final long SPACING_NANOS = Duration.ofSeconds(3).toNanos();
+
+  /** The round trip follows a longer route within a few times this many polls. */
+  private static final int INERTIA = 256;
+
+  /**
+   * Records a response.
+   *
+   * @param followsFailure an outage counts once, when it ends: a member that is down loses no
+   *     packets
+   */
+  LatePolls with(long tookNanos, boolean followsFailure, long now) {
+    boolean isLate = followsFailure || tookNanos - roundTripNanos >= LATE_NANOS;
+    boolean isNew = times.isEmpty() || now - times.get(times.size() - 1) >= SPACING_NANOS;
+    return new LatePolls(
+        Math.min(tookNanos, roundTripNanos + (tookNanos - roundTripNanos) / INERTIA),
+        isLate && isNew ? Stream.concat(recent(now), Stream.of(now)).toList() : times);
+  }
+
+  Stream<Long> recent(long now) {
+    return times.stream().filter(time -> now - time < WINDOW_NANOS);
+  }
+}

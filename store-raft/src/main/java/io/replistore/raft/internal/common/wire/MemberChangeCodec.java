@@ -1,0 +1,166 @@
+package io.replistore.raft.internal.common.wire;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Encodes membership changes for commands and messages. */
+public final class MemberChangeCodec {
+  private static final int FORMAT = 1;
+  private static final int BOOTSTRAP = 1;
+  private static final int ADD_LEARNER = 2;
+  private static final int PROMOTE = 3;
+  private static final int REMOVE = 4;
+  private static final int MOVE = 5;
+
+  /** A bootstrap with a cluster ID. */
+  private static final int BOOTSTRAP_WITH_ID = 6;
+
+  private static final int RELOCATE = 7;
+  private static final int DEMOTE = 8;
+  private static final int FORGET = 9;
+  private static final int HOLD = 10;
+
+  /** A learner whose incarnation is known. */
+  private static final int ADD_INCARNATION = 11;
+
+  private static final int RENEW = 12;
+
+  private MemberChangeCodec() {}
+
+  /** A change request, whose random {@code number} identifies it across retries. */
+  public record Request(long number, MemberChange change) {}
+
+  public static byte[] encode(Request request) {
+    HessianWriter out = new HessianWriter(128).putInt(FORMAT).putLong(request.number());
+    write(out, request.change());
+    return out.toByteArray();
+  }
+
+  public static Request decode(byte[] bytes) {
+    Request request =
+        HessianReader.decode(
+            bytes, "change", FORMAT, in -> new Request(in.takeLong("number"), read(in)));
+    if (request.change() instanceof MemberChange.Bootstrap
+        || request.change() instanceof MemberChange.Relocate
+        || request.change() instanceof MemberChange.Renew) {
+      // These cannot be requested; only the leader initiates them.
+      throw HessianReader.malformed("change");
+    }
+    return request;
+  }
+
+  static void write(HessianWriter out, MemberChange change) {
+    if (change instanceof MemberChange.Bootstrap found) {
+      // Older releases know only the first form.
+      if (found.clusterId() == 0) {
+        out.putInt(BOOTSTRAP);
+      } else {
+        out.putInt(BOOTSTRAP_WITH_ID).putLong(found.clusterId());
+      }
+      out.putInt(found.members().size());
+      for (MemberEntry member : found.members()) {
+        out.putId(member.id()).putString(member.address());
+        out.putBoolean(member.voter());
+      }
+      return;
+    }
+    if (change instanceof MemberChange.Relocate relocate) {
+      out.putInt(RELOCATE).putInt(relocate.addresses().size());
+      relocate.addresses().forEach((id, address) -> out.putId(id).putString(address));
+      return;
+    }
+    String name = change.member().name();
+    if (change instanceof MemberChange.AddLearner add) {
+      boolean isFirst = add.incarnation() == Incarnation.FIRST;
+      out.putInt(isFirst ? ADD_LEARNER : ADD_INCARNATION).putString(name).putString(add.address());
+      if (!isFirst) {
+        out.putInt(add.incarnation());
+      }
+    } else if (change instanceof MemberChange.Renew renew) {
+      out.putInt(RENEW).putString(name).putInt(renew.incarnation());
+    } else if (change instanceof MemberChange.Promote) {
+      out.putInt(PROMOTE).putString(name);
+    } else if (change instanceof MemberChange.Remove) {
+      out.putInt(REMOVE).putString(name);
+    } else if (change instanceof MemberChange.Demote) {
+      out.putInt(DEMOTE).putString(name);
+    } else if (change instanceof MemberChange.Forget) {
+      out.putInt(FORGET).putString(name);
+    } else if (change instanceof MemberChange.Hold hold) {
+      out.putInt(HOLD).putString(name).putBoolean(hold.isHeld());
+    } else if (change instanceof MemberChange.Move move) {
+      out.putInt(MOVE).putString(name).putString(move.address());
+    } else {
+      throw new AssertionError(change);
+    }
+  }
+
+  static MemberChange read(HessianReader in) {
+    return switch (in.takeInt("member change")) {
+      case BOOTSTRAP -> readBootstrap(in, 0);
+      case BOOTSTRAP_WITH_ID -> readBootstrap(in, readClusterId(in));
+      case ADD_LEARNER -> new MemberChange.AddLearner(in.takeId(), readAddress(in));
+      case ADD_INCARNATION ->
+          new MemberChange.AddLearner(in.takeId(), readAddress(in), readIncarnation(in));
+      case RENEW -> new MemberChange.Renew(in.takeId(), readIncarnation(in));
+      case PROMOTE -> new MemberChange.Promote(in.takeId());
+      case REMOVE -> new MemberChange.Remove(in.takeId());
+      case MOVE -> new MemberChange.Move(in.takeId(), readAddress(in));
+      case RELOCATE -> readRelocate(in);
+      case DEMOTE -> new MemberChange.Demote(in.takeId());
+      case FORGET -> new MemberChange.Forget(in.takeId());
+      case HOLD -> new MemberChange.Hold(in.takeId(), in.takeBoolean("held"));
+      default -> throw HessianReader.malformed("member change");
+    };
+  }
+
+  private static long readClusterId(HessianReader in) {
+    long clusterId = in.takeLong("founding");
+    if (clusterId == 0) {
+      throw HessianReader.malformed("founding");
+    }
+    return clusterId;
+  }
+
+  private static int readIncarnation(HessianReader in) {
+    int incarnation = in.takeInt("incarnation");
+    if (incarnation <= Incarnation.FIRST) {
+      throw HessianReader.malformed("incarnation");
+    }
+    return incarnation;
+  }
+
+  private static MemberChange.Bootstrap readBootstrap(HessianReader in, long clusterId) {
+    List<MemberEntry> members =
+        in.takeList(
+            "members",
+            () -> new MemberEntry(in.takeId(), readAddress(in), in.takeBoolean("voter flag")));
+    if (members.isEmpty()) {
+      throw HessianReader.malformed("members");
+    }
+    return new MemberChange.Bootstrap(members, clusterId);
+  }
+
+  private static MemberChange.Relocate readRelocate(HessianReader in) {
+    SortedMap<MemberId, String> addresses =
+        new TreeMap<>(in.takeMap("members", in::takeId, () -> readAddress(in)));
+    if (addresses.isEmpty()) {
+      throw HessianReader.malformed("members");
+    }
+    return new MemberChange.Relocate(addresses);
+  }
+
+  /** Reads and checks an address, because an invalid one would stay in the replicated table. */
+  static String readAddress(HessianReader in) {
+    String address = in.takeString("address");
+    if (!AddressForm.isWellFormed(address)) {
+      throw HessianReader.malformed("address");
+    }
+    return address;
+  }
+}

@@ -1,0 +1,143 @@
+package io.replistore.raft.internal.common.wire;
+
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.Incarnation;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The header that describes the sender in each request and response between members:
+ *
+ * <pre>
+ * format (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it runs at
+ * least 0.3.0, 8 it is configured as a peer, 16 it needs a leader, 32 it is preparing,
+ * 64 it runs at least 0.4.0, 128 at least 0.5.0;
+ * cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
+ * </pre>
+ *
+ * <p>Release 0.1.0 neither sends nor understands it, 0.2.0 ignores the flags from 4 up, 0.3.0 those
+ * from 64 up, and 0.4.0 the flag 128.
+ *
+ * @param clusterId the sender's cluster ID
+ * @param hasEntries whether it has log entries
+ * @param incarnation the number of its {@link Incarnation}
+ * @param base identifies the backup that its cluster was restored from; 0 if it started empty
+ * @param version the release that it runs
+ * @param isConfiguredAsPeer whether it is configured as one of several initial members
+ * @param needsLeader whether it has no data and cannot wait any longer for unreachable members
+ * @param isPreparing whether it has no data and is not ready to bootstrap yet
+ */
+public record MessageHeader(
+    ClusterId clusterId,
+    boolean hasEntries,
+    int incarnation,
+    long base,
+    ClusterVersion version,
+    boolean isConfiguredAsPeer,
+    boolean needsLeader,
+    boolean isPreparing) {
+  public static final int LENGTH = 22;
+
+  private static final byte FORMAT = 1;
+  private static final int CERTAIN = 1;
+  private static final int HAS_ENTRIES = 2;
+  private static final int SINCE_0_3 = 4;
+  private static final int CONFIGURED_AS_PEER = 8;
+  private static final int NEEDS_LEADER = 16;
+  private static final int PREPARING = 32;
+  private static final int SINCE_0_4 = 64;
+  private static final int SINCE_0_5 = 128;
+
+  /** A header as 0.2.0 sends it. */
+  public MessageHeader(ClusterId clusterId, boolean hasEntries, int incarnation, long base) {
+    this(clusterId, hasEntries, incarnation, base, ClusterVersion.V0_2, false, false, false);
+  }
+
+  /** This header serialized, followed by {@code message}. */
+  public byte[] before(byte[] message) {
+    int flags =
+        (clusterId.isCertain() ? CERTAIN : 0)
+            | (hasEntries ? HAS_ENTRIES : 0)
+            | (version.isBefore(ClusterVersion.V0_3) ? 0 : SINCE_0_3)
+            | (version.isBefore(ClusterVersion.V0_4) ? 0 : SINCE_0_4)
+            | (version.isBefore(ClusterVersion.V0_5) ? 0 : SINCE_0_5)
+            | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0)
+            | (needsLeader ? NEEDS_LEADER : 0)
+            | (isPreparing ? PREPARING : 0);
+    return ByteBuffer.allocate(LENGTH + message.length)
+        .put(FORMAT)
+        .put((byte) flags)
+        .putLong(clusterId.id())
+        .putInt(incarnation)
+        .putLong(base)
+        .put(message)
+        .array();
+  }
+
+  /**
+   * Reads the header of {@code bytes}.
+   *
+   * @throws MalformedMessageException if there is none that this release reads
+   */
+  public static MessageHeader of(byte[] bytes) {
+    if (bytes.length < LENGTH) {
+      throw HessianReader.malformed("header");
+    }
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    HessianReader.requireVersion("a message between members", in.get(), FORMAT);
+    int flags = in.get();
+    ClusterId clusterId = new ClusterId(in.getLong(), (flags & CERTAIN) != 0);
+    return new MessageHeader(
+        clusterId,
+        (flags & HAS_ENTRIES) != 0,
+        in.getInt(),
+        in.getLong(),
+        versionOf(flags),
+        (flags & CONFIGURED_AS_PEER) != 0,
+        (flags & NEEDS_LEADER) != 0,
+        (flags & PREPARING) != 0);
+  }
+
+  private static ClusterVersion versionOf(int flags) {
+    if ((flags & SINCE_0_5) != 0) {
+      return ClusterVersion.V0_5;
+    }
+    if ((flags & SINCE_0_4) != 0) {
+      return ClusterVersion.V0_4;
+    }
+    return (flags & SINCE_0_3) != 0 ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
+  }
+
+  /** Like {@code equals}, whose generated form is slow to link at startup. */
+  public boolean isSameAs(MessageHeader other) {
+    return Arrays.equals(before(new byte[0]), other.before(new byte[0]));
+  }
+
+  /** The message after the header. */
+  public static byte[] rest(byte[] bytes) {
+    return Arrays.copyOfRange(bytes, LENGTH, bytes.length);
+  }
+
+  /** Whether the sender has received entries as a member that joined an existing cluster. */
+  public boolean hasJoined() {
+    return hasEntries && incarnation > Incarnation.FIRST;
+  }
+
+  /** Whether the two members have data from different bootstraps. */
+  public boolean isOtherClusterThan(MessageHeader other) {
+    if (clusterId.isCertain() && other.clusterId.isCertain()) {
+      return clusterId.id() != other.clusterId.id();
+    }
+    return isNewerThan(other) || other.isNewerThan(this);
+  }
+
+  /**
+   * Whether {@code other} has data of an older release, and this cluster was bootstrapped later.
+   */
+  private boolean isNewerThan(MessageHeader other) {
+    return clusterId.isCertain()
+        && ClusterId.isOfNewCluster(clusterId.id())
+        && other.clusterId.id() == 0
+        && other.hasEntries;
+  }
+}

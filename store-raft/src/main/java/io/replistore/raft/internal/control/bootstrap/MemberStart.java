@@ -1,0 +1,118 @@
+package io.replistore.raft.internal.control.bootstrap;
+
+import io.replistore.api.error.CorruptionException;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.members.Incarnation;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.lifecycle.Lifecycle;
+import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.control.loop.MemberBase;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import java.util.concurrent.Executor;
+
+/**
+ * Takes a member out of {@code OPENING}: it runs with its data, or leaves the start to its {@link
+ * Bootstrap}.
+ */
+public final class MemberStart {
+  private final RaftStoreConfig config;
+  private final Members members;
+  private final Lifecycle lifecycle;
+  private final MemberDisk disk;
+  private final LocalState state;
+  private final NodeLauncher launcher;
+  private final BootstrapSettings settings;
+  private final Bootstrap bootstrap;
+
+  /** {@code loop} runs a task on the control loop, and then {@link Bootstrap#step}. */
+  public MemberStart(
+      MemberContext context,
+      MemberBase base,
+      KnownPeers peers,
+      NodeLauncher launcher,
+      Executor loop) {
+    this.config = context.config();
+    this.members = context.members();
+    this.lifecycle = context.lifecycle();
+    this.disk = base.disk();
+    this.state = base.state();
+    this.launcher = launcher;
+    settings = BootstrapSettings.of(config, members, disk.base(), base.environment().listens());
+    bootstrap = new Bootstrap(context, peers, settings, launcher, loop);
+  }
+
+  public Bootstrap bootstrap() {
+    return bootstrap;
+  }
+
+  /** Called once the port is open, and before the control loop starts. Blocks. */
+  public void run() {
+    int onDisk = disk.incarnation();
+    if (!lifecycle.isActive()) {
+      standBy(onDisk);
+    } else if (hasData()) {
+      runWithData(onDisk);
+    } else {
+      runWithoutData(onDisk);
+    }
+  }
+
+  /** Whether the state or a snapshot has more than the cluster's initial state. */
+  private boolean hasData() {
+    long base = disk.baseIndex();
+    return state.machine().appliedIndex() > base || disk.newestSnapshotIndex() > base;
+  }
+
+  private void runWithData(int incarnation) {
+    lifecycle.fire(Lifecycle.Event.FIND_DATA);
+    startAs(Math.max(incarnation, Incarnation.FIRST));
+  }
+
+  private void runWithoutData(int onDisk) {
+    if (onDisk == 0 && disk.base() != 0 && !members.table().isEmpty()) {
+      RestoredMembers.check(members.table(), config.peers().keySet());
+    }
+    if (settings.hasBackupTarget()) {
+      launcher.requireDirectory();
+    }
+    if (onDisk == 0 && isAloneOnThisMachine()) {
+      launcher.logStart(
+          new Bootstrap.Start(Incarnation.FIRST, true, false, "it is alone on this machine"));
+      runWithData(Incarnation.FIRST);
+    } else if (onDisk == 0) {
+      bootstrap.start();
+    } else if (startAs(onDisk)) {
+      // Only the node can find out whether the log is empty.
+      bootstrap.resume(onDisk);
+    }
+  }
+
+  /** Whether no other instance or backup can exist. */
+  private boolean isAloneOnThisMachine() {
+    return settings.rule() == BootstrapPolicy.Rule.ALONE
+        && Listening.isLoopback(config)
+        && config.discovery().isEmpty()
+        && !settings.hasBackupTarget();
+  }
+
+  /** Returns whether the node has started. */
+  private boolean startAs(int incarnation) {
+    members.begin(incarnation);
+    try {
+      launcher.run();
+      return true;
+    } catch (CorruptionException e) {
+      state.fail(e);
+      standBy(incarnation);
+      return false;
+    }
+  }
+
+  /** Exchanges reports without a Raft node. The member table may be among the damaged data. */
+  private void standBy(int incarnation) {
+    members.begin(Math.max(incarnation, Incarnation.FIRST));
+    members.join();
+  }
+}

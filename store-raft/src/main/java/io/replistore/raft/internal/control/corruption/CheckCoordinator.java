@@ -1,0 +1,183 @@
+package io.replistore.raft.internal.control.corruption;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.common.context.LeaderTracker;
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.wire.CheckCodec;
+import io.replistore.raft.internal.common.wire.CheckCodec.Result;
+import io.replistore.raft.internal.common.wire.CheckCodec.Round;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one check at a time on the leader: a round of hashes, and more to confirm a difference. */
+final class CheckCoordinator {
+  private static final Logger log = LoggerFactory.getLogger(CheckCoordinator.class);
+
+  /**
+   * The gap after a check, in multiples of its duration and at most the interval. It limits the
+   * cost of frequent restarts and backups to 1 % of one core.
+   */
+  private static final int GAP_FACTOR = 9;
+
+  /** A caller does not wait for a check that starts later than this. */
+  private static final Duration WAIT_MAX = Duration.ofMinutes(1);
+
+  private final MemberContext context;
+  private final Members members;
+  private final Ticker ticker;
+  private final CorruptionCheck local;
+  private final Executor loop;
+
+  // Only used by the control loop.
+  private @Nullable CompletableFuture<Void> requested;
+  private boolean isRunning;
+  private long notBeforeNanos;
+
+  CheckCoordinator(MemberContext context, CorruptionCheck local, Executor loop) {
+    this.loop = loop;
+    this.context = context;
+    this.members = context.members();
+    this.ticker = context.ticker();
+    this.local = local;
+    this.notBeforeNanos = ticker.nanos();
+  }
+
+  /**
+   * Requests a check, unless one is running. Completes when it is over, or will not be soon. Any
+   * thread.
+   */
+  CompletableFuture<Void> request() {
+    return CompletableFuture.supplyAsync(this::onRequest, loop).thenCompose(done -> done);
+  }
+
+  private CompletableFuture<Void> onRequest() {
+    if (requested == null) {
+      requested = new CompletableFuture<>();
+    }
+    boolean isSoon = notBeforeNanos - ticker.nanos() <= WAIT_MAX.toNanos();
+    CompletableFuture<Void> done = isSoon ? requested : CompletableFuture.completedFuture(null);
+    startIfRequested();
+    return done;
+  }
+
+  /** Starts a requested check once the gap after the last one is over. */
+  void startIfRequested() {
+    long now = ticker.nanos();
+    if (requested == null || isRunning || now - notBeforeNanos < 0) {
+      return;
+    }
+    isRunning = true;
+    LeaderTracker.View view = context.leadership().view();
+    // Not on the loop, because replacing a scan waits for the disk.
+    context
+        .timing()
+        .retries()
+        .soon(
+            () ->
+                Retries.begin(
+                    () -> run(firstRound(), view),
+                    (done, failure) -> loop.execute(() -> onEnd(now, failure))));
+  }
+
+  /** After a failover the members still have the scans of the previous leader's round. */
+  private Round firstRound() {
+    return local.unfinished().orElseGet(() -> newRound(Set.of()));
+  }
+
+  private Round newRound(Set<MemberId> suspects) {
+    StoreMeta meta = local.meta();
+    long id = ThreadLocalRandom.current().nextLong();
+    return new Round(id, meta.appliedIndex(), meta.revision(), meta.compactRevision(), suspects);
+  }
+
+  private CompletableFuture<Void> run(Round round, LeaderTracker.View view) {
+    if (!isLeadingIn(view)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    HashPoll poll =
+        new HashPoll(
+            ticker,
+            context.timing().retries()::soon,
+            id -> local.send(id, round).thenApply(CheckCodec::decodeProgress),
+            () -> isLeadingIn(view));
+    return poll.collect(everyone())
+        .thenApply(
+            hashes -> new Result(round, Set.copyOf(members.voters()), hashes, poll.witnesses()))
+        .thenCompose(result -> conclude(Verdict.acceptIfUnanimous(result, required()), view));
+  }
+
+  /**
+   * The members that must agree before copies count without a majority of witnesses. A learner that
+   * is down delays this only if it is likely to matter: during a dispute, or beside few voters.
+   */
+  private List<MemberId> required() {
+    return local.isDisputed() || members.voters().size() < 3 ? everyone() : members.voters();
+  }
+
+  private boolean isLeadingIn(LeaderTracker.View view) {
+    return view.isLeading() && view.equals(context.leadership().view());
+  }
+
+  /** This member comes last, because a result may stop it. */
+  private List<MemberId> everyone() {
+    List<MemberId> all = new ArrayList<>(members.others());
+    all.add(members.self());
+    return all;
+  }
+
+  private CompletableFuture<Void> conclude(Result result, LeaderTracker.View view) {
+    if (!isLeadingIn(view)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Round round = result.round();
+    Verdict verdict = Verdict.of(result);
+    List<MemberId> everyone = everyone();
+    log.debug(
+        "corruption check finished store={} revision={} verdict={} hashes={} skipped={}",
+        members.cluster(),
+        round.revision(),
+        verdict.kind(),
+        CorruptionCheck.describe(result),
+        everyone.stream().filter(id -> !result.hashes().containsKey(id)).toList());
+    if (verdict.kind() == Verdict.Kind.UNCONFIRMED) {
+      Set<MemberId> suspects = new HashSet<>(round.suspects());
+      suspects.addAll(verdict.members());
+      return run(newRound(suspects), view);
+    }
+    // A member that misses the result remains due, and asks for another check.
+    everyone.forEach(
+        id -> {
+          CompletableFuture<?> unused = local.send(id, result);
+        });
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private void onEnd(long startNanos, @Nullable Throwable failure) {
+    if (failure != null) {
+      log.warn("corruption check failed; will retry store={}", members.cluster(), failure);
+    }
+    long now = ticker.nanos();
+    long interval = context.config().corruptionCheckInterval().toNanos();
+
+    notBeforeNanos = now + Math.min((now - startNanos) * GAP_FACTOR, interval);
+    isRunning = false;
+    CompletableFuture<Void> done = requested;
+    requested = null;
+    if (done != null) {
+      done.complete(null);
+    }
+  }
+}

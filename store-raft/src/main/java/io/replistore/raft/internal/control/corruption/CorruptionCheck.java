@@ -1,0 +1,414 @@
+package io.replistore.raft.internal.control.corruption;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StorageException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.health.DataCheck;
+import io.replistore.core.members.ClusterVersion.Feature;
+import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
+import io.replistore.raft.internal.common.context.LeaderTracker;
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.wire.CheckCodec;
+import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
+import io.replistore.raft.internal.common.wire.CheckCodec.Message;
+import io.replistore.raft.internal.common.wire.CheckCodec.Progress;
+import io.replistore.raft.internal.common.wire.CheckCodec.Result;
+import io.replistore.raft.internal.common.wire.CheckCodec.Round;
+import io.replistore.raft.internal.common.wire.CheckCodec.Stage;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member's part in the corruption check. Each member tracks when its own data is due, and asks
+ * the leader until it has been compared. Failovers, restarts and missed rounds therefore need no
+ * replicated state.
+ */
+public final class CorruptionCheck implements DataCheck, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
+
+  /** Data is due this long after a start, because files may have changed in the meantime. */
+  private static final Duration START_DELAY = Duration.ofSeconds(10);
+
+  /** How often a member that remains due asks the same leader again. */
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
+
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final String REMEDY =
+      "start the voters that are down, if they have their data. Otherwise back up each member,"
+          + " compare the backups with `replistore diff`, and recover the cluster from the correct"
+          + " member. An empty member only copies the leader, and cannot decide";
+
+  private final MemberContext context;
+  private final Members members;
+  private final Ticker ticker;
+  private final LocalState state;
+  private final Duration interval;
+  private final CheckCoordinator leader;
+  private final UnverifiedAlarm unverified;
+  private final Standing standing;
+  private final Executor loop;
+
+  /** The last result without a majority; null if there was none since this member was opened. */
+  private volatile @Nullable Result dispute;
+
+  // Only used by the control loop.
+  private long dueNanos;
+  private long copiedIndex;
+  private long requestedTerm;
+  private long requestedNanos;
+
+  @GuardedBy("this")
+  private @Nullable HashScan scan;
+
+  @GuardedBy("this")
+  private long polledNanos;
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  public CorruptionCheck(
+      MemberContext context, LocalState state, Standing standing, Executor loop) {
+    this.loop = loop;
+    this.standing = standing;
+    this.context = context;
+    this.members = context.members();
+    this.ticker = context.ticker();
+    this.state = state;
+    this.interval = context.config().corruptionCheckInterval();
+    this.leader = new CheckCoordinator(context, this, loop);
+    this.unverified = new UnverifiedAlarm(log, ticker, members.cluster(), members.self(), interval);
+    this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
+  }
+
+  private long atMostInterval(Duration delay) {
+    return Math.min(delay.toNanos(), interval.toNanos());
+  }
+
+  private boolean isEnabled() {
+    return !interval.isZero()
+        && !members.isAlone()
+        && members.table().version().supports(Feature.CORRUPTION_CHECK)
+        && context.lifecycle().isActive();
+  }
+
+  /** A step of the control loop. */
+  public void onRound() {
+    if ((members.isAlone() || interval.isZero()) && context.lifecycle().isActive()) {
+      // No check would ever end the dispute.
+      record(() -> standing.setDisputed(false));
+    }
+    LeaderTracker.View view = context.leadership().view();
+    MemberId target = view.leader();
+    // A dispute has its own alarm.
+    unverified.observe(isEnabled() && !isDisputed(), target != null);
+    if (target != null && isEnabled() && shouldQuery(view.term())) {
+      CompletableFuture<?> unused = send(target, new CheckCodec.Due());
+    }
+    leader.startIfRequested();
+  }
+
+  private boolean shouldQuery(long term) {
+    long now = ticker.nanos();
+    if (copiedIndex != standing.copiedIndex()) {
+      // Soon, because the cluster lacks a witness until then. Not at once: a check may stop a
+      // damaged voter, so a member that has rejoined should first get its vote back.
+      copiedIndex = standing.copiedIndex();
+      dueNanos = now + Math.min(dueNanos - now, atMostInterval(START_DELAY));
+    }
+    if (now - dueNanos < 0
+        || (term == requestedTerm && now - requestedNanos < atMostInterval(RETRY_DELAY))) {
+      return false;
+    }
+    requestedTerm = term;
+    requestedNanos = now;
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<Void> compare() {
+    return isEnabled() && context.leadership().view().isLeading()
+        ? leader.request()
+        : CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public boolean isDisputed() {
+    return standing.isDisputed();
+  }
+
+  /** What the dispute is about and how to end it; empty if there is none. */
+  public String describeDispute() {
+    Result last = dispute;
+    String details =
+        last == null
+            ? ""
+            : " at revision "
+                + last.round().revision()
+                + " ("
+                + describe(last)
+                + describeCopies(last)
+                + ")";
+    return isDisputed() && context.lifecycle().isActive()
+        ? "members hold different data" + details + "; " + REMEDY
+        : "";
+  }
+
+  /** Whether this member's data has not been verified for several intervals. */
+  public boolean isOverdue() {
+    return unverified.isRaised();
+  }
+
+  /** Handles a request of the leader or of a member that is due, and returns the response. */
+  public byte[] handle(Message message) {
+    if (message instanceof Legacy legacy) {
+      return handleLegacy(legacy.message());
+    }
+    if (message instanceof Round round) {
+      Progress progress = progressOf(round);
+      // In this order, because a member ceases to be a witness before its data is replaced.
+      return CheckCodec.encode(
+          new Progress(progress.stage(), progress.value(), standing.isWitness()));
+    }
+    if (message instanceof Result result) {
+      record(() -> onResult(result));
+    } else {
+      CompletableFuture<?> unused = compare();
+    }
+    return new byte[0];
+  }
+
+  private byte[] handleLegacy(Message message) {
+    if (message instanceof Round round) {
+      Progress progress = progressOf(round);
+      boolean abstains =
+          !standing.isWitness() && LegacyChecks.mayOutvoteOthers(round, members.self());
+      return CheckCodec.encodeLegacy(abstains ? Progress.UNABLE : progress);
+    }
+    return handle(
+        message instanceof Result result
+            ? LegacyChecks.incoming(result, members.self(), standing.isWitness())
+            : message);
+  }
+
+  private void record(Runnable change) {
+    try {
+      change.run();
+    } catch (StorageException e) {
+      state.fail(e);
+    }
+  }
+
+  private Progress progressOf(Round round) {
+    HashScan replaced;
+    HashScan started;
+    synchronized (this) {
+      if (isClosed || !context.lifecycle().isActive()) {
+        return Progress.UNABLE;
+      }
+      polledNanos = ticker.nanos();
+      if (scan != null && scan.round().equals(round)) {
+        return scan.progress();
+      }
+      replaced = scan;
+      started =
+          new HashScan(
+              round,
+              state.store(),
+              ticker,
+              state.threads().background(),
+              state.host()::isDiskTight);
+      scan = started;
+    }
+    cancel(replaced);
+    started.start();
+    return started.progress();
+  }
+
+  private void onResult(Result result) {
+    Verdict verdict = Verdict.of(result);
+    OptionalLong hashedIndex = finishScan(result);
+    if (verdict.kind() == Verdict.Kind.DISPUTED) {
+      onDispute(result);
+    } else if (!verdict.isConclusive()) {
+      onMissed(
+          "too few members delivered a hash: " + result.hashes().keySet() + describeCopies(result));
+    } else if (hashedIndex.isEmpty()) {
+      onMissed("this member was left out, because it lagged or its scan failed");
+    } else {
+      onMajority(result, verdict, hashedIndex.getAsLong());
+    }
+  }
+
+  /**
+   * Returns the applied index of the hashed data, if {@code result} has the hash of the data that
+   * this member holds now.
+   */
+  private OptionalLong finishScan(Result result) {
+    HashScan finished;
+    synchronized (this) {
+      finished = scan;
+      if (finished == null || !finished.round().equals(result.round())) {
+        return OptionalLong.empty();
+      }
+      scan = null;
+    }
+    Progress own = finished.progress();
+    finished.cancel();
+    Long reported = result.hashes().get(members.self());
+    return reported != null && own.equals(new Progress(Stage.DONE, reported))
+        ? OptionalLong.of(finished.appliedIndex())
+        : OptionalLong.empty();
+  }
+
+  private void onDispute(Result result) {
+    Result before = dispute;
+    boolean isNews =
+        !isDisputed()
+            || before == null
+            || !before.hashes().keySet().equals(result.hashes().keySet());
+    dispute = result;
+    if (isNews) {
+      log.error(
+          "members hold different data and no majority of independent voters agrees: {} store={} member={} revision={} hashes={} unverifiedCopies={}",
+          REMEDY,
+          members.cluster(),
+          members.self(),
+          result.round().revision(),
+          describe(result),
+          copies(result));
+    }
+    standing.setDisputed(true);
+    dueIn(atMostInterval(RETRY_DELAY));
+  }
+
+  private static Set<MemberId> copies(Result result) {
+    Set<MemberId> copies = new TreeSet<>(result.hashes().keySet());
+    copies.removeAll(result.witnesses());
+    return copies;
+  }
+
+  private static String describeCopies(Result result) {
+    Set<MemberId> copies = copies(result);
+    return copies.isEmpty() ? "" : "; " + copies + " may be unverified copies, and do not count";
+  }
+
+  private void onMajority(Result result, Verdict verdict, long hashedIndex) {
+    boolean isOutvoted = verdict.members().contains(members.self());
+    if (!isOutvoted) {
+      standing.onVerified(hashedIndex);
+      if (isDisputed()) {
+        log.info("corruption alarm cleared store={} member={}", members.cluster(), members.self());
+      }
+    }
+    // The mark makes a repair keep the data, even after a restart: a majority can be wrong.
+    standing.setDisputed(isOutvoted);
+    loop.execute(unverified::onVerified);
+    dueIn(interval.toNanos());
+    if (isOutvoted) {
+      state.fail(
+          new CorruptionException(
+              "the data of member "
+                  + members.self()
+                  + " differs from that of a majority of voters at revision "
+                  + result.round().revision()
+                  + " (hashes: "
+                  + describe(result)
+                  + ")"));
+    } else if (!verdict.members().isEmpty()) {
+      log.warn(
+          "members differ from the majority; they stop serving until they are repaired store={} member={} others={} revision={} hashes={}",
+          members.cluster(),
+          members.self(),
+          verdict.members(),
+          result.round().revision(),
+          describe(result));
+    }
+  }
+
+  private void onMissed(String reason) {
+    loop.execute(() -> unverified.onMissed(reason));
+  }
+
+  private void dueIn(long nanos) {
+    loop.execute(() -> dueNanos = ticker.nanos() + nanos);
+  }
+
+  /** The hashes, each with the members that have it. */
+  static String describe(Result result) {
+    return Verdict.groups(result).entrySet().stream()
+        .map(
+            group ->
+                new TreeSet<>(group.getValue()) + "=" + HexFormat.of().toHexDigits(group.getKey()))
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  CompletableFuture<byte[]> send(MemberId target, Message message) {
+    try {
+      if (target.equals(members.self())) {
+        return CompletableFuture.completedFuture(handle(message));
+      }
+      return call(target, message)
+          .exceptionallyCompose(
+              failure ->
+                  Futures.cause(failure) instanceof StoreException
+                      ? call(target, LegacyChecks.outgoing(message))
+                      : CompletableFuture.failedFuture(failure));
+    } catch (RuntimeException | Error e) {
+      // Also when briefly out of memory: a poll that never completes would end all checks.
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private CompletableFuture<byte[]> call(MemberId target, Message message) {
+    return context.calls().call(target, PeerCall.CORRUPTION_CHECK, message, CALL_TIMEOUT);
+  }
+
+  /** Releases the storage snapshot of a running scan. */
+  @Override
+  public void close() {
+    HashScan running;
+    synchronized (this) {
+      isClosed = true;
+      running = scan;
+      scan = null;
+    }
+    cancel(running);
+  }
+
+  private static void cancel(@Nullable HashScan scan) {
+    if (scan != null) {
+      scan.cancel();
+    }
+  }
+
+  StoreMeta meta() {
+    return state.store().meta();
+  }
+
+  /** A recent round whose result this member has not received. */
+  synchronized Optional<Round> unfinished() {
+    return Optional.ofNullable(scan)
+        .filter(last -> ticker.nanos() - polledNanos < RETRY_DELAY.toNanos())
+        .filter(last -> last.progress().stage() != Stage.UNABLE)
+        .map(HashScan::round);
+  }
+}

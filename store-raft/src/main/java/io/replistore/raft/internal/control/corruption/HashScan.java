@@ -1,0 +1,199 @@
+package io.replistore.raft.internal.control.corruption;
+
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.mvcc.StateCopy;
+import io.replistore.core.mvcc.StateDigest;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.common.wire.CheckCodec.Progress;
+import io.replistore.raft.internal.common.wire.CheckCodec.Round;
+import io.replistore.raft.internal.common.wire.CheckCodec.Stage;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Computes this member's hash for one round. It reads a storage snapshot, which later compactions
+ * do not affect, in short slices on a shared executor, and holds no thread between them.
+ */
+final class HashScan {
+  private static final Logger log = LoggerFactory.getLogger(HashScan.class);
+
+  /** How long a round waits for a member that lags or makes no progress. */
+  static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Duration LAG_POLL = Duration.ofMillis(10);
+
+  /** Short, because a request may have to wait for the CPU that a slice occupies. */
+  private static final long SLICE_NANOS = 100_000;
+
+  private static final long COLD_SLICE_NANOS = 1_000_000;
+
+  /** The pause after a slice, in multiples of its duration: a scan takes 5 % of one core. */
+  private static final int PAUSE_FACTOR = 19;
+
+  /** Short, because installing a snapshot waits until the scan has noticed it. */
+  private static final long PAUSE_NANOS_MAX = 200_000_000;
+
+  private final Round round;
+  private final MvccStore store;
+  private final Ticker ticker;
+  private final Executor executor;
+  private final BooleanSupplier isDiskTight;
+  private final long startNanos;
+
+  /** Held during a slice, so that the snapshot is not closed under it. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private volatile @Nullable StateCopy copy;
+  private @Nullable StateDigest digest;
+  private volatile Progress progress = new Progress(Stage.RUNNING, 0);
+
+  HashScan(
+      Round round, MvccStore store, Ticker ticker, Executor executor, BooleanSupplier isDiskTight) {
+    this.isDiskTight = isDiskTight;
+    this.round = round;
+    this.store = store;
+    this.ticker = ticker;
+    this.executor = executor;
+    this.startNanos = ticker.nanos();
+  }
+
+  Round round() {
+    return round;
+  }
+
+  /** A hash is withdrawn when a snapshot from the leader replaces the data that it describes. */
+  Progress progress() {
+    StateCopy read = copy;
+    return read != null && read.isRecalled().getAsBoolean() ? Progress.UNABLE : progress;
+  }
+
+  /** The applied index of the data that is hashed; 0 before the scan has begun. */
+  long appliedIndex() {
+    StateCopy read = copy;
+    return read == null ? 0 : read.meta().appliedIndex();
+  }
+
+  void start() {
+    continueAfter(Duration.ZERO);
+  }
+
+  /** Releases the snapshot. Waits for a running slice. */
+  void cancel() {
+    end(Progress.UNABLE);
+  }
+
+  private void continueAfter(Duration pause) {
+    ticker.schedule(pause, () -> Tasks.executeOrRetry(executor, ticker, this::step, this::cancel));
+  }
+
+  private void step() {
+    try {
+      if (progress().stage() != Stage.RUNNING) {
+        cancel();
+      } else if (copy != null) {
+        readSlice();
+      } else if (hasReached(store.meta())) {
+        begin(store.copy());
+      } else if (ticker.nanos() - startNanos < STALL_TIMEOUT.toNanos()) {
+        continueAfter(LAG_POLL);
+      } else {
+        cancel();
+      }
+    } catch (RuntimeException | Error e) {
+      cancel();
+      log.debug("cannot compute the hash revision={}", round.revision(), e);
+      if (e instanceof RuntimeException failure) {
+        store.onFailure(failure);
+      }
+    }
+  }
+
+  /**
+   * A member that has applied the entry but lacks the revision has diverged, and must be hashed.
+   */
+  private boolean hasReached(StoreMeta meta) {
+    return meta.revision() >= round.revision() || meta.appliedIndex() >= round.index();
+  }
+
+  private void begin(StateCopy taken) {
+    lock.lock();
+    try {
+      copy = taken;
+      StoreMeta meta = taken.meta();
+      if (progress.stage() == Stage.RUNNING
+          && hasReached(meta)
+          && meta.compactRevision() <= round.compactRevision()) {
+        digest = new StateDigest(taken, round.revision(), round.compactRevision());
+        readSlice();
+      } else {
+        cancel();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void readSlice() {
+    lock.lock();
+    try {
+      StateDigest running = digest;
+      if (running == null) {
+        return;
+      }
+      long begun = ticker.nanos();
+      if (running.advance(new Slice(begun)::isOver)) {
+        end(new Progress(Stage.DONE, running.hash()));
+      } else {
+        progress = new Progress(Stage.RUNNING, progress.value() + 1);
+        long pause = Math.min((ticker.nanos() - begun) * PAUSE_FACTOR, PAUSE_NANOS_MAX);
+        // The space of compacted versions cannot be freed before the scan has ended.
+        boolean isUrgent = isDiskTight.getAsBoolean() && store.pinnedBytes() > 0;
+        continueAfter(Duration.ofNanos(isUrgent ? 0 : pause));
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * In a cold JVM, opening the iterators takes a whole slice, which would then read one entry. So a
+   * slice lasts 5x as long as it took to reach its first entry, within limits.
+   */
+  private final class Slice {
+    private final long begunNanos;
+    private long limitNanos;
+
+    Slice(long begunNanos) {
+      this.begunNanos = begunNanos;
+    }
+
+    boolean isOver() {
+      long elapsed = ticker.nanos() - begunNanos;
+      if (limitNanos == 0) {
+        limitNanos = Math.max(SLICE_NANOS, Math.min(5 * elapsed, COLD_SLICE_NANOS));
+      }
+      return elapsed >= limitNanos;
+    }
+  }
+
+  private void end(Progress last) {
+    lock.lock();
+    try {
+      progress = last;
+      digest = null;
+      StateCopy read = copy;
+      if (read != null) {
+        read.close();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.replistore.raft.internal.control.health;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.time.LogThrottle;
+import io.replistore.raft.internal.common.context.LeaderTracker;
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.context.ReplicationControl;
+import io.replistore.raft.internal.common.peers.KnownPeers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns if the connections that this member's requests need keep stalling, as with packet loss: a
+ * follower's to its leader, or so many of a leader's that every quorum includes one. Such a leader
+ * gets enough heartbeats through to keep its role, so it also transfers leadership.
+ */
+public final class SlowNetworkCheck {
+  private static final Logger log = LoggerFactory.getLogger(SlowNetworkCheck.class);
+
+  // Late polls per minute and member.
+  private static final int SUSPECTED = 2;
+  private static final int ALARMING = 6;
+  private static final int UNFIT_TO_LEAD = 9;
+
+  /** Also between transfers, which do not help if the whole network is slow. */
+  private static final Duration PAUSE = Duration.ofMinutes(10);
+
+  private static final Duration RETRY = Duration.ofSeconds(10);
+
+  private final MemberContext context;
+  private final Members members;
+  private final KnownPeers peers;
+  private final ReplicationControl control;
+  private final LogThrottle warnings;
+  private long attemptedNanos;
+  private long attemptedInTerm;
+
+  public SlowNetworkCheck(MemberContext context, KnownPeers peers, ReplicationControl control) {
+    this.context = context;
+    this.members = context.members();
+    this.peers = peers;
+    this.control = control;
+    warnings = new LogThrottle(context.ticker()::nanos, PAUSE);
+    attemptedNanos = context.ticker().nanos() - PAUSE.toNanos();
+  }
+
+  public void onRound() {
+    Optional<String> finding = finding();
+    if (finding.isEmpty()) {
+      return;
+    }
+    if (warnings.isDue()) {
+      log.warn(
+          "network is slow: {} store={} member={}",
+          finding.get(),
+          members.cluster(),
+          members.self());
+    }
+    LeaderTracker.View view = context.leadership().view();
+    long now = context.ticker().nanos();
+    // The request to take over can be lost too, so a leader that has kept its term retries sooner.
+    Duration pause = view.term() == attemptedInTerm ? RETRY : PAUSE;
+    // With one slow connection, either end may be at fault.
+    if (view.isLeading()
+        && now - attemptedNanos >= pause.toNanos()
+        && needed(UNFIT_TO_LEAD).size() > 1
+        && control.transfer()) {
+      attemptedNanos = now;
+      attemptedInTerm = view.term();
+      log.warn(
+          "leader's network is slow; transferring leadership store={} member={}",
+          members.cluster(),
+          members.self());
+    }
+  }
+
+  /** Whether the polls of an idle cluster would be too few to decide. */
+  public boolean isSuspected() {
+    return !needed(SUSPECTED).isEmpty();
+  }
+
+  /** The text of the alarm; empty if it is not raised. Any thread. */
+  public Optional<String> alarm() {
+    return finding().map(text -> "network is slow: " + text);
+  }
+
+  private Optional<String> finding() {
+    List<MemberId> slow = needed(ALARMING);
+    return slow.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "responses from "
+                + slow
+                + " were repeatedly lost or at least 150 ms late in the last minute, so requests may time out; check these members and this one for packet loss, GC pauses and CPU throttling");
+  }
+
+  /** The members with this many late polls; none if this member's requests can do without them. */
+  private List<MemberId> needed(int latePolls) {
+    LeaderTracker.View view = context.leadership().view();
+    MemberId leader = view.leader();
+    long now = context.ticker().nanos();
+    if (leader != null && !view.isLeading()) {
+      return peers.get(leader).latePolls(now) >= latePolls ? List.of(leader) : List.of();
+    }
+    List<MemberId> voters = members.voters();
+    List<MemberId> slow =
+        voters.stream().filter(id -> peers.get(id).latePolls(now) >= latePolls).toList();
+    return voters.size() - slow.size() > voters.size() / 2 ? List.of() : slow;
+  }
+}

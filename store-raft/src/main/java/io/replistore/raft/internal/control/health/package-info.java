@@ -1,0 +1,5 @@
+/** Polls the members, and derives readiness and cluster health. */
+@NullMarked
+package io.replistore.raft.internal.control.health;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,32 @@
+package io.replistore.raft.internal.control.loop;
+
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.core.engine.state.LocalAttributes;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StoreThreads;
+import io.replistore.raft.internal.common.context.RaftThreads;
+import io.replistore.raft.internal.common.lifecycle.Lifecycle;
+import io.replistore.raft.internal.data.leader.LeaseClockSwitch;
+import io.replistore.raft.internal.data.space.UsualCapacity;
+import io.replistore.raft.internal.io.MemberEnvironment;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import java.util.function.Predicate;
+
+/**
+ * What the components of one incarnation are built on. Its owner closes it after them.
+ *
+ * @param threads run this incarnation's tasks
+ * @param storeThreads run application code
+ * @param onObsolete returns whether the member will repair itself
+ */
+public record MemberBase(
+    MemberEnvironment environment,
+    MemberDisk disk,
+    LocalState state,
+    RaftThreads threads,
+    StoreThreads storeThreads,
+    LeaseClockSwitch leaseClock,
+    LocalAttributes attributes,
+    Lifecycle lifecycle,
+    UsualCapacity capacity,
+    Predicate<MemberRemovedException> onObsolete) {}

@@ -1,0 +1,207 @@
+package io.replistore.raft.internal.control.upgrade;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.RollbackWindow;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberTable;
+import io.replistore.raft.internal.common.context.LeaderTracker;
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.common.wire.UpgradeProgress;
+import io.replistore.raft.internal.io.jraft.UpgradeStorage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures how long all members have run this release, and holds the cluster's format back until
+ * that is long enough.
+ *
+ * <p>The previous release could not read this time in the log, so the leader counts it, the others
+ * copy it, and each saves it beside its data. Time that is lost in a failover or a restart only
+ * extends the window.
+ */
+public final class UpgradeClock {
+  private static final Logger log = LoggerFactory.getLogger(UpgradeClock.class);
+
+  /** Formats up to this one have no rollback window. */
+  private static final ClusterVersion IMMEDIATE = ClusterVersion.V0_4;
+
+  /** A longer gap between two rounds means that this process was suspended. */
+  private static final Duration STEP_MAX = Duration.ofSeconds(15);
+
+  private static final long SAVE_SECONDS_MAX = 30;
+  private static final Duration LOG_INTERVAL = Duration.ofDays(1);
+
+  private final MemberContext context;
+  private final Members members;
+  private final KnownPeers peers;
+  private final UpgradeStorage storage;
+  private final Executor loop;
+  private final AtomicBoolean isSaving = new AtomicBoolean();
+  private volatile UpgradeProgress progress;
+  private volatile boolean hasSeenOlderRelease;
+
+  // Only used by the loop.
+  private long countedTerm;
+  private long countedNanos;
+  private long saveSeconds = 1;
+  private @Nullable Logged logged;
+
+  private record Logged(boolean isCounting, long nanos) {}
+
+  /** {@code loop} is the thread that calls {@link #onRound}. */
+  public UpgradeClock(
+      MemberContext context, KnownPeers peers, UpgradeStorage storage, Executor loop) {
+    this.context = context;
+    this.members = context.members();
+    this.peers = peers;
+    this.storage = storage;
+    this.loop = loop;
+    progress = progress(storage.elapsed(), members.others());
+  }
+
+  /** The version that the leader may give {@code table} now. Any thread. */
+  public ClusterVersion allowedVersion(MemberTable table) {
+    ClusterVersion common = peers.commonVersion(table);
+    boolean isHeld = IMMEDIATE.isBefore(common) && !isNewCluster(table) && !progress.isComplete();
+    return isHeld ? IMMEDIATE : common;
+  }
+
+  /** A new cluster stays below format 3 until its leader has seen all initial members. */
+  private boolean isNewCluster(MemberTable table) {
+    return !hasSeenOlderRelease
+        && table.version().isBefore(ClusterVersion.V0_3)
+        && storage.isNew()
+        && members.incarnation(members.self()).number() == Incarnation.FIRST;
+  }
+
+  /** Any thread. */
+  public UpgradeProgress progress() {
+    return progress;
+  }
+
+  /** Any thread. */
+  public Optional<RollbackWindow> window() {
+    ClusterVersion version = members.table().version();
+    if (version.isBefore(IMMEDIATE) || !version.isBefore(ClusterVersion.CURRENT)) {
+      return Optional.empty();
+    }
+    UpgradeProgress now = progress;
+    return Optional.of(
+        new RollbackWindow(
+            version.release(), now.remaining(), now.awaited(), version.missingFeatures()));
+  }
+
+  public void onRound() {
+    if (members.others().stream().anyMatch(id -> peers.get(id).runsOlderRelease())) {
+      hasSeenOlderRelease = true;
+    }
+    if (window().isPresent()) {
+      advance(context.leadership().view());
+      saveIfDue();
+    }
+    window().ifPresentOrElse(this::logOpen, this::logEnd);
+  }
+
+  private void advance(LeaderTracker.View view) {
+    MemberId leader = view.leader();
+    if (view.isLeading()) {
+      count(view.term());
+    } else if (leader == null) {
+      progress = progress(progress.elapsed(), members.others());
+    } else if (peers.get(leader).runsOlderRelease()) {
+      progress = progress(Duration.ZERO, members.others());
+    } else {
+      copyFromLeader(view);
+    }
+  }
+
+  private void count(long term) {
+    long now = context.ticker().nanos();
+    List<MemberId> awaited = peers.notUpgraded();
+    Duration elapsed = progress.elapsed();
+    if (awaited.stream().anyMatch(id -> peers.get(id).runsOlderRelease())) {
+      elapsed = Duration.ZERO; // After a rollback, the next attempt gets a whole window.
+    } else if (term == countedTerm && awaited.isEmpty() && progress.awaited().isEmpty()) {
+      elapsed = elapsed.plusNanos(Math.min(now - countedNanos, STEP_MAX.toNanos()));
+    }
+    countedTerm = term;
+    countedNanos = now;
+    progress = progress(elapsed, awaited);
+  }
+
+  private void copyFromLeader(LeaderTracker.View view) {
+    CompletableFuture<?> unused =
+        context
+            .callLeader(
+                PeerCall.UPGRADE_PROGRESS, PeerCall.Empty.VALUE, context.config().requestTimeout())
+            .thenAcceptAsync(
+                reported -> {
+                  if (view.equals(context.leadership().view())) {
+                    progress = reported;
+                  }
+                },
+                loop);
+  }
+
+  private UpgradeProgress progress(Duration elapsed, List<MemberId> awaited) {
+    return new UpgradeProgress(elapsed, context.config().finalizeUpgradeAfter(), awaited);
+  }
+
+  /** Saves on another thread, because the loop must notice a disk that hangs. */
+  private void saveIfDue() {
+    Duration unsaved = progress.elapsed().minus(storage.elapsed());
+    if ((unsaved.isNegative() || unsaved.toSeconds() >= saveSeconds)
+        && isSaving.compareAndSet(false, true)) {
+      // Often at first, so that a process that never runs for long makes progress too.
+      saveSeconds = Math.min(2 * saveSeconds, SAVE_SECONDS_MAX);
+      context.timing().retries().soon(this::save);
+    }
+  }
+
+  private void save() {
+    try {
+      storage.save(progress.elapsed());
+    } catch (IOException e) {
+      log.debug("cannot save the progress of the rollback window; will retry", e);
+    } finally {
+      isSaving.set(false);
+    }
+  }
+
+  private void logOpen(RollbackWindow window) {
+    Logged now = new Logged(window.awaitedMembers().isEmpty(), context.ticker().nanos());
+    if (logged == null
+        || logged.isCounting() != now.isCounting()
+        || now.nanos() - logged.nanos() >= LOG_INTERVAL.toNanos()) {
+      logged = now;
+      log.info(
+          "rollback window is open: {} store={} member={}",
+          window.describe(),
+          members.cluster(),
+          members.self());
+    }
+  }
+
+  private void logEnd() {
+    if (logged != null && members.table().version() == ClusterVersion.CURRENT) {
+      logged = null;
+      log.info(
+          "upgrade is finalized; a rollback is no longer possible store={} member={} format={}",
+          members.cluster(),
+          members.self(),
+          ClusterVersion.CURRENT.format());
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** The corruption check: members compare hashes of their data, and a differing minority stops. */
-@NullMarked
-package io.replistore.raft.internal.corruption;
-
-import org.jspecify.annotations.NullMarked;

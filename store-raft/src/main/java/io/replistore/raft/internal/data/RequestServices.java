@@ -1,0 +1,215 @@
+package io.replistore.raft.internal.data;
+
+import io.replistore.api.error.LearnerException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.api.lease.LeaseStatus;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
+import io.replistore.core.engine.request.LeaseAuthority;
+import io.replistore.core.engine.request.Proposer;
+import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.engine.request.ReadYourWrites;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.memory.MemoryBudget.Row;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.context.LeaderTracker;
+import io.replistore.raft.internal.common.context.MemberClock;
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.leaderlease.LeaderLease;
+import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
+import io.replistore.raft.internal.common.leaderlease.VoteGuard;
+import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.data.leader.LeaderRequests;
+import io.replistore.raft.internal.data.leader.LeaseClockSwitch;
+import io.replistore.raft.internal.data.leader.LeaseLeader;
+import io.replistore.raft.internal.data.propose.RaftProposer;
+import io.replistore.raft.internal.data.read.CommitAnnouncer;
+import io.replistore.raft.internal.data.read.RaftReadBarrier;
+import io.replistore.raft.internal.io.jraft.GuardedNode;
+import io.replistore.raft.internal.io.jraft.JRaftNode;
+import io.replistore.raft.internal.io.jraft.JRaftPort;
+import io.replistore.raft.internal.io.jraft.PeerIds;
+import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The components that execute application requests: writes, linearizable reads and lease requests.
+ * They all need the Raft node, which is connected once it has started.
+ *
+ * <p>The engine's requests are rejected until this member has been added to the cluster.
+ */
+public final class RequestServices implements Proposer.WithIds, ReadBarrier, LeaseAuthority {
+  private final Members members;
+  private final LeaderTracker leadership;
+  private final JRaftPort port;
+  private final RaftProposer proposer;
+  private final LeaderLease readLease;
+  private final RaftReadBarrier barrier;
+  private final RaftReadBarrier confirmations;
+  private final LeaderRequests leaderRequests;
+  private final LeaseLeader leases;
+  private final Optional<VoteGuard> guard;
+  private final LeadershipTransfer transfer;
+  private final CommitAnnouncer announcer;
+
+  /**
+   * Requests wait until a node is connected.
+   *
+   * @param completer completes the futures of requests
+   * @param blocking may block on the Raft node's lock
+   */
+  public RequestServices(
+      MemberContext context,
+      LocalState state,
+      LeaseClockSwitch leaseClock,
+      Executor completer,
+      Executor blocking) {
+    RaftStoreConfig config = context.config();
+    leadership = context.leadership();
+    MemberClock timing = context.timing();
+    members = context.members();
+    port =
+        new JRaftPort(
+            completer,
+            blocking,
+            MemoryBudget.ofMember(config.memoryBytes()).bytes(Row.UNAPPLIED_LOG));
+    proposer =
+        new RaftProposer(
+            context,
+            port,
+            leaseClock,
+            state.machine()::appliedIndex,
+            new ReadYourWrites(state.self(), state.gate(), timing.ticker()));
+
+    readLease =
+        new LeaderLease(
+            leadership, port, timing.ticker(), config.electionTimeout(), config.leaderLeaseReads());
+    barrier =
+        new RaftReadBarrier(leadership, readLease, port, timing, config.limits().waitingReadsMax());
+    confirmations =
+        new RaftReadBarrier(
+            leadership,
+            readLease,
+            (view, listener) -> port.confirmLeader(view.term(), listener),
+            timing,
+            config.limits().waitingReadsMax());
+    leaderRequests = new LeaderRequests(context);
+    leases =
+        new LeaseLeader(
+            leadership,
+            leaseClock.authority(state, leadership, timing.retries()::soon),
+            barrier,
+            confirmations,
+            leaderRequests,
+            timing.retries()::soon);
+    guard =
+        config.leaderLeaseReads()
+            ? Optional.of(new VoteGuard(timing.ticker(), config.electionTimeout()))
+            : Optional.empty();
+    transfer = new LeadershipTransfer(context, readLease, guard);
+    announcer = new CommitAnnouncer(leadership, port, members, timing.ticker(), completer);
+  }
+
+  public RaftProposer proposer() {
+    return proposer;
+  }
+
+  RaftReadBarrier barrier() {
+    return barrier;
+  }
+
+  public LeaderRequests leaderRequests() {
+    return leaderRequests;
+  }
+
+  public LeaseLeader leases() {
+    return leases;
+  }
+
+  public LeadershipTransfer transfer() {
+    return transfer;
+  }
+
+  public @Nullable CommitPoint commitPoint() {
+    return port.commitPoint();
+  }
+
+  public CommitAnnouncer announcer() {
+    return announcer;
+  }
+
+  @Override
+  public CompletableFuture<Outcome> propose(
+      Command command, @Nullable RequestId id, Duration timeout) {
+    return accepts(timeout) ? proposer.propose(command, id, timeout) : rejected();
+  }
+
+  @Override
+  public CompletableFuture<Void> await(Duration timeout) {
+    return accepts(timeout) ? barrier.await(timeout) : rejected();
+  }
+
+  @Override
+  public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {
+    return accepts(timeout) ? leases.keepAlive(id, timeout) : rejected();
+  }
+
+  @Override
+  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
+    return accepts(timeout) ? leases.timeToLive(id, timeout) : rejected();
+  }
+
+  private boolean accepts(Duration timeout) {
+    leadership.needLeaderWithin(timeout);
+    return members.isServing();
+  }
+
+  private <T> CompletableFuture<T> rejected() {
+    return CompletableFuture.failedFuture(new LearnerException(members.self()));
+  }
+
+  /**
+   * Creates the Raft node to pass to {@link #connect}.
+   *
+   * @param electionTimeout determines how long the node waits for other members
+   */
+  public GuardedNode newNode(AdaptiveElectionTimeout electionTimeout) {
+    return new GuardedNode(
+        members.cluster(), PeerIds.of(members, members.self()), guard, readLease, electionTimeout);
+  }
+
+  /** Routes requests to {@code node} from now on; with null, they wait for another. */
+  public void connect(@Nullable JRaftNode node) {
+    port.connect(node);
+  }
+
+  /** Entries were applied. Apply thread only. */
+  public void onApplied() {
+    if (!members.isAlone()) {
+      announcer.onApplied();
+    }
+  }
+
+  /** Fails all pending and future requests with {@code cause}. */
+  public void fail(StoreException cause) {
+    proposer.close(cause);
+    barrier.close(cause);
+    confirmations.close(cause);
+    leaderRequests.close(cause);
+  }
+
+  /** Like {@link #fail}, and also disconnects the Raft node. */
+  public void close(StoreException cause) {
+    fail(cause);
+    port.connect(null);
+  }
+}

@@ -1,0 +1,151 @@
+package io.replistore.raft.internal.data.leader;
+
+import io.replistore.api.Term;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.request.LeaseAuthority;
+import io.replistore.core.engine.request.LessorAuthority;
+import io.replistore.core.engine.state.LessorListener;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.lease.EntryTime;
+import io.replistore.core.lease.LeaseProposals;
+import io.replistore.core.lease.Lessor;
+import io.replistore.core.lease.LessorOptions;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.context.LeaderTracker;
+import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.data.propose.EntryClock;
+import io.replistore.raft.internal.data.propose.RaftProposer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs the lease clock only while this member is the leader. Its proposals are bound to the
+ * leader's term: they are appended in that term or not at all, so a former leader cannot expire a
+ * lease.
+ */
+public final class LeaseClockSwitch implements EntryClock, AutoCloseable {
+  /**
+   * How much each tracked lease is extended after a failover: about the time in which no leader
+   * could renew it.
+   */
+  private final Duration extension;
+
+  private final Duration proposalTimeout;
+  private final Lessor lessor;
+
+  /** The last term in which this member led. */
+  private volatile long ledTerm;
+
+  /** Creates a clock that does not run yet. */
+  public LeaseClockSwitch(Ticker ticker, RaftStoreConfig config) {
+    LessorOptions options =
+        LessorOptions.DEFAULT
+            .withExpireIdsMax(config.limits().leasesPerExpiryMax())
+            .withClock(
+                LessorOptions.DEFAULT.clockInterval(),
+                MemoryBudget.ofMember(config.memoryBytes()).renewedLeases());
+    this.extension = config.electionTimeout().multipliedBy(2);
+    this.proposalTimeout = options.proposalTimeout();
+    this.lessor = new Lessor(ticker, command -> reject(), options);
+  }
+
+  /**
+   * Starts following {@code leadership}. Must be called before the Raft node starts.
+   *
+   * @return stops the clock, after which it can follow another node
+   */
+  public Runnable follow(LocalState state, LeaderTracker leadership, RaftProposer proposer) {
+    Runnable unfollowLeader =
+        leadership.addListener(
+            view -> {
+              if (view.isLeading()) {
+                promote(state, new TermProposals(proposer, view.term(), proposalTimeout));
+                startClock(state, view);
+              } else {
+                lessor.demote();
+              }
+            });
+    Runnable unfollowVersion =
+        state.members().addListener(table -> startClock(state, leadership.view()));
+    return () -> {
+      unfollowLeader.run();
+      unfollowVersion.run();
+      lessor.demote();
+    };
+  }
+
+  /**
+   * After an aborted leadership transfer, earlier checkpoints and expirations of the same term may
+   * still commit. All leases then count as checkpointed, so that each renewal waits for a write
+   * behind them.
+   */
+  private void promote(LocalState state, TermProposals proposals) {
+    boolean isResumed = ledTerm == proposals.term();
+    ledTerm = proposals.term();
+    try {
+      lessor.promote(
+          action ->
+              LessorListener.forEachTracked(
+                  state, lease -> action.accept(isResumed ? lease.checkpointed() : lease)),
+          extension,
+          proposals);
+    } catch (StoreException e) {
+      state.fail(e);
+    }
+  }
+
+  /** A restored state has the clock before its cluster has a version. */
+  private void startClock(LocalState state, LeaderTracker.View view) {
+    boolean isSupported =
+        state.members().table().version().supports(ClusterVersion.Feature.LEASE_CLOCK);
+    if (view.isLeading() && (isSupported || state.leases().hasClock())) {
+      lessor.startClock(view.term(), LessorListener.schedule(state), Lessor.COMMIT_WAIT_MAX);
+    }
+  }
+
+  @Override
+  public EntryTime timeOfEntry(long term) {
+    return lessor.timeOfEntry(term);
+  }
+
+  /** Serves lease requests from the clock; fails while it is stopped. */
+  public LeaseAuthority authority(LocalState state, LeaderTracker leadership, Executor reader) {
+    return new LessorAuthority(state, lessor, () -> new Term(leadership.view().term()), reader);
+  }
+
+  /** Notifies the clock of applied lease changes. */
+  public LeaseListener listener() {
+    return new LessorListener(lessor);
+  }
+
+  @Override
+  public void close() {
+    lessor.close();
+  }
+
+  /** Proposes as the leader of one term. */
+  record TermProposals(RaftProposer proposer, long term, Duration timeout)
+      implements LeaseProposals {
+    /** A leader change is routine, so the clock gets a regular store exception for it. */
+    @Override
+    public CompletableFuture<?> propose(Command command) {
+      CompletableFuture<Outcome> outcome = proposer.proposeInTerm(command, term, timeout);
+      return outcome.exceptionallyCompose(
+          error -> Futures.cause(error) instanceof NotLeaderSignal ? reject() : outcome);
+    }
+  }
+
+  private static CompletableFuture<Outcome> reject() {
+    return CompletableFuture.failedFuture(
+        new UnavailableException("this member is not the leader"));
+  }
+}

@@ -1,0 +1,5 @@
+/** Requests that only the leader can serve, and the lease clock, which only the leader runs. */
+@NullMarked
+package io.replistore.raft.internal.data.leader;
+
+import org.jspecify.annotations.NullMarked;

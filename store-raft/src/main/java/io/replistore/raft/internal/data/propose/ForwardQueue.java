@@ -1,0 +1,195 @@
+package io.replistore.raft.internal.data.propose;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Deadline;
+import io.replistore.core.time.OpenRequests;
+import io.replistore.raft.internal.common.context.MemberClock;
+import io.replistore.raft.internal.common.context.PeerCalls;
+import io.replistore.raft.internal.common.context.RaftPort;
+import io.replistore.raft.internal.common.context.RttEstimator;
+import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.common.wire.MalformedMessageException;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.common.wire.RpcCodec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Forwards commands to the leader, batching concurrent ones into one message. */
+final class ForwardQueue {
+  /**
+   * If the leader's minimum recent command latency exceeds this, it is distant or has a slow disk.
+   * A few commands are then sent without waiting for earlier ones.
+   */
+  private static final Duration FAR = Duration.ofMillis(10);
+
+  /** How long the next batch waits for callers that have not been notified yet. */
+  static final Duration UNREPORTED_MAX = Duration.ofMillis(10);
+
+  private final PeerCalls calls;
+  private final RaftPort port;
+  private final MemberClock timing;
+  private final Executor executor;
+  private final RttEstimator rtt;
+  private final OpenRequests<PendingOutcome> unreported;
+
+  /** One per leader, so that a paused or partitioned former leader holds up nothing. */
+  private final Map<MemberId, Batcher<Forwarded>> batchers = new ConcurrentHashMap<>();
+
+  /** Receives a command's outcome. */
+  @FunctionalInterface
+  interface Listener {
+    /**
+     * Called once with the command's result from {@link PeerCalls#call}.
+     *
+     * @return completes when no caller is waiting for this response any more
+     */
+    CompletableFuture<?> onResponse(
+        RpcCodec.@Nullable Response response, @Nullable Throwable error);
+  }
+
+  /**
+   * A batch that the leader has responded to, whose callers wait for this member to apply it. If
+   * that takes long, for example during a snapshot, the next batch does not wait for it.
+   */
+  private final class PendingOutcome implements OpenRequests.Request {
+    private final Batcher.InFlightBatch inFlight;
+    private final Deadline deadline = timing.deadline(UNREPORTED_MAX);
+
+    PendingOutcome(Batcher.InFlightBatch inFlight) {
+      this.inFlight = inFlight;
+    }
+
+    void end() {
+      unreported.remove(this);
+      // Must not run on the apply thread or the clock thread.
+      Tasks.executeOrRun(executor, inFlight::end);
+    }
+
+    @Override
+    public long deadlineNanos() {
+      return deadline.nanos();
+    }
+
+    @Override
+    public void expire() {
+      inFlight.expect(0);
+      end();
+    }
+  }
+
+  /** A command for the presumed {@code leader}, whose response is useless after the deadline. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Forwarded(MemberId leader, byte[] command, Deadline deadline, Listener listener)
+      implements Batcher.Item<Forwarded> {
+    @Override
+    public int length() {
+      return command.length;
+    }
+  }
+
+  /**
+   * Sends through {@code calls}, on caller threads and on {@code executor}, which may reject tasks.
+   */
+  ForwardQueue(PeerCalls calls, RaftPort port, MemberClock timing, Executor executor) {
+    this.port = port;
+    this.calls = calls;
+    this.timing = timing;
+    this.executor = executor;
+    this.rtt = new RttEstimator(timing.ticker(), FAR);
+    this.unreported = new OpenRequests<>(timing.ticker(), Duration.ZERO);
+  }
+
+  /** Sends the command, possibly slightly later in a batch; immediately if {@code alone}. */
+  void add(Forwarded one, boolean alone) {
+    if (alone) {
+      send(List.of(one), () -> {});
+    } else {
+      batchers.computeIfAbsent(one.leader, leader -> newBatcher()).add(one);
+    }
+  }
+
+  private Batcher<Forwarded> newBatcher() {
+    return new Batcher<>(
+        () -> Batcher.PipelineDepth.on(rtt), executor, this::send, timing.ticker()::nanos);
+  }
+
+  private void send(List<Forwarded> batch, Batcher.InFlightBatch inFlight) {
+    long sentAt = timing.ticker().nanos();
+    CompletableFuture<?> unused =
+        call(batch)
+            .whenComplete(
+                (response, error) -> {
+                  CommitPoint commit = null;
+                  if (response instanceof RpcCodec.Response.Done done) {
+                    rtt.onResponse(batch.get(0).leader, sentAt);
+                    inFlight.expect(batch.size());
+                    commit = done.commit();
+                  }
+                  end(inFlight, () -> reported(batch, response, error));
+                  if (commit != null) {
+                    port.commit(commit);
+                  }
+                });
+  }
+
+  /**
+   * Notifies the callers through {@code notify}, and ends {@code inFlight} when they have their
+   * results.
+   */
+  private void end(Batcher.InFlightBatch inFlight, Supplier<CompletableFuture<?>> notify) {
+    if (inFlight.endIfAlone()) {
+      CompletableFuture<?> unused = notify.get();
+      return;
+    }
+    PendingOutcome one = new PendingOutcome(inFlight);
+    unreported.add(one);
+    CompletableFuture<?> unused = notify.get().whenComplete((none, failure) -> one.end());
+  }
+
+  /** Each command has its own deadline locally; the leader gets the latest one. */
+  private CompletableFuture<RpcCodec.Response> call(List<Forwarded> batch) {
+    Forwarded first = batch.get(0);
+    PeerCalls.Target leader = PeerCalls.Target.member(first.leader);
+    if (batch.size() == 1) {
+      return calls.send(leader, PeerCall.PROPOSE, first.command, first.deadline.left());
+    }
+    Deadline last = batch.stream().map(Forwarded::deadline).max(Deadline.ORDER).orElseThrow();
+    byte[] commands = RpcCodec.encodeAll(batch.stream().map(Forwarded::command).toList());
+    return calls.send(leader, PeerCall.PROPOSE_ALL, commands, last.left());
+  }
+
+  /** Notifies all listeners; completes when no caller is waiting for the response any more. */
+  private static CompletableFuture<?> reported(
+      List<Forwarded> batch, RpcCodec.@Nullable Response response, @Nullable Throwable error) {
+    if (batch.size() == 1) {
+      return batch.get(0).listener.onResponse(response, error);
+    }
+    if (!(response instanceof RpcCodec.Response.Done done)) {
+      // Applies to every command, because the leader validates all before it proposes the first.
+      return all(batch, i -> batch.get(i).listener.onResponse(response, error));
+    }
+    List<RpcCodec.Response> responses;
+    try {
+      responses = RpcCodec.decodeResponses(done.payload().bytes(), batch.size());
+    } catch (MalformedMessageException e) {
+      Throwable unreadable = new PeerCalls.UnreadableResponseException(e);
+      return all(batch, i -> batch.get(i).listener.onResponse(null, unreadable));
+    }
+    return all(batch, i -> batch.get(i).listener.onResponse(responses.get(i), null));
+  }
+
+  private static CompletableFuture<?> all(
+      List<Forwarded> batch, IntFunction<CompletableFuture<?>> each) {
+    return CompletableFuture.allOf(
+        IntStream.range(0, batch.size()).mapToObj(each).toArray(CompletableFuture[]::new));
+  }
+}

@@ -1,0 +1,165 @@
+package io.replistore.raft.internal.data.snapshot;
+
+import io.replistore.api.error.StorageException;
+import io.replistore.api.error.StoreException;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.io.jraft.JRaftNode;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.NodeProgress;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Triggers a snapshot on a member's Raft node whenever one is due. */
+public final class MemberSnapshots {
+  private static final Logger log = LoggerFactory.getLogger(MemberSnapshots.class);
+
+  /**
+   * At startup, a log larger than this multiple of {@code snapshotLogBytes} is truncated. A smaller
+   * one may have been retained for another member.
+   */
+  private static final int LOG_SNAPSHOTS_MAX = SnapshotPolicy.HELD_BACK_MAX + 1;
+
+  private final RaftStoreConfig config;
+  private final MemberDisk disk;
+  private final SnapshotCounts counts;
+  private final Supplier<@Nullable JRaftNode> node;
+  private final Runnable flush;
+  private final SnapshotPolicy policy;
+
+  /**
+   * Takes its thresholds from {@code config}.
+   *
+   * @param counts counts the snapshots that are taken and installed
+   * @param node the Raft node, null until it has started
+   * @param flush writes the state's write buffers to disk
+   * @param executor starts snapshots
+   */
+  public MemberSnapshots(
+      RaftStoreConfig config,
+      MemberDisk disk,
+      SnapshotCounts counts,
+      Supplier<@Nullable JRaftNode> node,
+      Runnable flush,
+      Executor executor) {
+    this.config = config;
+    this.disk = disk;
+    this.counts = counts;
+    this.node = node;
+    this.flush = flush;
+    this.policy =
+        new SnapshotPolicy(
+            config.snapshotEntries(), config.snapshotLogBytes(), this::isLogNeeded, executor);
+    policy.onDue(this::take);
+  }
+
+  public SnapshotCounts counts() {
+    return counts;
+  }
+
+  /** Counts entries that were applied, now or before a restart. */
+  public void count(long entries, long bytes) {
+    policy.count(entries, bytes);
+  }
+
+  /**
+   * Counts the entries that need not be applied again, and truncates a log that has grown too long.
+   *
+   * @param skipped how many entries since the last snapshot the data already holds
+   */
+  public void onLoaded(NodeProgress progress, long skipped) {
+    long logBytes = disk.logBytes();
+    // These entries were not read, so their size is estimated from that of the whole log.
+    count(skipped, (long) ((double) skipped / Math.max(1, progress.logEntries()) * logBytes));
+    if (logBytes / LOG_SNAPSHOTS_MAX > config.snapshotLogBytes()) {
+      progress.truncateLog();
+    }
+  }
+
+  /** The approximate size of the log in bytes. */
+  public long logBytes() {
+    return disk.logBytes();
+  }
+
+  /** Starts a snapshot if one is due. Any thread; does not wait for it. */
+  public void check() {
+    policy.check();
+  }
+
+  /** Takes a snapshot after at most {@code bytes} of entries, if that is less than configured. */
+  public void limitLog(long bytes) {
+    policy.setBytesMax(Math.min(bytes, config.snapshotLogBytes()));
+    disk.limitLogFiles(bytes / 4);
+  }
+
+  /** See {@link SnapshotPolicy#startEarly}. Blocks, but does not wait for the snapshot. */
+  public void startEarly(boolean isUrgent) {
+    policy.startEarly(isUrgent);
+  }
+
+  /** Completes when the snapshot in progress, if any, has ended with any result. */
+  public CompletableFuture<Void> whenFinished() {
+    return policy.whenFinished();
+  }
+
+  private boolean isLogNeeded() {
+    JRaftNode running = node.get();
+    return running != null && running.isLogNeeded();
+  }
+
+  private void take() {
+    JRaftNode running = node.get();
+    if (running == null) {
+      policy.onFinished();
+    } else {
+      disk.onSnapshot(policy.whenFinished());
+      flushAhead();
+      running.node().snapshot(this::onTaken);
+    }
+  }
+
+  /**
+   * Saving a snapshot flushes on the apply thread, which stalls all writes. After this flush, that
+   * one only has the writes in between.
+   */
+  private void flushAhead() {
+    try {
+      flush.run();
+    } catch (StoreException e) {
+      // The snapshot flushes the same data, and stops the member if that fails too.
+      log.debug("cannot flush before a snapshot store={}", config.clusterName(), e);
+    }
+  }
+
+  private void onTaken(Status status) {
+    policy.onFinished();
+    counts.onSaved(status);
+    record(counts.read().lastIndex());
+    log.debug(
+        "snapshot finished store={} member={} status={}",
+        config.clusterName(),
+        config.self(),
+        status);
+  }
+
+  /**
+   * Records on disk that this member has acknowledged all entries up to {@code index}, so that the
+   * next start detects if they are missing.
+   */
+  public void record(long index) {
+    try {
+      disk.record(index);
+    } catch (StorageException e) {
+      // Not fatal: without this record, lost entries are only detected later or not at all.
+      log.warn(
+          "cannot record the durable log index in IDENTITY store={} index={}",
+          config.clusterName(),
+          index,
+          e);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.replistore.raft.internal.data.snapshot;
+
+import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Tracks and counts a member's snapshots. Any thread. */
+public class SnapshotCounts {
+  private final AtomicLong made = new AtomicLong();
+  private final AtomicLong failed = new AtomicLong();
+  private final AtomicLong installed = new AtomicLong();
+  private final AtomicLong lastIndex;
+
+  /** The last index of the snapshot that is being saved. */
+  private volatile long savingIndex;
+
+  /** Whether the node has started. Snapshots loaded before that come from its own disk. */
+  private volatile boolean started;
+
+  public SnapshotCounts(long lastIndex) {
+    this.lastIndex = new AtomicLong(lastIndex);
+  }
+
+  /** The steps of saving and installing a snapshot, for tests that interrupt them. */
+  public enum Step {
+    /** Saving begins. */
+    SAVE,
+    /** The data was copied to the directory of the snapshot. */
+    COPIED,
+    /** The data of the member was flushed, so it no longer needs the log before the snapshot. */
+    FLUSHED,
+    /** The files were listed with their checksums. */
+    LISTED,
+    /** jraft was notified that the snapshot is complete. */
+    REPORTED,
+    /** All files of an incoming snapshot were received; verification begins. */
+    VERIFY,
+    /** The checksums match; replacing the data begins. */
+    RESTORE,
+    /** The snapshot has replaced the data of this member. */
+    RESTORED
+  }
+
+  /** Is called at each step. Tests override it. */
+  protected void at(Step step) {}
+
+  public void onStarted() {
+    started = true;
+  }
+
+  /** The node has stopped, and another one may load its snapshot. */
+  public void onStopped() {
+    started = false;
+  }
+
+  boolean hasStarted() {
+    return started;
+  }
+
+  void onSaving(long index) {
+    savingIndex = index;
+  }
+
+  /** Saving a snapshot has ended with {@code status}. */
+  void onSaved(Status status) {
+    long index = savingIndex;
+    if (status.isOk() && index > lastIndex.get()) {
+      made.incrementAndGet();
+      lastIndex.accumulateAndGet(index, Math::max);
+    } else if (isFailure(status)) {
+      failed.incrementAndGet();
+    }
+  }
+
+  /**
+   * Whether {@code status} is a real failure. It is normal that none is saved while another one is
+   * installed or the node is being closed.
+   */
+  private static boolean isFailure(Status status) {
+    RaftError error = status.getRaftError();
+    return !status.isOk()
+        && error != RaftError.EBUSY
+        && error != RaftError.EPERM
+        && error != RaftError.ESHUTDOWN;
+  }
+
+  void onLoaded(long index) {
+    if (started) {
+      installed.incrementAndGet();
+      lastIndex.accumulateAndGet(index, Math::max);
+    }
+  }
+
+  public StoreMetrics.Snapshots read() {
+    return new StoreMetrics.Snapshots(made.get(), failed.get(), installed.get(), lastIndex.get());
+  }
+}

@@ -1,0 +1,61 @@
+package io.replistore.raft.internal.io.disk;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.OptionalLong;
+
+/** The free space of a volume. The simulator replaces {@link #of}. */
+public final class FreeSpace {
+  private static final int PROBE_BYTES = 1 << 20;
+  private static final int BLOCK_BYTES = 8 << 10;
+
+  private FreeSpace() {}
+
+  /**
+   * The bytes that can be written in {@code directory}; empty if unknown. A report of 0 is tested,
+   * because some file systems always report that, and root may write beyond it.
+   */
+  public static OptionalLong of(Path directory) {
+    File file = directory.toFile();
+    long free = file.getUsableSpace();
+    boolean isPlausible =
+        free >= 0
+            && file.getTotalSpace() >= Math.max(1, free)
+            && (free > 0 || !accepts(directory, BLOCK_BYTES, false));
+    return isPlausible ? OptionalLong.of(free) : OptionalLong.empty();
+  }
+
+  /** Whether the volume reports too little space for {@link #isAvailable}. */
+  public static boolean isExhausted(Path directory) {
+    return of(directory).orElse(PROBE_BYTES) < PROBE_BYTES;
+  }
+
+  /** Writes a file, because the free space does not show a user's quota. */
+  public static boolean isAvailable(Path directory) {
+    return accepts(directory, PROBE_BYTES, true);
+  }
+
+  private static boolean accepts(Path directory, int size, boolean syncs) {
+    try (FileChannel file =
+        FileChannel.open(
+            directory.resolve("space.tmp"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      ByteBuffer bytes = ByteBuffer.allocate(size);
+      while (bytes.hasRemaining()) {
+        file.write(bytes);
+      }
+      if (syncs) {
+        file.force(false);
+      }
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

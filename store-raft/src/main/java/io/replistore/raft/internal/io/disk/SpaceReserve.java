@@ -1,0 +1,101 @@
+package io.replistore.raft.internal.io.disk;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.SplittableRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code staging/RESERVE}, which holds the space that a member needs to reopen and to
+ * compact on a full volume. Once released it stays as an empty file, so that a restart does not
+ * hand that space to puts. Release 0.4.0 deletes it when it opens the directory.
+ */
+public final class SpaceReserve {
+  static final String NAME = "RESERVE";
+
+  private static final Logger log = LoggerFactory.getLogger(SpaceReserve.class);
+  private static final int CHUNK_BYTES = 256 << 10;
+  private static final long NONE = -1;
+
+  private final Path file;
+  private volatile long length;
+
+  /** Reads the state of the reserve in {@code dataDirectory}. */
+  public SpaceReserve(Path dataDirectory) {
+    file = dataDirectory.resolve("staging").resolve(NAME);
+    length = Files.isRegularFile(file) ? file.toFile().length() : NONE;
+  }
+
+  /** The space that it holds. */
+  public long bytes() {
+    return Math.max(0, length);
+  }
+
+  public boolean isReleased() {
+    return length == 0;
+  }
+
+  /** Releases it if the volume, which has {@code freeBytes}, is about to fill. */
+  public void releaseIfNeeded(long freeBytes) {
+    if (freeBytes < bytes() / 2) {
+      release();
+    }
+  }
+
+  /** Does nothing unless it holds space. */
+  public void release() {
+    if (length > 0) {
+      try {
+        Files.write(file, new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
+        length = 0;
+      } catch (IOException e) {
+        // A copy-on-write file system may need space even to truncate.
+        remove();
+      }
+    }
+  }
+
+  /** Holds about {@code bytes}; nothing if that is very little, or cannot be written. */
+  public void hold(long bytes) {
+    remove();
+    if (bytes >= CHUNK_BYTES) {
+      try {
+        write(bytes / CHUNK_BYTES);
+        length = Files.size(file);
+      } catch (IOException e) {
+        log.debug("cannot write the reserve path={}", file, e);
+        remove();
+      }
+    }
+  }
+
+  private void write(long chunks) throws IOException {
+    Path staging = file.resolveSibling("");
+    if (!Files.isDirectory(staging)) {
+      // Without its parents: a data directory that was deleted must not come back.
+      Files.createDirectory(staging);
+    }
+    byte[] chunk = new byte[CHUNK_BYTES];
+    // Random, because a file system may compress or deduplicate.
+    SplittableRandom random = new SplittableRandom();
+    try (OutputStream out = Files.newOutputStream(file)) {
+      for (long i = 0; i < chunks; i++) {
+        random.nextBytes(chunk);
+        out.write(chunk);
+      }
+    }
+  }
+
+  private void remove() {
+    length = NONE;
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      log.debug("cannot delete the reserve path={}", file, e);
+    }
+  }
+}

@@ -1,0 +1,515 @@
+package io.replistore.raft.internal.io.jraft;
+
+import io.replistore.core.util.ThreadFailures;
+import io.replistore.raft.internal.common.leaderlease.LeaderLease;
+import io.replistore.raft.internal.common.leaderlease.VoteGuard;
+import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosure;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcUtils;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
+import io.replistore.raft.shaded.protobuf.Message;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/** A jraft node with stricter rules for votes and linearizable reads. */
+public final class GuardedNode extends NodeImpl {
+  private final Optional<VoteGuard> guard;
+  private final ReceivedEntries received =
+      new ReceivedEntries(
+          index -> logManager().getTerm(index),
+          this::committedIndex,
+          index -> ballotBox().setLastCommittedIndex(index));
+  private final LeaderLease lease;
+  private final ThreadFailures failures = ThreadFailures.current();
+  private final AdaptiveElectionTimeout electionTimeout;
+  private final Object adjusting = new Object();
+  private volatile boolean isVoter = true;
+  private volatile Runnable onSnapshotInstalled = () -> {};
+  private volatile Optional<HistoryGuard> history = Optional.empty();
+
+  /**
+   * The node does nothing until {@link JRaftNode#start} initializes it.
+   *
+   * @param guard enforces leader lease promises; empty if no leader relies on them
+   * @param lease ends when leadership is transferred
+   * @param electionTimeout determines how long to wait for other members
+   */
+  public GuardedNode(
+      String group,
+      PeerId self,
+      Optional<VoteGuard> guard,
+      LeaderLease lease,
+      AdaptiveElectionTimeout electionTimeout) {
+    super(group, self);
+    this.guard = guard;
+    this.lease = lease;
+    this.electionTimeout = electionTimeout;
+    // The thread that detects the change must not block on the node's lock.
+    electionTimeout.whenChanged(
+        () -> {
+          Future<?> unused = RpcUtils.runInThread(this::adjustTimeouts);
+        });
+  }
+
+  /** Where this node's threads report their errors. */
+  ThreadFailures failures() {
+    return failures;
+  }
+
+  Duration heartbeatInterval() {
+    return electionTimeout.heartbeatInterval();
+  }
+
+  /** The gaps between a learner's heartbeats say nothing about round trips. */
+  void setVoter(boolean isVoter) {
+    this.isVoter = isVoter;
+  }
+
+  /**
+   * jraft starts no election timer on a node that starts as a learner, not even when it is
+   * promoted. It may be the only member that can win an election from the moment its log has the
+   * promotion. The timer starts no election before that.
+   */
+  void startLearnerElectionTimer() {
+    if (!isLeader(false) && logManager().getLastLogIndex() > 0) {
+      electionTimer().start();
+    }
+  }
+
+  @Override
+  protected long learnerTimeoutMs() {
+    return getOptions().getElectionTimeoutMs() + Heartbeats.learnerMillis(heartbeatInterval());
+  }
+
+  /** Applies the current value of {@link #electionTimeout}. */
+  private void adjustTimeouts() {
+    // Serialized, so that the latest value is applied last.
+    synchronized (adjusting) {
+      Duration timeout = electionTimeout.timeout();
+      getRaftOptions().setMaxElectionDelayMs(JRaftOptions.electionSpreadMillis(timeout));
+      getRaftOptions().setElectionHeartbeatFactor(electionTimeout.heartbeats());
+      resetElectionTimeoutMs((int) timeout.toMillis());
+      if (voteTimer() != null) {
+        voteTimer().reset((int) timeout.toMillis());
+      }
+    }
+  }
+
+  /**
+   * Makes this node step down and stop. The apply thread does not wait for that, because stopping
+   * adds a task to its own queue, which may be full.
+   */
+  @Override
+  public void onError(RaftException error) {
+    if (fsmCaller() != null && fsmCaller().isRunningOnFSMThread()) {
+      Future<?> unused = RpcUtils.runInThread(() -> stepDown(error));
+    } else {
+      stepDown(error);
+    }
+  }
+
+  /** Retries until there is enough memory. */
+  private void stepDown(RaftException error) {
+    boolean isDone = false;
+    while (!isDone) {
+      try {
+        super.onError(error);
+        isDone = true;
+      } catch (OutOfMemoryError e) {
+        LockSupport.parkNanos(FailStop.PAUSE_NANOS);
+      }
+    }
+  }
+
+  /** Sets the guard once the log is loaded, before this node participates in Raft. */
+  public void guardHistory(HistoryGuard loaded) {
+    history = Optional.of(loaded);
+  }
+
+  Optional<HistoryGuard> history() {
+    return history;
+  }
+
+  private static Message diverged(Message response) {
+    return RpcFactoryHelper.responseFactory()
+        .newResponse(response, RaftError.EINVAL, "The member has a different history.");
+  }
+
+  @Override
+  public Message handleInstallSnapshot(InstallSnapshotRequest request, RpcRequestClosure done) {
+    return history.isPresent() && !history.get().admits(request)
+        ? diverged(InstallSnapshotResponse.getDefaultInstance())
+        : super.handleInstallSnapshot(request, done);
+  }
+
+  @Override
+  public Message handleAppendEntriesRequest(AppendEntriesRequest request, RpcRequestClosure done) {
+    if (history.isPresent() && !history.get().admits(request)) {
+      return diverged(AppendEntriesResponse.getDefaultInstance());
+    }
+    if (isVoter && isHeartbeat(request)) {
+      electionTimeout.onHeartbeat(request.getTerm());
+    }
+    if (request.getEntriesCount() > 0) {
+      evictEntriesIfStuck();
+      Message rejection = super.handleAppendEntriesRequest(request, new Acknowledgement(done));
+      if (rejection == null) {
+        received.onAccepted(request);
+      }
+      return rejection;
+    }
+    // Only heartbeat responses confirm the leader for a read. Responses to entries come later and
+    // do not count.
+    return guard.isPresent()
+        ? guard
+            .get()
+            .confirm(
+                request.getTerm(),
+                () -> super.handleAppendEntriesRequest(request, done),
+                GuardedNode::isConfirmation)
+        : super.handleAppendEntriesRequest(request, done);
+  }
+
+  /**
+   * A follower rejects appends while its unapplied entries exceed their memory limit. That is
+   * backpressure as long as it has committed entries to apply. Otherwise only another append can
+   * commit or truncate them, so they are evicted and read from disk when needed.
+   */
+  private void evictEntriesIfStuck() {
+    LogManagerImpl log = logManager();
+    if (log != null && !log.hasAvailableCapacityToAppendEntries(1)) {
+      writeLock.lock();
+      try {
+        NodeProgress progress = NodeProgress.of(this);
+        if (progress.appliedIndex() >= progress.committedIndex()) {
+          log.evictWrittenEntries();
+        }
+      } finally {
+        writeLock.unlock();
+      }
+    }
+  }
+
+  /**
+   * Forwards the response to an append. For entries that it has already received, jraft responds
+   * once the log has been written up to them, and acknowledges them even if that write failed.
+   */
+  private final class Acknowledgement extends RpcRequestClosure {
+    private final RpcRequestClosure done;
+
+    Acknowledgement(RpcRequestClosure done) {
+      super(done.getRpcCtx());
+      this.done = done;
+    }
+
+    @Override
+    public void sendResponse(Message response) {
+      if (isConfirmation(response) && hasLogFailed()) {
+        done.run(new Status(RaftError.EIO, "The log cannot be written."));
+      } else {
+        done.sendResponse(response);
+      }
+    }
+  }
+
+  private boolean hasLogFailed() {
+    return logManager() != null && logManager().hasError();
+  }
+
+  /** Whether {@code request} has neither entries nor the data field that a probe has. */
+  public static boolean isHeartbeat(Object request) {
+    return request instanceof AppendEntriesRequest append
+        && append.getEntriesCount() == 0
+        && !append.hasData();
+  }
+
+  /**
+   * Runs {@code handling} for a message of {@code term} if it cannot block on the disk: no thread
+   * is modifying the node (and possibly persisting a vote) or sending entries, and the term is not
+   * new (which would have to be persisted). Returns whether it ran.
+   */
+  boolean handleInline(long term, Runnable handling) {
+    return guard.isPresent()
+        ? guard.get().runBetweenVotes(() -> runIfFree(term, handling))
+        : runIfFree(term, handling);
+  }
+
+  private boolean runIfFree(long term, Runnable handling) {
+    if (term > currentTerm() || isSending() || !readLock.tryLock()) {
+      return false;
+    }
+    readLock.unlock();
+    handling.run();
+    return true;
+  }
+
+  /**
+   * Whether entries are being sent to another member. They may be old ones that are read from the
+   * disk, and a heartbeat to that member would wait for it.
+   */
+  private boolean isSending() {
+    for (ThreadId replicator : replicatorIds()) {
+      if (replicator.isLocked()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  ReceivedEntries received() {
+    return received;
+  }
+
+  private static boolean isConfirmation(Message reply) {
+    return reply instanceof AppendEntriesResponse response && response.getSuccess();
+  }
+
+  @Override
+  public Message handleRequestVoteRequest(RequestVoteRequest request) {
+    return unlessLogFails(
+        () ->
+            guard.isPresent()
+                ? guard.get().vote(() -> vote(request), () -> rejection(request))
+                : vote(request));
+  }
+
+  /**
+   * A leader never grants a pre-vote; it steps down by itself when it loses its quorum. jraft
+   * grants one as soon as one member has been silent for an election timeout, so that member alone
+   * could depose the leader.
+   */
+  @Override
+  public Message handlePreVoteRequest(RequestVoteRequest request) {
+    return isLeader(false) ? rejection(request) : unlessLogFails(() -> preVote(request));
+  }
+
+  /**
+   * jraft rejects a candidate that is not a voter in this node's configuration. If the candidate's
+   * log is newer, that configuration may be outdated, and only a leader could update it.
+   */
+  private Message preVote(RequestVoteRequest request) {
+    Message reply = super.handlePreVoteRequest(request);
+    return reply instanceof RequestVoteResponse response
+            && !response.getGranted()
+            && !response.hasErrorResponse()
+            && request.getTerm() >= response.getTerm()
+            && getLeaderId() == null
+            && isBehind(request)
+        ? response.toBuilder().setGranted(true).build()
+        : reply;
+  }
+
+  /** False for an empty log: a node that never received an entry has not become a voter. */
+  private boolean isBehind(RequestVoteRequest candidate) {
+    LogId own = logManager().getLastLogId(false);
+    return own.getIndex() > 0 && lastLogId(candidate).compareTo(own) > 0;
+  }
+
+  private static LogId lastLogId(RequestVoteRequest candidate) {
+    return new LogId(candidate.getLastLogIndex(), candidate.getLastLogTerm());
+  }
+
+  /**
+   * The response of {@code vote}, which waits for log writes, or an error if they fail meanwhile.
+   * In that case the member is being stopped.
+   */
+  private Message unlessLogFails(Supplier<Message> vote) {
+    try {
+      return vote.get();
+    } catch (IllegalStateException e) {
+      if (!hasLogFailed()) {
+        throw e;
+      }
+      return RpcFactoryHelper.responseFactory()
+          .newResponse(
+              RequestVoteResponse.getDefaultInstance(),
+              RaftError.EIO,
+              "The log cannot be written.");
+    }
+  }
+
+  private Message vote(RequestVoteRequest request) {
+    if (metaStorage() instanceof VoteStorage votes) {
+      votes.beforeVote(request.getTerm(), () -> choice(request));
+    }
+    return super.handleRequestVoteRequest(request);
+  }
+
+  /** The node's vote in a new term: the candidate, if its log is sufficiently up to date. */
+  private PeerId choice(RequestVoteRequest request) {
+    PeerId candidate = new PeerId();
+    return lastLogId(request).compareTo(logManager().getLastLogId(false)) >= 0
+            && candidate.parse(request.getServerId())
+        ? candidate
+        : PeerId.emptyPeer();
+  }
+
+  /**
+   * Rejects a vote with a lower term than the candidate's, as if this member had not seen that
+   * term.
+   */
+  private static Message rejection(RequestVoteRequest request) {
+    return RequestVoteResponse.newBuilder()
+        .setTerm(Math.max(0, request.getTerm() - 1))
+        .setGranted(false)
+        .build();
+  }
+
+  /**
+   * Guarded like a vote, because the response that completes a majority makes this member vote for
+   * itself.
+   */
+  @Override
+  public void handlePreVoteResponse(PeerId peer, long term, RequestVoteResponse response) {
+    if (response.getGranted() && getLeaderId() != null) {
+      // The leader was cleared when the pre-vote began, so it has contacted this node since.
+      return;
+    }
+    if (guard.isEmpty()) {
+      super.handlePreVoteResponse(peer, term, response);
+      return;
+    }
+    guard
+        .get()
+        .vote(
+            () -> {
+              super.handlePreVoteResponse(peer, term, response);
+              return true;
+            },
+            () -> false);
+  }
+
+  /**
+   * The deciding vote makes this node the leader. If that transition fails halfway, the other
+   * members would follow a leader that cannot serve them.
+   */
+  @Override
+  public void handleRequestVoteResponse(PeerId peer, long term, RequestVoteResponse response) {
+    try {
+      super.handleRequestVoteResponse(peer, term, response);
+    } catch (RuntimeException | Error e) {
+      FailStop.stop(this, e);
+    }
+  }
+
+  @Override
+  public Status transferLeadershipTo(PeerId peer) {
+    lease.beginTransfer();
+    try {
+      return super.transferLeadershipTo(peer);
+    } finally {
+      lease.abandonThrough(currentTerm());
+    }
+  }
+
+  /**
+   * Requests a read index for this member. A request that it only relays keeps its sender's term.
+   */
+  void requestReadIndex(ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+    readLock.lock();
+    try {
+      handleReadIndexRequest(
+          isLeader(false) ? request : PairRead.request(request, currentTerm()), done);
+    } finally {
+      readLock.unlock();
+    }
+  }
+
+  /**
+   * Rejects reads while this node is the leader but no longer a voter: jraft still counts it toward
+   * the quorum, while the others may already have elected a new leader without it.
+   */
+  @Override
+  public void handleReadIndexRequest(
+      ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+    readLock.lock();
+    try {
+      if (isLeader(false) && !listPeers().contains(getServerId())) {
+        done.run(new Status(RaftError.EPERM, "The leader is no longer a voter."));
+      } else if (isConfirmedBy(request)) {
+        done.setResponse(PairRead.response(new CommitPoint(committedIndex(), currentTerm())));
+        done.run(Status.OK());
+      } else {
+        readUnlessTooEarly(request, done);
+      }
+    } finally {
+      readLock.unlock();
+    }
+  }
+
+  private boolean isConfirmedBy(ReadIndexRequest request) {
+    return isLeader(false)
+        && PairRead.confirms(request, getServerId(), currentTerm(), configuration())
+        && !isTooEarly(committedIndex());
+  }
+
+  private long committedIndex() {
+    return ballotBox().getLastCommittedIndex();
+  }
+
+  /**
+   * Rejects reads until the leader has committed an entry of its term. jraft skips this check in a
+   * single-member cluster, where a read could then miss acknowledged writes.
+   */
+  private void readUnlessTooEarly(
+      ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+    super.handleReadIndexRequest(
+        request,
+        new RpcResponseClosureAdapter<>() {
+          @Override
+          public void run(Status status) {
+            ReadIndexResponse response = getResponse();
+            if (response != null && response.getSuccess() && isTooEarly(response.getIndex())) {
+              done.run(new Status(RaftError.EAGAIN, "No entry of this term is committed."));
+              return;
+            }
+            if (response != null) {
+              done.setResponse(response);
+            }
+            done.run(status);
+          }
+        });
+  }
+
+  /** Calls {@code listener}, on the apply thread, whenever a leader's snapshot was loaded. */
+  void whenSnapshotInstalled(Runnable listener) {
+    onSnapshotInstalled = listener;
+  }
+
+  @Override
+  public void updateConfigurationAfterInstallingSnapshot() {
+    super.updateConfigurationAfterInstallingSnapshot();
+    onSnapshotInstalled.run();
+  }
+
+  private boolean isTooEarly(long index) {
+    return isLeader(false) && logManager().getTerm(index) != currentTerm();
+  }
+
+  /** Never blocks, so the term may be outdated unless the caller holds the node's lock. */
+  public long currentTerm() {
+    return termWithoutLock();
+  }
+}

@@ -1,0 +1,109 @@
+package io.replistore.raft.internal.io.jraft;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.common.context.ReplicationControl;
+import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
+import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.ReplicatorType;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restarts the replicators of a Raft node, for which jraft has no API.
+ *
+ * @param node null before it has started
+ * @param handover lets the other members vote for another leader
+ * @param emptyEntry proposes a no-op entry
+ */
+public record JRaftReplication(
+    Supplier<@Nullable JRaftNode> node, LeadershipTransfer handover, Runnable emptyEntry)
+    implements ReplicationControl {
+  @Override
+  public long durableIndex() {
+    JRaftNode running = node.get();
+    return running == null ? 0 : running.progress().durableIndex();
+  }
+
+  @Override
+  public long lastMissingAt(MemberId id) {
+    JRaftNode running = node.get();
+    return running == null || running.entriesMissingAt(id) == 0
+        ? 0
+        : running.progress().lastIndex();
+  }
+
+  @Override
+  public boolean isResponding(MemberId id) {
+    JRaftNode running = node.get();
+    return running != null && running.isResponding(id);
+  }
+
+  @Override
+  public boolean isSendingSnapshot(MemberId id) {
+    JRaftNode running = node.get();
+    ThreadId replicator =
+        running == null ? null : running.node().replicatorGroup().getReplicator(running.peerId(id));
+    // A replicator can stay in this state forever after it has closed the snapshot: responses to
+    // earlier requests make it close the snapshot, and it then ignores the transfer's response.
+    return replicator != null
+        && Replicator.of(replicator).state() == Replicator.State.Snapshot
+        && Replicator.of(replicator).snapshotReader() != null;
+  }
+
+  @Override
+  public boolean restart(MemberId id) {
+    JRaftNode running = node.get();
+    if (running == null || !running.canLockReplicator(id)) {
+      return false;
+    }
+    boolean isRestarted = restart(running.node(), running.peerId(id));
+    if (isRestarted) {
+      // Entries that the member received but had not acknowledged only commit with the next entry.
+      emptyEntry.run();
+    }
+    return isRestarted;
+  }
+
+  /**
+   * Holds the lock of the node, because otherwise a replicator could be started for an old term.
+   */
+  private static boolean restart(GuardedNode raft, PeerId peer) {
+    ReplicatorGroup group = raft.replicatorGroup();
+    raft.writeLock().lock();
+    try {
+      if (!raft.isLeader() || !group.contains(peer)) {
+        return false;
+      }
+      boolean learns = raft.listLearners().contains(peer);
+      ThreadId replicator = group.getReplicator(peer);
+      Closure promotion = replicator == null ? null : Replicator.of(replicator).catchUpClosure();
+      group.stopReplicator(peer);
+      boolean isStarted =
+          group.addReplicator(peer, learns ? ReplicatorType.Learner : ReplicatorType.Follower);
+      if (promotion != null) {
+        // A promotion is waiting for this member to catch up. jraft would wait forever for the old
+        // replicator and allow no other configuration change.
+        promotion.run(new Status(RaftError.ESTOP, "The replication was restarted."));
+      }
+      return isStarted;
+    } finally {
+      raft.writeLock().unlock();
+    }
+  }
+
+  @Override
+  public boolean transfer() {
+    JRaftNode running = node.get();
+    if (running == null || !running.isLeading()) {
+      return false;
+    }
+    handover.prepareAndWait();
+    return running.transfer();
+  }
+}

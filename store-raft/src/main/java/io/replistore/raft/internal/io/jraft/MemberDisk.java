@@ -1,0 +1,168 @@
+package io.replistore.raft.internal.io.jraft;
+
+import io.replistore.api.error.StoreException;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+
+/**
+ * The persistent storage of one member, which is locked until {@link #close}. All implementations
+ * lose the same things in a crash: entries of the log, terms and votes that were not synced, and
+ * data that was not flushed. Methods that write throw {@link
+ * io.replistore.api.error.StorageException} if they cannot.
+ */
+public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoCloseable {
+  /** Opens the data. The caller closes it before this. */
+  OrderedStorage openState();
+
+  RaftPaths raftPaths();
+
+  /**
+   * Creates the factory for jraft's storages: log, term and vote, and snapshots.
+   *
+   * @param isOnlyVoter whether this member is a quorum by itself
+   * @param appliedIndex the last log index reflected in the state
+   * @param listener notified of log events
+   */
+  JRaftServiceFactory raftStorages(boolean isOnlyVoter, long appliedIndex, LogListener listener);
+
+  /** Notified of log events, on the thread that uses the log. */
+  @FunctionalInterface
+  interface LogListener {
+    /** The log can no longer be read or written because of {@code cause}. */
+    void onFailure(StoreException cause);
+
+    /** A write of entries has begun, or has ended with any result. */
+    default void onSyncing(boolean isSyncing) {}
+
+    /** Entries were written and synced, which took {@code nanos}. */
+    default void onSynced(long nanos) {}
+
+    /** An entry was read from the disk, which took {@code nanos}. */
+    default void onRead(long nanos) {}
+  }
+
+  /** The entry that represents the cluster's initial state; 0 if it started empty. */
+  default long baseIndex() {
+    return base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
+  }
+
+  /** The last index in the newest snapshot, 0 without one. */
+  long newestSnapshotIndex();
+
+  /** The approximate size of the log files in bytes; 0 if there are none. */
+  long logBytes();
+
+  /**
+   * Records that this member has the committed entry {@code index}. A later start fails if it is
+   * missing. Blocks; any thread.
+   */
+  void record(long index);
+
+  /**
+   * The number of the {@link io.replistore.core.members.Incarnation} that owns this storage; 0 if
+   * the member has not participated in Raft yet and the incarnation is undecided.
+   */
+  int incarnation();
+
+  /** Records which incarnation keeps its data here. Blocks; any thread. */
+  void recordIncarnation(int incarnation);
+
+  /** Like {@link #recordIncarnation}, but it need not be durable before the first term is. */
+  default void noteIncarnation(int incarnation) {
+    recordIncarnation(incarnation);
+  }
+
+  /**
+   * Makes releases older than {@code version} reject this storage, if it outlives the process. May
+   * block; any thread.
+   */
+  default void recordVersion(ClusterVersion version) {}
+
+  default UpgradeStorage upgrade() {
+    return UpgradeStorage.NONE;
+  }
+
+  /**
+   * Records that the cluster has another history, so that this storage is not opened again, if it
+   * outlives the process. Blocks; any thread.
+   */
+  default void recordDivergence(String reason) {}
+
+  /** Like {@link #recordDivergence}, for a copy of a storage that is in use. */
+  default void recordClone(String reason) {}
+
+  /** Like {@link #recordDivergence}, for a storage whose successor is in use. */
+  default void recordReplacement(String reason) {}
+
+  /**
+   * Keeps a copy of the state until an operator removes it, if this storage outlives the process.
+   *
+   * @param checkpoint writes the state into a new directory
+   */
+  default void keepState(Consumer<Path> checkpoint, long revision) {}
+
+  /**
+   * A file or directory that the next start needs, and that was deleted or replaced since this
+   * storage was opened. Blocks; one thread at a time.
+   */
+  default Optional<Path> missingFile() {
+    return Optional.empty();
+  }
+
+  /** Returns once the disk has responded to a sync, successfully or not. */
+  default void probe() {}
+
+  /** Stops recording progress, because the path may now lead to another directory. */
+  default void abandon() {}
+
+  /** Makes an abandoned directory exist and look used, so that it never leads to a bootstrap. */
+  default void recreate() throws IOException {}
+
+  /** The total size of the files, which changes while they are written. Blocks; any thread. */
+  default long fileBytes() {
+    return 0;
+  }
+
+  /** The free space of the volume; empty if it is unknown. Blocks; any thread. */
+  default OptionalLong freeBytes() {
+    return OptionalLong.empty();
+  }
+
+  /** The heap that the state may take; 0 if it is not on the heap, or has no limit. */
+  default long heapBytes() {
+    return 0;
+  }
+
+  /** A snapshot begins, after which the log is truncated. */
+  default void onSnapshot(Future<?> finished) {}
+
+  /**
+   * Keeps new log files below about {@code bytes}, because space is freed by whole files. Blocks.
+   */
+  default void limitLogFiles(long bytes) {}
+
+  /** Why the leader's snapshot does not fit, while this member keeps rejecting it. Never blocks. */
+  default Optional<String> snapshotRejection() {
+    return Optional.empty();
+  }
+
+  /** Releases the storage. Idempotent. */
+  @Override
+  void close();
+
+  /**
+   * Names that only the storages of {@link #raftStorages} interpret.
+   *
+   * @param meta the term and the vote
+   * @param snapshots a directory for snapshots
+   */
+  record RaftPaths(String log, String meta, String snapshots) {}
+}

@@ -1,0 +1,223 @@
+package io.replistore.raft.internal.io.jraft;
+
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.TimingListener.LogStep;
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.util.ThreadFailures;
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.peers.Prober;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A member's Raft node as other components see it: absent until it has started. */
+public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
+  private static final Logger log = LoggerFactory.getLogger(MemberNode.class);
+  private static final long SYNC_POLL_NANOS = 100_000_000;
+
+  private final MemberContext context;
+  private final LocalState state;
+  private final Predicate<MemberRemovedException> onObsolete;
+  private final AtomicBoolean isRemoved = new AtomicBoolean();
+  private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
+  private final AtomicLong slowestReadNanos = new AtomicLong();
+  private volatile @Nullable JRaftNode started;
+  private volatile SyncTimes syncTimes = SyncTimes.FAST;
+  private volatile OptionalLong syncBeganNanos = OptionalLong.empty();
+
+  /** {@code onObsolete} returns whether the member will repair itself. */
+  public MemberNode(
+      MemberContext context, LocalState state, Predicate<MemberRemovedException> onObsolete) {
+    this.onObsolete = onObsolete;
+    this.context = context;
+    this.state = state;
+  }
+
+  public void onStarted(JRaftNode node) {
+    started = node;
+    node.onTable(context.config()); // it may have applied entries while it started
+    whenStarted.complete(node);
+  }
+
+  /** The node has stopped without a log entry, and another may follow. */
+  public void onWithdrawn() {
+    started = null;
+  }
+
+  /** Completes when the node has started, which requires the bootstrap decision. */
+  public CompletableFuture<JRaftNode> whenStarted() {
+    return whenStarted;
+  }
+
+  @Override
+  public @Nullable JRaftNode get() {
+    return started;
+  }
+
+  /** Throws the failure that stopped this member, if any. */
+  public void checkRuns() {
+    StoreException failure = context.lifecycle().availability().failure();
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** This member's current role. */
+  public Role role() {
+    if (context.leadership().view().isLeading()) {
+      return Role.LEADER;
+    }
+    JRaftNode running = started;
+    if (!context.lifecycle().isActive()) {
+      return Role.STOPPED;
+    }
+    return running == null ? Role.LEARNER : running.idleRole();
+  }
+
+  @Override
+  public MemberReport report() {
+    return state.report(
+        role(), new Term(context.leadership().view().term()), committedIndex(), stateIndex());
+  }
+
+  /** Like {@link #appliedIndex}, but also before the node has caught up with the stored state. */
+  public long stateIndex() {
+    return Math.max(state.machine().appliedIndex(), appliedIndex());
+  }
+
+  @Override
+  public long committedIndex() {
+    JRaftNode running = started;
+    return running == null ? 0 : running.progress().committedIndex();
+  }
+
+  /** The newest entry that was applied, whether it changes the data or not. */
+  public long appliedIndex() {
+    JRaftNode running = started;
+    return running == null ? 0 : running.progress().appliedIndex();
+  }
+
+  /** Starts an election immediately instead of waiting for the election timeout. */
+  public void campaign() {
+    JRaftNode running = started;
+    if (running != null) {
+      TimeoutNow.send(running.service(), context.members());
+    }
+  }
+
+  /** Called when the member table has changed. */
+  public void onTable() {
+    JRaftNode running = started;
+    if (context.members().isRemoved()) {
+      onRemoved();
+    } else if (running != null) {
+      running.onTable(context.config());
+    }
+  }
+
+  /** Stops this member because it was removed from the cluster. Any thread; idempotent. */
+  @Override
+  public void onRemoved() {
+    if (isRemoved.compareAndSet(false, true)) {
+      Members members = context.members();
+      members.onRemoved();
+      log.warn("member was removed store={} member={}", members.cluster(), members.self());
+      state.fail(removal());
+    }
+  }
+
+  /** Suspends this member for a repair, or else stops it. Any thread; idempotent. */
+  @Override
+  public void onReplaced() {
+    if (!onObsolete.test(removal())) {
+      onRemoved();
+    }
+  }
+
+  private MemberRemovedException removal() {
+    return new MemberRemovedException(
+        context.members().self(),
+        "this data directory is obsolete: the member now uses a newer one, or it was removed from the cluster and must rejoin under a new name");
+  }
+
+  public boolean isRemoved() {
+    return isRemoved.get();
+  }
+
+  /** When the log began the write that is in progress, if any. */
+  public OptionalLong syncBeganNanos() {
+    return syncBeganNanos;
+  }
+
+  public SyncTimes syncTimes() {
+    return syncTimes;
+  }
+
+  /** The longest read from the log's files since the last call. */
+  public long takeSlowestReadNanos() {
+    return slowestReadNanos.getAndSet(0);
+  }
+
+  /** A node stops waiting for its own shutdown, but a hung write still uses the directory. */
+  public void awaitSync() {
+    boolean interrupted = false;
+    while (syncBeganNanos.isPresent()) {
+      LockSupport.parkNanos(SYNC_POLL_NANOS);
+      interrupted |= Thread.interrupted();
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Receives the events of the node's log. */
+  public MemberDisk.LogListener logListener() {
+    ThreadFailures failures = ThreadFailures.current();
+    Thread.UncaughtExceptionHandler whenLogThreadEnds = (thread, error) -> failures.report(error);
+    return new MemberDisk.LogListener() {
+      @Override
+      public void onFailure(StoreException cause) {
+        state.fail(cause);
+      }
+
+      @Override
+      public void onSyncing(boolean isSyncing) {
+        syncBeganNanos =
+            isSyncing ? OptionalLong.of(context.ticker().nanos()) : OptionalLong.empty();
+      }
+
+      @Override
+      public void onSynced(long nanos) {
+        // jraft creates the log's thread, and its error handler ends that thread if memory is out.
+        Thread.currentThread().setUncaughtExceptionHandler(whenLogThreadEnds);
+        state.timings().onLogStep(LogStep.SYNC, nanos);
+        syncTimes = syncTimes().with(nanos, context.ticker().nanos());
+      }
+
+      @Override
+      public void onRead(long nanos) {
+        slowestReadNanos.accumulateAndGet(nanos, Math::max);
+      }
+    };
+  }
+
+  /** Stops the node from participating in Raft because the state has failed. Blocks. */
+  public void fail() {
+    JRaftNode running = started;
+    if (running != null) {
+      running.fail();
+    }
+  }
+}

@@ -1,0 +1,294 @@
+package io.replistore.raft.internal.io.jraft;
+
+import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
+import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.FSMCallerImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.IteratorImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.option.BallotBoxOptions;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.Utils;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * The components of a running Raft node that track its progress. The node's own methods need its
+ * lock, return less, and do not work after a failure.
+ *
+ * @param ballots counts the acknowledgements of entries
+ * @param applier calls the state machine
+ * @param replicators send entries to the other members
+ */
+public record NodeProgress(
+    BallotBox ballots, FSMCaller applier, LogManager log, ReplicatorGroup replicators) {
+  /** Much longer than it takes to send what is in memory. */
+  private static final long BUSY_MILLIS_MAX = 100;
+
+  /** The components of {@code node}, which must have loaded its log and snapshot. */
+  static NodeProgress of(NodeImpl node) {
+    return new NodeProgress(
+        node.ballotBox(), node.fsmCaller(), node.logManager(), node.replicatorGroup());
+  }
+
+  /**
+   * The newest entry that this node knows to be committed. Other members may know of newer ones.
+   */
+  public long committedIndex() {
+    return ballots.getLastCommittedIndex();
+  }
+
+  /**
+   * Makes a starting node resume after {@code index}, the last entry already reflected in the
+   * member's data. By default it would reread all entries since the last snapshot, only to skip
+   * them.
+   *
+   * <p>After a crash the log can lack entries that were applied, or hold different ones in their
+   * place. If it has the entry with this exact term, it has all earlier entries too. Otherwise, or
+   * if the entry holds no command, this does nothing.
+   *
+   * @param term the term of that entry
+   * @return the number of entries skipped
+   */
+  public long skipApplied(long index, long term) {
+    long begin = appliedIndex();
+    if (index <= begin || !(applier instanceof FSMCallerImpl caller)) {
+      return 0;
+    }
+    // Only an iterator can set the applied index. This one points at the last applied entry.
+    IteratorImpl last =
+        new IteratorImpl(caller, log, List.of(), 0, index - 1, index, new AtomicLong());
+    boolean isSame = last.isGood() && last.entry().getId().getTerm() == term;
+    return isSame && last.commit() ? index - begin : 0;
+  }
+
+  /**
+   * Resets a starting node's commit index to its applied index. With a single voter, jraft treats
+   * the whole log as committed, also on the other members, which would then not apply it until they
+   * receive a newer entry.
+   */
+  public void awaitCommits() {
+    BallotBoxOptions options = ballots.options();
+    options.setLastCommittedIndex(appliedIndex());
+    ballots.init(options);
+  }
+
+  /**
+   * Makes a starting node apply the membership changes that its log proves committed. A crash can
+   * roll the member table back behind the Raft configuration, and a candidate cannot request the
+   * votes of members that its table lacks, so this cannot wait for a leader.
+   */
+  public void replayMemberChanges() {
+    ballots.setLastCommittedIndex(committedConfigurationIndex());
+  }
+
+  /**
+   * The newest unapplied configuration entry that is followed by another one of the same term, or
+   * else the applied index. A leader appends a configuration entry only after its previous one has
+   * committed. A member enters the table at least one configuration before it becomes a voter.
+   */
+  private long committedConfigurationIndex() {
+    long applied = appliedIndex();
+    LogId later = log.getConfiguration(lastIndex()).getId();
+    while (later.getIndex() > applied) {
+      LogId earlier = log.getConfiguration(later.getIndex() - 1).getId();
+      if (earlier.getTerm() == later.getTerm()) {
+        return Math.max(applied, earlier.getIndex());
+      }
+      later = earlier;
+    }
+    return applied;
+  }
+
+  /**
+   * Truncates the log up to the last snapshot, also on disk. jraft truncates after each snapshot,
+   * but skips that if the node is closing by then.
+   */
+  public void truncateLog() {
+    log.clearBufferedLogs();
+  }
+
+  /**
+   * Applies all log entries, whether or not a majority has them. Only for a node that no peer can
+   * reach.
+   */
+  public void commitAll() {
+    try {
+      ballots.setLastCommittedIndex(lastIndex());
+    } catch (IllegalArgumentException e) {
+      // The node is already the leader, as a sole voter is immediately, and commits them itself.
+    }
+  }
+
+  public long logEntries() {
+    return Math.max(0, lastIndex() - log.getFirstLogIndex() + 1);
+  }
+
+  /** The term of an entry of the log; 0 if it is not there. */
+  public long termOf(long index) {
+    return log.getTerm(index);
+  }
+
+  public long lastIndex() {
+    return log.getLastLogIndex();
+  }
+
+  /** Calls {@code listener} whenever a batch of entries was applied. */
+  public void whenApplied(Runnable listener) {
+    applier.addLastAppliedLogIndexListener(index -> listener.run());
+  }
+
+  /** The newest entry that was applied, so that its effects can be read. */
+  public long appliedIndex() {
+    return applier.getLastAppliedIndex();
+  }
+
+  /**
+   * An entry that is committed and that is, like all entries before it, durable on this member's
+   * disk.
+   */
+  public long durableIndex() {
+    return log instanceof LogManagerImpl manager
+        ? Math.min(committedIndex(), manager.diskId().getIndex())
+        : 0;
+  }
+
+  boolean hasLogFailed() {
+    return log instanceof LogManagerImpl manager && manager.hasError();
+  }
+
+  /**
+   * The view of the log that the cluster ID check needs.
+   *
+   * @param term the node's term
+   * @param base the entry that represents the cluster's initial state
+   */
+  public ClusterIdGuard.Log bootstrapLog(LongSupplier term, long base) {
+    return new ClusterIdGuard.Log() {
+      @Override
+      public long lastIndex() {
+        return log.getLastLogIndex();
+      }
+
+      @Override
+      public long base() {
+        return base;
+      }
+
+      @Override
+      public long termOf(long index) {
+        return log.getTerm(index);
+      }
+
+      @Override
+      public long currentTerm() {
+        return term.getAsLong();
+      }
+    };
+  }
+
+  /**
+   * Whether the follower {@code peer} has not yet been sent entries that the next snapshot would
+   * truncate. Never blocks.
+   */
+  boolean isLogNeededBy(PeerId peer) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    long cut = log instanceof LogManagerImpl manager ? manager.lastSnapshotId().getIndex() : 0;
+    // Truncation goes up to the last snapshot, and sending an entry requires its predecessor.
+    return replicator != null && cut > 0 && Replicator.getNextIndexUnsafe(replicator) <= cut + 1;
+  }
+
+  /** Whether the log no longer has the entry that precedes the next one for {@code peer}. */
+  boolean needsSnapshot(PeerId peer) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    return replicator != null
+        && Replicator.getNextIndexUnsafe(replicator) <= log.getFirstLogIndex();
+  }
+
+  /**
+   * Whether the follower {@code peer} is responding. Never blocks.
+   *
+   * @param silenceMillisMax the maximum age of its last response
+   */
+  boolean isResponding(PeerId peer, long silenceMillisMax) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    return replicator != null
+        && Utils.monotonicMs() - Replicator.getLastRpcSendTimestamp(replicator) <= silenceMillisMax;
+  }
+
+  /**
+   * Sends the commit index to the follower {@code peer} in an extra heartbeat. Returns whether it
+   * learns the full commit index, which is capped at the entries that it has acknowledged. Never
+   * waits for a thread that is sending it entries, because those carry the commit index too.
+   */
+  boolean announceCommit(PeerId peer) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    if (replicator == null || replicator.isLocked()) {
+      return false;
+    }
+    boolean hasAll = Replicator.getNextIndexUnsafe(replicator) > committedIndex();
+    replicators.sendHeartbeat(
+        peer,
+        new RpcResponseClosureAdapter<AppendEntriesResponse>() {
+          @Override
+          public void run(Status status) {
+            // Without a closure it would count as a regular one, and start a timer of its own.
+          }
+        });
+    return hasAll;
+  }
+
+  /**
+   * Whether a response from the follower {@code peer} can be handled without blocking: no thread is
+   * sending to it and, unless this is a heartbeat response, it has been sent all entries and the
+   * apply queue has space for what the response commits.
+   */
+  boolean isFree(PeerId peer, boolean isHeartbeat) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    return replicator != null
+        && !replicator.isLocked()
+        && (isHeartbeat
+            || (Replicator.of(replicator).waitId() >= 0 && applier.hasAvailableCapacity(1)));
+  }
+
+  /**
+   * Whether the replicator of the follower {@code peer} can be locked soon. One that is reading old
+   * entries from a stalled disk cannot, and any thread that needs it stalls too, holding the node's
+   * lock if it is stopping the replicator or transferring leadership.
+   */
+  boolean canLockReplicator(PeerId peer) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    try {
+      if (replicator != null
+          && replicator.mutex().tryLock(BUSY_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+        replicator.unlock();
+        return true;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return false;
+  }
+
+  /**
+   * How many entries of this leader's log {@code peer} has not acknowledged. Never waits for a
+   * thread that is sending it entries.
+   */
+  long entriesMissingAt(PeerId peer) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    boolean isKnown = replicator != null && Replicator.of(replicator).hasSucceeded();
+    long next = isKnown ? Replicator.getNextIndexUnsafe(replicator) : 0;
+    return Math.max(0, log.getLastLogIndex() - Math.max(0, next - 1));
+  }
+}

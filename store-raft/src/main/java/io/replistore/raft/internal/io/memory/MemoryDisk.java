@@ -1,0 +1,143 @@
+package io.replistore.raft.internal.io.memory;
+
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.raft.internal.common.wire.ClusterId;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.RaftMetaStorage;
+import java.nio.file.Path;
+import java.util.concurrent.Future;
+
+/**
+ * Simulates the disk of one member on the heap. It still exists when the member has been closed,
+ * and the next member that is opened on it finds its data. Snapshots are real files, because
+ * members send them to each other as files.
+ */
+public final class MemoryDisk implements MemberDisk {
+  private final Path snapshots;
+  private final long heapBytes;
+  private final SnapshotBackpressure pressure;
+  private volatile MemoryLog log = new MemoryLog();
+  private volatile MemoryVote vote = new MemoryVote();
+  private volatile InMemoryStorage state = new InMemoryStorage();
+  private volatile ClusterId clusterId = ClusterId.NONE;
+  private volatile int incarnation;
+
+  /** An empty disk that keeps snapshots in {@code snapshots}, which the caller removes. */
+  public MemoryDisk(Path snapshots) {
+    this(snapshots, 0);
+  }
+
+  /** As above, with a limit for {@link #heapBytes}. */
+  public MemoryDisk(Path snapshots, long heapBytes) {
+    this.snapshots = snapshots;
+    this.heapBytes = heapBytes;
+    pressure = new SnapshotBackpressure(heapBytes == 0 ? Long.MAX_VALUE : heapBytes / 16);
+  }
+
+  @Override
+  public void onSnapshot(Future<?> finished) {
+    pressure.onSnapshot(finished);
+  }
+
+  @Override
+  public long heapBytes() {
+    return heapBytes;
+  }
+
+  @Override
+  public OrderedStorage openState() {
+    return new FlushedStorage(state, flushed -> state = flushed);
+  }
+
+  @Override
+  public RaftPaths raftPaths() {
+    return new RaftPaths("memory", "memory", snapshots.toString());
+  }
+
+  @Override
+  public JRaftServiceFactory raftStorages(
+      boolean isOnlyVoter, long appliedIndex, LogListener listener) {
+    return new Storages();
+  }
+
+  /**
+   * Simulates a crash: drops everything that was not synced. Called when the member has ended
+   * without closing its data.
+   */
+  public void loseUnsynced() {
+    log.loseUnsynced();
+    vote.loseUnsynced();
+  }
+
+  /** Clears everything except snapshots. Called while no member has the disk open. */
+  public void clear() {
+    log = new MemoryLog();
+    vote = new MemoryVote();
+    state = new InMemoryStorage();
+    clusterId = ClusterId.NONE;
+    incarnation = 0;
+  }
+
+  /** Always 0: after a restart, counting begins again. */
+  @Override
+  public long newestSnapshotIndex() {
+    return 0;
+  }
+
+  @Override
+  public long logBytes() {
+    return 0;
+  }
+
+  /** Does nothing, because no part of this disk can get lost. */
+  @Override
+  public void record(long index) {}
+
+  @Override
+  public ClusterId clusterId() {
+    return clusterId;
+  }
+
+  /** Always 0: backups are restored into directories. */
+  @Override
+  public long base() {
+    return 0;
+  }
+
+  @Override
+  public void record(ClusterId belongsTo) {
+    clusterId = belongsTo;
+  }
+
+  @Override
+  public int incarnation() {
+    return incarnation;
+  }
+
+  @Override
+  public void recordIncarnation(int number) {
+    incarnation = number;
+  }
+
+  @Override
+  public void close() {
+    // Keep everything for the next member.
+  }
+
+  private final class Storages extends DefaultJRaftServiceFactory {
+    @Override
+    public LogStorage createLogStorage(String uri, RaftOptions options) {
+      return new MemoryLogStorage(log, options.isSync(), pressure::onAppend);
+    }
+
+    @Override
+    public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
+      return vote.storage(options.isSyncMeta());
+    }
+  }
+}

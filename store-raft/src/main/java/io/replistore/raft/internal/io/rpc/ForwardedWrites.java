@@ -1,0 +1,96 @@
+package io.replistore.raft.internal.io.rpc;
+
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.raft.internal.common.wire.CommandCodec;
+import io.replistore.raft.internal.common.wire.OutcomeCodec;
+import io.replistore.raft.internal.io.rpc.PeerService.Sender;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/**
+ * Handles the commands that followers forward to the leader.
+ *
+ * @param proposer proposes encoded commands, and returns an outcome for each
+ */
+public record ForwardedWrites(
+    BiFunction<List<byte[]>, Duration, List<CompletableFuture<Outcome>>> proposer) {
+  /** The size limit for a batch of responses; a single response may be larger. */
+  private static final long RESPONSES_BYTES_MAX = 1 << 20;
+
+  /** A holder class, because the first encoded error loads all exception types. */
+  private static final class TooLong {
+    static final byte[] RESPONSE =
+        PeerService.encode(
+            null, new IndeterminateException("the response is too large for its batch"));
+  }
+
+  public CompletableFuture<Outcome> propose(byte[] command, Sender sender) {
+    requireOrdinary(command);
+    return proposer.apply(List.of(command), sender.timeout()).get(0);
+  }
+
+  public CompletableFuture<List<byte[]>> proposeAll(List<byte[]> commands, Sender sender) {
+    // Validate all first, so that an error for the message applies to every command.
+    commands.forEach(ForwardedWrites::requireOrdinary);
+    List<CompletableFuture<byte[]>> responses =
+        proposer.apply(commands, sender.timeout()).stream()
+            .map(outcome -> outcome.thenApply(OutcomeCodec::encode).handle(PeerService::encode))
+            .toList();
+    return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> bounded(responses));
+  }
+
+  /**
+   * The responses that fit into one message. A command whose response does not fit is retried
+   * alone, and the state machine then returns its original outcome.
+   */
+  private static List<byte[]> bounded(List<CompletableFuture<byte[]>> responses) {
+    List<byte[]> bounded = new ArrayList<>();
+    long bytes = 0;
+    for (CompletableFuture<byte[]> future : responses) {
+      byte[] response = future.join();
+      boolean fits = bytes == 0 || bytes + response.length <= RESPONSES_BYTES_MAX;
+      bounded.add(fits ? response : TooLong.RESPONSE);
+      bytes += fits ? response.length : 0;
+    }
+    return bounded;
+  }
+
+  /**
+   * An undecodable command must not enter the log, where it would stop every member. Membership
+   * changes are only proposed by the leader itself, which protects the quorum.
+   */
+  private static void requireOrdinary(byte[] bytes) {
+    CommandCodec.Proposed proposed = CommandCodec.decode(bytes);
+    if (changesMembers(proposed.command())) {
+      throw new UnavailableException("membership changes cannot be forwarded as commands");
+    }
+    if (proposed.requestId() == null) {
+      throw new UnavailableException("a forwarded command must have an origin");
+    }
+  }
+
+  private static boolean changesMembers(Command command) {
+    return switch (command.kind()) {
+      case BEGIN_MEMBER_CHANGE, SETTLE_MEMBER_CHANGE -> true;
+      case CONDITIONAL,
+          PUT,
+          DELETE,
+          TXN,
+          COMPACT,
+          LEASE_GRANT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK ->
+          false;
+    };
+  }
+}

@@ -1,0 +1,126 @@
+package io.replistore.raft.internal.io.rpc;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.members.ClusterVersion.Feature;
+import io.replistore.core.util.Futures;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.common.wire.HessianReader;
+import io.replistore.raft.internal.common.wire.MalformedMessageException;
+import io.replistore.raft.internal.common.wire.MessageHeader;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.common.wire.RpcCodec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes the {@link PeerCall}s of other members, runs their handlers, and encodes the responses.
+ * Requests come from the network, so invalid ones must do no harm; they get an error response.
+ */
+public final class PeerService {
+  private final Members members;
+  private final Map<PeerCall<?, ?>, Route<?, ?>> routes = new HashMap<>();
+
+  /**
+   * What a handler knows besides the request.
+   *
+   * @param header null if the sender runs 0.1.0
+   * @param target the member that the sender has addressed
+   */
+  public record Sender(@Nullable MessageHeader header, MemberId target, Duration timeout) {
+    public boolean supports(Feature feature) {
+      return header != null && header.version().supports(feature);
+    }
+  }
+
+  /**
+   * A call and its handler, which fails with {@link NotLeaderSignal} if it needs the leader.
+   *
+   * @param commit what to report as committed with a response; null for nothing
+   */
+  public record Route<Q, R>(
+      PeerCall<Q, R> call,
+      BiFunction<Q, Sender, CompletableFuture<R>> handler,
+      Function<Sender, @Nullable CommitPoint> commit) {
+    public Route(PeerCall<Q, R> call, BiFunction<Q, Sender, CompletableFuture<R>> handler) {
+      this(call, handler, sender -> null);
+    }
+
+    /** For a handler that has its response at once. */
+    public static <Q, R> Route<Q, R> immediate(
+        PeerCall<Q, R> call, BiFunction<Q, Sender, R> handler) {
+      return new Route<>(call, handler.andThen(CompletableFuture::completedFuture));
+    }
+
+    private CompletableFuture<RpcCodec.Response> run(byte[] payload, Sender sender) {
+      boolean isExtended = sender.supports(Feature.EXTENDED_HEALTH);
+      return handler
+          .apply(call.decodeRequest(payload), sender)
+          .thenApply(response -> new RpcCodec.Payload(call.encodeResponse(response, isExtended)))
+          .thenApply(encoded -> new RpcCodec.Response.Done(encoded, commit.apply(sender)));
+    }
+  }
+
+  public PeerService(Members members, List<Route<?, ?>> handled) {
+    this.members = members;
+    handled.forEach(route -> routes.put(route.call(), route));
+  }
+
+  /**
+   * Executes a request. The future always completes with a response, which may be an error.
+   *
+   * @param header null if the sender runs 0.1.0
+   */
+  CompletableFuture<byte[]> respond(byte[] request, @Nullable MessageHeader header) {
+    return begin(request, header)
+        .handle((done, error) -> RpcCodec.encode(done != null ? done : failure(error)));
+  }
+
+  private CompletableFuture<RpcCodec.Response> begin(byte[] bytes, @Nullable MessageHeader header) {
+    try {
+      RpcCodec.Request request = RpcCodec.decodeRequest(bytes);
+      boolean isForUs =
+          request.cluster().equals(members.cluster())
+              && (request.target().equals(members.self()) || request.call().isForAnyMember());
+      if (!isForUs) {
+        throw new UnavailableException("another member listens on this address");
+      }
+      Route<?, ?> route = routes.get(request.call());
+      if (route == null) {
+        throw HessianReader.malformed("call");
+      }
+      Duration timeout = Duration.ofMillis(Math.max(1, request.timeoutMillis()));
+      return route.run(request.payload().bytes(), new Sender(header, request.target(), timeout));
+    } catch (MalformedMessageException e) {
+      return CompletableFuture.failedFuture(RpcCodec.Response.Failed.unreadable(e));
+    } catch (StoreException | IllegalStateException e) {
+      // The latter if the node has been closed in the meantime.
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  static byte[] encode(byte @Nullable [] result, @Nullable Throwable error) {
+    return RpcCodec.encode(
+        result != null ? new RpcCodec.Response.Done(new RpcCodec.Payload(result)) : failure(error));
+  }
+
+  private static RpcCodec.Response failure(@Nullable Throwable error) {
+    Throwable cause = error == null ? new IllegalStateException() : Futures.cause(error);
+    return cause instanceof NotLeaderSignal
+        ? new RpcCodec.Response.NotLeader()
+        : new RpcCodec.Response.Failed(
+            cause instanceof StoreException e
+                ? e
+                : new IndeterminateException("the leader failed"));
+  }
+}

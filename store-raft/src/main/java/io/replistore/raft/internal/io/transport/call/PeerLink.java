@@ -1,0 +1,216 @@
+package io.replistore.raft.internal.io.transport.call;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.io.transport.ConnectFailure;
+import io.replistore.raft.internal.io.transport.Frame;
+import io.replistore.raft.internal.io.transport.NetworkPort;
+import io.replistore.raft.internal.io.transport.RemoteMember;
+import io.replistore.raft.internal.io.transport.call.CallFailedException.Reason;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends calls to one other member, connecting on demand. After a failure it reconnects with
+ * exponential backoff, unless that member has connected to us in the meantime.
+ */
+final class PeerLink {
+  private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
+  private static final Duration RECONNECT_MIN = Duration.ofMillis(20);
+  private static final Duration RECONNECT_MAX = Duration.ofSeconds(1);
+
+  private final NetworkPort port;
+  private final String member;
+  private final AddressBook addresses;
+  private final Ticker ticker;
+
+  @GuardedBy("this")
+  private @Nullable ClientConnection current;
+
+  @GuardedBy("this")
+  private String lastReason = "never connected";
+
+  /** The last conclusive failure since a connection was open, and its reason. */
+  @GuardedBy("this")
+  private ConnectFailure failure = ConnectFailure.INCONCLUSIVE;
+
+  @GuardedBy("this")
+  private String failureReason = "";
+
+  @GuardedBy("this")
+  private boolean wasLastAttemptClosed;
+
+  @GuardedBy("this")
+  private boolean hasConnected;
+
+  @GuardedBy("this")
+  private final Backoff backoff = new Backoff(RECONNECT_MIN, RECONNECT_MAX);
+
+  @GuardedBy("this")
+  private long retryNanos;
+
+  @GuardedBy("this")
+  private boolean closed;
+
+  /** Creates a link to {@code member}, whose address comes from {@code addresses}. */
+  PeerLink(NetworkPort port, String member, AddressBook addresses, Ticker ticker) {
+    this.port = port;
+    this.member = member;
+    this.addresses = addresses;
+    this.ticker = ticker;
+    retryNanos = ticker.nanos();
+  }
+
+  void call(Frame frame, PendingCall call) throws CallFailedException {
+    connection().call(frame, call);
+  }
+
+  /** The current connection, or a new one. */
+  private synchronized ClientConnection connection() throws CallFailedException {
+    ClientConnection running = current;
+    if (running != null) {
+      return running;
+    }
+    if (closed || retryNanos - ticker.nanos() > 0) {
+      throw new CallFailedException(Reason.NOT_SENT, "not connected: " + lastReason);
+    }
+    RemoteMember remote = addresses.find(member).orElse(null);
+    if (remote == null) {
+      failure = ConnectFailure.NOT_RUNNING; // discovery finds no address for it
+      throw new CallFailedException(Reason.NOT_SENT, "not a member");
+    }
+    ConnectionAttempt attempt = new ConnectionAttempt(remote);
+    current = attempt.connection;
+    try {
+      port.connect(remote, attempt.connection);
+    } catch (OutOfMemoryError e) {
+      // The system may be out of threads. Retry as after any other failure.
+      attempt.connection.onClosed("cannot open a connection now: " + e.getMessage());
+    }
+    return attempt.connection;
+  }
+
+  synchronized boolean isNotRunning() {
+    return failure == ConnectFailure.NOT_RUNNING;
+  }
+
+  synchronized boolean closesConnections() {
+    return wasLastAttemptClosed && failure != ConnectFailure.REJECTED;
+  }
+
+  synchronized Optional<String> rejection() {
+    return failure == ConnectFailure.REJECTED ? Optional.of(failureReason) : Optional.empty();
+  }
+
+  /** The member has connected to us, so the next attempt need not wait. */
+  synchronized void onSignOfLife() {
+    backoff.reset();
+    retryNanos = ticker.nanos();
+  }
+
+  /**
+   * Closes the link permanently if no call is pending; returns whether it did. A concurrent call
+   * fails as not sent, instead of waiting on a link that is no longer checked for timeouts.
+   */
+  boolean endIfIdle() {
+    ClientConnection running;
+    synchronized (this) {
+      running = current;
+      if (running != null && running.hasPending()) {
+        return false;
+      }
+      closed = true;
+    }
+    if (running != null) {
+      running.close("no longer needed");
+    }
+    return true;
+  }
+
+  /** Ends the link. Called when the network no longer calls any listener. */
+  void close() {
+    ClientConnection running;
+    synchronized (this) {
+      closed = true;
+      running = current;
+    }
+    if (running != null) {
+      running.onClosed("closed");
+    }
+  }
+
+  synchronized @Nullable ClientConnection current() {
+    return current;
+  }
+
+  /** Reports a connection's events to its link. */
+  private final class ConnectionAttempt implements ClientConnection.End {
+    final ClientConnection connection = new ClientConnection(this);
+    private final RemoteMember remote;
+    private boolean opened;
+
+    ConnectionAttempt(RemoteMember remote) {
+      this.remote = remote;
+    }
+
+    @Override
+    public void onOpened() {
+      synchronized (PeerLink.this) {
+        opened = true;
+        hasConnected = true;
+        wasLastAttemptClosed = false;
+        failure = ConnectFailure.INCONCLUSIVE;
+        backoff.reset();
+      }
+      addresses.onReached(member, remote);
+      log.debug("connected other={} address={}", member, remote.address());
+    }
+
+    @Override
+    public void onConnectFailed(ConnectFailure found, String reason) {
+      synchronized (PeerLink.this) {
+        wasLastAttemptClosed = found == ConnectFailure.CLOSED;
+        // A TLS alert can be overtaken by a connection reset, which must not hide the rejection.
+        if (found == ConnectFailure.NOT_RUNNING || found == ConnectFailure.REJECTED) {
+          failure = found;
+          failureReason = reason;
+        } else if (found == ConnectFailure.OTHER_MEMBER
+            && failure == ConnectFailure.INCONCLUSIVE
+            && !hasConnected) {
+          failure = ConnectFailure.NOT_RUNNING; // discovery finds only the others
+        }
+      }
+    }
+
+    @Override
+    public void onEnded(String reason) {
+      boolean isChange;
+      synchronized (PeerLink.this) {
+        if (!opened) {
+          // Before the next attempt can start, or this miss could be recorded after its success.
+          addresses.onMissed(member, remote);
+        }
+        if (current == connection) {
+          current = null;
+        }
+        isChange = !closed && (opened || !reason.equals(lastReason));
+        lastReason = reason;
+        long pauseNanos = backoff.next().toNanos();
+        retryNanos = ticker.nanos() + (opened ? 0 : pauseNanos);
+      }
+      // Do not log the same reason again and again.
+      if (isChange) {
+        log.debug("not connected other={} address={} reason={}", member, remote.address(), reason);
+      }
+    }
+
+    @Override
+    public long nanos() {
+      return ticker.nanos();
+    }
+  }
+}

@@ -1,0 +1,229 @@
+package io.replistore.raft.internal.io.transport.call;
+
+import io.replistore.core.time.Sweep;
+import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.io.transport.ConnectionListener;
+import io.replistore.raft.internal.io.transport.Frame;
+import io.replistore.raft.internal.io.transport.LocalMember;
+import io.replistore.raft.internal.io.transport.Network;
+import io.replistore.raft.internal.io.transport.NetworkPort;
+import io.replistore.raft.internal.io.transport.RemoteMember;
+import io.replistore.raft.internal.io.transport.call.CallFailedException.Reason;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Sends calls to other members and serves theirs. Only opening and closing block. */
+public final class Peers implements AutoCloseable {
+  /** How often all calls are checked for timeouts, instead of a timer for each. */
+  private static final Duration SWEEP = Duration.ofMillis(100);
+
+  /** The same while there are no calls. */
+  private static final Duration IDLE_SWEEP = Duration.ofSeconds(1);
+
+  private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
+
+  /** A backlog of this size takes 50 ms on a link of 10 Mbit/s. */
+  private static final long BACKLOG_BYTES_MIN = 64 << 10;
+
+  private final AddressBook addresses;
+  private final RequestHandler handler;
+  private final Ticker ticker;
+  private final FailureLog failures;
+  private final NetworkPort port;
+  private final Map<String, PeerLink> links = new ConcurrentHashMap<>();
+
+  /** Second links, for requests that must not wait behind a backlog on the first. */
+  private final Map<String, PeerLink> bypasses = new ConcurrentHashMap<>();
+
+  /** Links to addresses whose member is unknown. */
+  private final Map<String, PeerLink> linksByAddress = new ConcurrentHashMap<>();
+
+  private final AtomicLong ids = new AtomicLong();
+  private final Sweep sweep;
+  private final Sweep idleSweep;
+  private volatile boolean closed;
+
+  private Peers(
+      Network network,
+      LocalMember local,
+      AddressBook addresses,
+      RequestHandler handler,
+      Ticker ticker) {
+    this.addresses = addresses;
+    this.handler = handler;
+    this.ticker = ticker;
+    failures = new FailureLog(ticker);
+    sweep = new Sweep(ticker, SWEEP, this::endExpired, this::hasPending);
+    idleSweep = new Sweep(ticker, IDLE_SWEEP, this::endIdle, () -> !closed);
+    port = network.open(local, this::accept);
+  }
+
+  /**
+   * Opens the port of a member.
+   *
+   * @param addresses where the other members are
+   * @param handler handles the requests of other members
+   * @param ticker for deadlines
+   */
+  public static Peers open(
+      Network network,
+      LocalMember local,
+      AddressBook addresses,
+      RequestHandler handler,
+      Ticker ticker) {
+    Peers opened = new Peers(network, local, addresses, handler, ticker);
+    opened.idleSweep.start();
+    return opened;
+  }
+
+  private ConnectionListener accept(String from) {
+    PeerLink link = links.get(from);
+    if (link != null) {
+      link.onSignOfLife();
+    }
+    return new ServerConnection(handler, failures);
+  }
+
+  /**
+   * Sends a request to {@code member}. The requests of one thread to one member arrive in their
+   * order, as long as the connection is not interrupted.
+   *
+   * @param body not copied; must not be modified
+   * @param listener gets the result, exactly once, unless this throws
+   * @throws CallFailedException if the request was not sent
+   */
+  public void call(String member, int type, byte[] body, Duration timeout, CallListener listener)
+      throws CallFailedException {
+    call(link(member), type, body, timeout, listener);
+  }
+
+  /** Whether a request to {@code member} may have to wait for large ones that were sent before. */
+  public boolean hasBacklog(String member) {
+    return backlogBytes(member) >= BACKLOG_BYTES_MIN;
+  }
+
+  /** The size of the requests to {@code member} that are not known to have arrived. */
+  public long backlogBytes(String member) {
+    PeerLink link = links.get(member);
+    ClientConnection running = link == null ? null : link.current();
+    return running == null ? 0 : running.backlogBytes();
+  }
+
+  /**
+   * Like {@link #call}, but a backlog is bypassed on a second connection. The request may therefore
+   * overtake earlier ones.
+   */
+  public void callUrgently(
+      String member, int type, byte[] body, Duration timeout, CallListener listener)
+      throws CallFailedException {
+    PeerLink link =
+        hasBacklog(member) ? bypasses.computeIfAbsent(member, this::newLink) : link(member);
+    call(link, type, body, timeout, listener);
+  }
+
+  /**
+   * Sends a request to whichever member of the cluster is at {@code address}. Such a connection is
+   * closed when it has no pending calls.
+   */
+  public void callAt(String address, int type, byte[] body, Duration timeout, CallListener listener)
+      throws CallFailedException {
+    RemoteMember anybody = new RemoteMember(address, "");
+    PeerLink link =
+        linksByAddress.computeIfAbsent(
+            address, key -> new PeerLink(port, key, name -> Optional.of(anybody), ticker));
+    call(link, type, body, timeout, listener);
+  }
+
+  private void call(PeerLink link, int type, byte[] body, Duration timeout, CallListener listener)
+      throws CallFailedException {
+    if (closed) {
+      throw new CallFailedException(Reason.NOT_SENT, "closed");
+    }
+    Duration bounded = timeout.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : timeout;
+    Frame frame = new Frame(Frame.Kind.REQUEST, type, ids.incrementAndGet(), body);
+    link.call(frame, new PendingCall(ticker.nanos() + bounded.toNanos(), listener));
+    if (closed) {
+      // This object may have been closed just before the call was added to the link.
+      link.close();
+    }
+    sweep.start(bounded.compareTo(IDLE_SWEEP) < 0 ? bounded : IDLE_SWEEP);
+  }
+
+  private PeerLink link(String member) {
+    PeerLink link = links.get(member);
+    return link != null ? link : links.computeIfAbsent(member, this::newLink);
+  }
+
+  private PeerLink newLink(String member) {
+    return new PeerLink(port, member, addresses, ticker);
+  }
+
+  /** Whether connecting has shown {@code member} to be {@code ConnectFailure.NOT_RUNNING}. */
+  public boolean isNotRunning(String member) {
+    PeerLink link = links.get(member);
+    return link != null && link.isNotRunning();
+  }
+
+  /** Whether the last attempt to connect to {@code member} was {@code ConnectFailure.CLOSED}. */
+  public boolean closesConnections(String member) {
+    PeerLink link = links.get(member);
+    return link != null && link.closesConnections();
+  }
+
+  /** The reason, if connections to {@code member} are {@code ConnectFailure.REJECTED}. */
+  public Optional<String> rejection(String member) {
+    return Optional.ofNullable(links.get(member)).flatMap(PeerLink::rejection);
+  }
+
+  /** See {@link NetworkPort#ownThread}. */
+  public Optional<Executor> ownThread() {
+    return port.ownThread();
+  }
+
+  /** Closes the connections to a member, if there are any. */
+  public void disconnect(String member) {
+    Stream.of(links.get(member), bypasses.get(member))
+        .filter(Objects::nonNull)
+        .map(PeerLink::current)
+        .filter(Objects::nonNull)
+        .forEach(running -> running.close("no longer needed"));
+  }
+
+  private void endExpired() {
+    forEach(ClientConnection::sweep);
+  }
+
+  private void endIdle() {
+    endExpired();
+    linksByAddress.values().removeIf(PeerLink::endIfIdle);
+  }
+
+  private boolean hasPending() {
+    return allLinks()
+        .map(PeerLink::current)
+        .anyMatch(running -> running != null && running.hasPending());
+  }
+
+  private Stream<PeerLink> allLinks() {
+    return Stream.of(links, bypasses, linksByAddress).flatMap(some -> some.values().stream());
+  }
+
+  private void forEach(Consumer<ClientConnection> action) {
+    allLinks().map(PeerLink::current).filter(Objects::nonNull).forEach(action);
+  }
+
+  /** Closes all connections; pending calls fail. */
+  @Override
+  public void close() {
+    closed = true;
+    port.close();
+    allLinks().forEach(PeerLink::close);
+  }
+}

@@ -1,5 +1,0 @@
-/** The Raft node and the code that runs it safely. Most code that depends on jraft is here. */
-@NullMarked
-package io.replistore.raft.internal.jraft;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The timers of a Raft node, and the election timeout that adapts to the network. */
-@NullMarked
-package io.replistore.raft.internal.jraft.timer;
-
-import org.jspecify.annotations.NullMarked;

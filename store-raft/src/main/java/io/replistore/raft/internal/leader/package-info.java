@@ -1,5 +1,0 @@
-/** Requests that only the leader can serve, and the lease clock, which only the leader runs. */
-@NullMarked
-package io.replistore.raft.internal.leader;
-
-import org.jspecify.annotations.NullMarked;

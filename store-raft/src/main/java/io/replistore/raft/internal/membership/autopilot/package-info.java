@@ -1,8 +1,0 @@
-/**
- * Maintains the configured number of voters. {@code VoterPlanner} decides each step as a pure
- * function.
- */
-@NullMarked
-package io.replistore.raft.internal.membership.autopilot;
-
-import org.jspecify.annotations.NullMarked;

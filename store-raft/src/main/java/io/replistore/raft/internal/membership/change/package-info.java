@@ -1,5 +1,0 @@
-/** Adds, promotes, moves, readmits and removes members. */
-@NullMarked
-package io.replistore.raft.internal.membership.change;
-
-import org.jspecify.annotations.NullMarked;

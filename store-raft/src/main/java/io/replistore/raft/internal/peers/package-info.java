@@ -1,7 +1,0 @@
-/**
- * What this member knows about the others: an immutable table, and the one class that probes them.
- */
-@NullMarked
-package io.replistore.raft.internal.peers;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Proposes commands, in batches: to this member's log if it is the leader, otherwise by forwarding
- * them to the leader.
- */
-@NullMarked
-package io.replistore.raft.internal.propose;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Linearizable reads: ReadIndex rounds, and the leader lease that makes a round unnecessary. */
-@NullMarked
-package io.replistore.raft.internal.read;
-
-import org.jspecify.annotations.NullMarked;

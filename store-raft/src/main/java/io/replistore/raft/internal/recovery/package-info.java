@@ -1,8 +1,0 @@
-/**
- * Seeds the directory of a closed member from a backup, or from a surviving member after permanent
- * quorum loss.
- */
-@NullMarked
-package io.replistore.raft.internal.recovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Sends and dispatches the messages between members, both Raft's and our own. */
-@NullMarked
-package io.replistore.raft.internal.rpc;
-
-import org.jspecify.annotations.NullMarked;

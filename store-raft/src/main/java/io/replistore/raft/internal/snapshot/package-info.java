@@ -1,5 +1,0 @@
-/** Saves, verifies and loads snapshots of the state. */
-@NullMarked
-package io.replistore.raft.internal.snapshot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps a member within the space of its volume. */
-@NullMarked
-package io.replistore.raft.internal.space;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Requests and responses with deadlines, over the connections of any network. */
-@NullMarked
-package io.replistore.raft.internal.transport.call;
-
-import org.jspecify.annotations.NullMarked;

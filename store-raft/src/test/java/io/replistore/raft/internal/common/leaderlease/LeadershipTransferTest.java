@@ -1,0 +1,63 @@
+package io.replistore.raft.internal.common.leaderlease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.common.context.FakeContext;
+import io.replistore.raft.internal.common.context.FakePort;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LeadershipTransferTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+
+  private final FakeContext context =
+      new FakeContext(new Members("c", A, Map.of(A, "h:1", B, "h:2")));
+  private final VoteGuard guard = new VoteGuard(context.ticker, FakeContext.ELECTION_TIMEOUT);
+  private final LeadershipTransfer transfer =
+      new LeadershipTransfer(
+          context.get(),
+          new LeaderLease(
+              context.leadership,
+              new FakePort(),
+              context.ticker,
+              FakeContext.ELECTION_TIMEOUT,
+              true),
+          Optional.of(guard));
+
+  private boolean votes() {
+    return guard.vote(() -> true, () -> false);
+  }
+
+  private void promise(long term) {
+    boolean unused = guard.confirm(term, () -> true, response -> response);
+  }
+
+  @Test
+  void prepare_asLeader_releasesAllVotePromises() {
+    context.leadership.lead(3);
+    promise(3);
+
+    var unused = transfer.prepare();
+
+    assertThat(context.calls.last().kind()).isEqualTo(PeerCall.RELEASE);
+    assertThat(context.calls.last().target()).isEqualTo(B);
+    assertThat(votes()).isTrue();
+  }
+
+  @Test
+  void prepare_leaderChangesMeanwhile_keepsPromisesToTheNewLeader() {
+    context.leadership.lead(3);
+    context.leadership.follow(B, 4);
+    promise(4);
+
+    assertThat(transfer.prepare()).isCompleted();
+
+    assertThat(context.calls.calls).isEmpty();
+    assertThat(votes()).isFalse();
+  }
+}

@@ -1,0 +1,103 @@
+package io.replistore.raft.internal.control.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Action;
+import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Observation;
+import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Peers;
+import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Rule;
+import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Seed;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BootstrapPolicyTest {
+  private static final Duration LISTENING = Duration.ofSeconds(10);
+
+  private static Map<String, BootstrapReport> peers(String prefix, String states) {
+    Map<String, BootstrapReport> peers = new HashMap<>();
+    for (String state : states.equals("-") ? new String[0] : states.split(" +", -1)) {
+      peers.put(prefix + peers.size(), BootstrapReport.valueOf(state));
+    }
+    return peers;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # rule  |seed    |other initial members |discovered   |caller    |s |flag   |decision
+          ALL     |EMPTY   |READY READY           |-            |-         |10|-      |BOOTSTRAP
+          ALL     |EMPTY   |READY READY           |-            |-         |9 |-      |WAIT
+          ALL     |EMPTY   |READY READY           |-            |-         |2 |request|BOOTSTRAP
+          ALL     |EMPTY   |READY PREPARING       |-            |-         |99|request|WAIT
+          ALL     |EMPTY   |READY UNREACHABLE     |-            |-         |99|request|WAIT
+          ALL     |EMPTY   |READY UNCOMMITTED     |-            |-         |99|-      |WAIT
+          ALL     |EMPTY   |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
+          ALL     |EMPTY   |READY IN_CLUSTER      |-            |-         |0 |-      |JOIN
+          ALL     |EMPTY   |READY READY           |WAITING      |WAITING   |10|-      |BOOTSTRAP
+          MAJORITY|EMPTY   |READY WAITING         |-            |-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |-            |IN_CLUSTER|0 |-      |JOIN
+          ALL     |EMPTY   |READY READY           |IN_CLUSTER   |-         |99|-      |JOIN
+          ALL     |EMPTY   |READY READY           |UNKNOWN      |-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |UNCOMMITTED  |-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |OLDER_RELEASE|-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |OTHER_BACKUP |-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |UNREACHABLE  |-         |10|-      |BOOTSTRAP
+          ALL     |EMPTY   |READY READY           |pending      |-         |29|-      |WAIT
+          ALL     |EMPTY   |READY READY           |pending      |-         |30|-      |BOOTSTRAP
+          ALL     |EMPTY   |READY READY           |pending      |-         |2 |request|BOOTSTRAP
+          ALL     |EMPTY   |OLDER_RELEASE         |IN_CLUSTER   |-         |0 |-      |JOIN
+          ALL     |EMPTY   |OLDER_RELEASE         |-            |-         |0 |-      |START_AS_OLDER_RELEASE
+          ALL     |PENDING |PREPARING READY       |-            |-         |9 |-      |WAIT
+          ALL     |PENDING |PREPARING UNKNOWN     |-            |-         |99|-      |WAIT
+          ALL     |PENDING |PREPARING OTHER_BACKUP|-            |-         |10|-      |READ_BACKUP
+          ALL     |STAGED  |READY PREPARING       |-            |-         |99|-      |WAIT
+          ALL     |STAGED  |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
+          ALL     |STAGED  |READY READY           |-            |-         |10|-      |BOOTSTRAP
+          ALL     |STAGED  |READY READY           |-            |IN_CLUSTER|10|-      |JOIN
+          ALL     |RESTORED|READY READY           |UNKNOWN      |-         |10|-      |BOOTSTRAP
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |9 |-      |WAIT
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |10|-      |BOOTSTRAP
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |2 |request|WAIT
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |3 |request|BOOTSTRAP
+          MAJORITY|EMPTY   |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
+          MAJORITY|EMPTY   |READY UNKNOWN         |-            |-         |99|request|WAIT
+          MAJORITY|EMPTY   |READY UNCOMMITTED     |-            |-         |99|request|WAIT
+          MAJORITY|EMPTY   |UNREACHABLE           |-            |READY     |99|request|WAIT
+          MAJORITY|PENDING |PREPARING UNREACHABLE |-            |-         |10|-      |READ_BACKUP
+          MAJORITY|STAGED  |READY UNREACHABLE     |-            |-         |99|request|WAIT
+          MAJORITY|STAGED  |READY NOT_RESTORED    |-            |-         |99|request|WAIT
+          MAJORITY|RESTORED|READY UNREACHABLE     |-            |-         |10|-      |BOOTSTRAP
+          MAJORITY|RESTORED|READY NOT_RESTORED    |-            |-         |10|-      |BOOTSTRAP
+          ALONE   |EMPTY   |-                     |-            |-         |9 |request|WAIT
+          ALONE   |EMPTY   |-                     |-            |READY     |10|-      |BOOTSTRAP
+          ALONE   |EMPTY   |-                     |-            |IN_CLUSTER|10|-      |JOIN
+          ALONE   |PENDING |-                     |-            |-         |10|-      |READ_BACKUP
+          NEVER   |EMPTY   |READY READY           |-            |-         |99|request|WAIT
+          NEVER   |EMPTY   |READY IN_CLUSTER      |-            |-         |0 |-      |JOIN
+          JOIN    |PENDING |-                     |-            |READY     |99|request|WAIT
+          JOIN    |EMPTY   |-                     |-            |IN_CLUSTER|0 |-      |JOIN
+          """)
+  void decide(ArgumentsAccessor row) {
+    boolean isPending = row.getString(3).equals("pending");
+    Observation observation =
+        new Observation(
+            row.get(0, Rule.class),
+            row.get(1, Seed.class),
+            new Peers(
+                peers("founder", row.getString(2)),
+                peers("caller", row.getString(4)),
+                peers("address", isPending ? "-" : row.getString(3)),
+                isPending),
+            Duration.ofSeconds(row.getInteger(5)),
+            LISTENING,
+            row.getString(6).equals("request"));
+
+    assertThat(BootstrapPolicy.decide(observation).action()).isEqualTo(row.get(7, Action.class));
+  }
+}

@@ -1,0 +1,114 @@
+package io.replistore.raft.internal.control.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.common.wire.ClusterId;
+import io.replistore.raft.internal.common.wire.MessageHeader;
+import io.replistore.raft.internal.io.memory.MemoryDisk;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What the leader, a, knows about its peers. */
+class KnownPeersTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+  private static final MemberId C = MemberId.of("c");
+
+  /** An upgraded member whose cluster has no id yet. */
+  private static final MessageHeader UPGRADED =
+      new MessageHeader(ClusterId.NONE, true, Incarnation.FIRST, 0);
+
+  private final ManualTicker ticker = new ManualTicker();
+
+  private final Members members = new Members("orders", A, Map.of(A, "h:1", B, "h:2", C, "h:3"));
+
+  private final ClusterIdGuard guard = new ClusterIdGuard(new MemoryDisk(Path.of("unused")));
+  private final KnownPeers peers =
+      new KnownPeers(members, () -> guard.header(members), () -> {}, ticker);
+
+  /** The member table of a cluster bootstrapped by an older release. */
+  private final MemberTable table =
+      MemberTable.EMPTY.begin(
+          1,
+          new MemberChange.Bootstrap(
+              List.of(
+                  new MemberEntry(A, "h:1", true),
+                  new MemberEntry(B, "h:2", true),
+                  new MemberEntry(C, "h:3", true))));
+
+  @Test
+  void mayVoteForEmpty_olderMembers_onlyOnceAllOfThemHaveCampaignedWithoutEntries() {
+    peers.onOlderRelease(B);
+    assertThat(peers.mayVoteForEmpty(B)).isTrue();
+
+    peers.onOlderRelease(C);
+    assertThat(peers.mayVoteForEmpty(B)).as("c may have data").isFalse();
+    assertThat(peers.mayVoteForEmpty(C)).isTrue();
+
+    ticker.advance(Duration.ofMinutes(1));
+    assertThat(peers.mayVoteForEmpty(B)).as("c may have data by now").isFalse();
+  }
+
+  /** It could not decode the command that sets the ID, and would stop. */
+  @Test
+  void allAcceptClusterId_memberOfAnOlderReleaseQueries_waitsForItsUpgrade() {
+    peers.onHeader(B, UPGRADED, Optional.empty());
+    peers.onOlderRelease(C);
+
+    peers.onPolledBy(C, null);
+    assertThat(peers.allAcceptClusterId(table)).isFalse();
+
+    peers.onPolledBy(C, UPGRADED);
+    assertThat(peers.allAcceptClusterId(table)).isTrue();
+  }
+
+  /** A member may have been downgraded meanwhile, which only its leader knows. */
+  @Test
+  void allAcceptClusterId_responsesPredateItsLeadership_queriesAgain() {
+    peers.onHeader(B, UPGRADED, Optional.empty());
+    peers.onHeader(C, UPGRADED, Optional.empty());
+    ticker.advance(Duration.ofMillis(1));
+
+    peers.onLeading();
+    peers.onHeader(B, UPGRADED, Optional.empty());
+    assertThat(peers.allAcceptClusterId(table)).isFalse();
+
+    peers.onHeader(C, UPGRADED, Optional.empty());
+    assertThat(peers.allAcceptClusterId(table)).isTrue();
+  }
+
+  /** It does not report whether it has entries, but it votes. */
+  @Test
+  void withData_memberOfAnOlderRelease_canElectALeader() {
+    peers.onOlderRelease(B);
+
+    assertThat(peers.withData()).containsExactly(B);
+  }
+
+  @Test
+  void explain_emptyMember_suggestsRecoveryOnlyIfNoReachableMemberHasData() {
+    members.begin(Incarnation.FIRST + 1);
+
+    peers.onHeader(B, UPGRADED, Optional.empty());
+    assertThat(MissingQuorum.explain(members, peers, 0, false).orElseThrow())
+        .endsWith("[b]")
+        .doesNotContain("RaftRecovery");
+
+    peers.onSilence(B);
+    assertThat(MissingQuorum.explain(members, peers, 0, false).orElseThrow())
+        .contains("RaftRecovery");
+  }
+}

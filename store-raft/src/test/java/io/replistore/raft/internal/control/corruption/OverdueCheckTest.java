@@ -1,0 +1,172 @@
+package io.replistore.raft.internal.control.corruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StateThreads;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
+import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.threads.Dispatcher;
+import io.replistore.raft.internal.common.context.FakeContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.wire.CheckCodec;
+import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
+import io.replistore.raft.internal.common.wire.CheckCodec.Result;
+import io.replistore.raft.internal.common.wire.CheckCodec.Round;
+import io.replistore.raft.internal.io.jraft.DataMarks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Which outcomes of a check count as verifying the follower A, on a manual clock. */
+class OverdueCheckTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+  private static final MemberId C = MemberId.of("c");
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private final FakeContext context = new FakeContext(new Members("orders", A, Map.of(A, "a:1")));
+  private final LocalState state =
+      new LocalState(
+          A,
+          StoreLimits.DEFAULT,
+          new InMemoryStorage(),
+          0,
+          context.ticker,
+          new StateThreads(Dispatcher.on(Runnable::run), Runnable::run),
+          LeaseListener.NONE);
+  private final Standing standing = new Standing(new DataMarks() {});
+  private CorruptionCheck check;
+  private long rounds;
+
+  private void open(ClusterVersion version, Duration interval) {
+    List<MemberEntry> voters =
+        Stream.of(A, B, C).map(id -> new MemberEntry(id, id.name() + ":1", true)).toList();
+    MemberTable table =
+        new MemberTable(
+            voters, Set.of(), Optional.empty(), List.of(), 1, Optional.empty(), List.of(), version);
+    Runnable unused = context.members.follow(new MemberTableHolder(table));
+    context.leadership.follow(B, 1);
+    check =
+        new CorruptionCheck(
+            context.with(o -> o.corruptionCheckInterval(interval)), state, standing, Runnable::run);
+  }
+
+  @AfterEach
+  void close() {
+    check.close();
+    state.close();
+  }
+
+  private void pass(Duration time) {
+    context.ticker.advance(time);
+    check.onRound();
+  }
+
+  /** Runs a check in which only {@code delivering} report a hash, all the same. */
+  private void compare(MemberId... delivering) {
+    Round round = new Round(++rounds, 0, state.store().revision(), 0, Set.of());
+    check.handle(round);
+    context.ticker.advance(Duration.ofSeconds(1));
+    long hash = CheckCodec.decodeProgress(check.handle(round)).value();
+    Map<MemberId, Long> hashes =
+        Stream.of(delivering).collect(Collectors.toMap(id -> id, id -> hash));
+    check.handle(new Result(round, Set.of(A, B, C), hashes, hashes.keySet()));
+  }
+
+  @Test
+  void copy_underAnOlderLeader_withholdsItsHashAgainstOthersUntilVerified() {
+    open(ClusterVersion.V0_3, HOUR);
+    standing.beforeCopy(0);
+    assertThat(stageInLegacyRound(B)).isEqualTo(CheckCodec.Stage.UNABLE);
+    assertThat(stageInLegacyRound(A)).isEqualTo(CheckCodec.Stage.DONE);
+
+    compare(A, B, C);
+
+    assertThat(stageInLegacyRound(B)).isEqualTo(CheckCodec.Stage.DONE);
+  }
+
+  @Test
+  void resultForDataThatASnapshotIsReplacing_verifiesNothing() {
+    open(ClusterVersion.V0_3, HOUR);
+    standing.beforeCopy(100);
+
+    compare(A, B, C);
+
+    assertThat(standing.isWitness()).isFalse();
+  }
+
+  private CheckCodec.Stage stageInLegacyRound(MemberId suspect) {
+    Legacy round = new Legacy(new Round(++rounds, 0, state.store().revision(), 0, Set.of(suspect)));
+    check.handle(round);
+    context.ticker.advance(Duration.ofSeconds(1));
+    return CheckCodec.decodeProgress(check.handle(round)).stage();
+  }
+
+  @Test
+  void leftOutOrInconclusive_isOverdue_untilVerified() {
+    open(ClusterVersion.CURRENT, HOUR);
+    pass(HOUR);
+    compare(B, C);
+    pass(HOUR);
+    compare(A);
+    assertThat(check.isOverdue()).isFalse();
+
+    pass(HOUR);
+    assertThat(check.isOverdue()).isTrue();
+
+    compare(A, B);
+    assertThat(check.isOverdue()).isFalse();
+  }
+
+  @Test
+  void anotherMemberIsDown_andLeadersChange_isNotOverdue() {
+    open(ClusterVersion.CURRENT, HOUR);
+    for (int term = 2; term < 8; term++) {
+      MemberId leader = term % 2 == 0 ? C : B;
+      context.leadership.follow(leader, term);
+      pass(HOUR);
+      assertThat(check.isOverdue()).isFalse();
+      compare(A, leader);
+    }
+  }
+
+  @Test
+  void longWithoutLeader_isNotOverdueAfterTheElection() {
+    open(ClusterVersion.CURRENT, HOUR);
+    context.leadership.follow(null, 2);
+    pass(Duration.ofHours(10));
+    context.leadership.follow(C, 3);
+    pass(Duration.ofSeconds(1));
+
+    assertThat(check.isOverdue()).isFalse();
+  }
+
+  @Test
+  void olderRelease_isNotOverdue() {
+    open(ClusterVersion.V0_2, HOUR);
+    pass(Duration.ofHours(10));
+
+    assertThat(check.isOverdue()).isFalse();
+  }
+
+  @Test
+  void checkIsOff_isNotOverdue() {
+    open(ClusterVersion.CURRENT, Duration.ZERO);
+    pass(Duration.ofHours(10));
+
+    assertThat(check.isOverdue()).isFalse();
+  }
+}

@@ -1,0 +1,317 @@
+package io.replistore.raft.internal.control.membership.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.LearnerNotReadyException;
+import io.replistore.api.error.MemberExistsException;
+import io.replistore.api.error.MemberNotFoundException;
+import io.replistore.api.error.MembershipChangeInProgressException;
+import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.command.Command;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
+import io.replistore.raft.internal.common.context.FakeCalls;
+import io.replistore.raft.internal.common.context.FakeContext;
+import io.replistore.raft.internal.common.context.FakePort;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.context.ReplicationControl;
+import io.replistore.raft.internal.common.peers.Prober;
+import io.replistore.raft.internal.common.wire.CommandCodec;
+import io.replistore.raft.internal.common.wire.HealthCodec;
+import io.replistore.raft.internal.common.wire.MemberChangeCodec.Request;
+import io.replistore.raft.internal.common.wire.ReportResponse;
+import io.replistore.raft.internal.common.wire.RpcCodec;
+import io.replistore.raft.internal.control.health.FakeHealth;
+import io.replistore.raft.internal.data.propose.NoClock;
+import io.replistore.raft.internal.data.propose.RaftProposer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** When a learner may be promoted: a is the sole voter, b is a learner. */
+class MembershipLeaderTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+  private static final MemberId D = MemberId.of("d");
+  private static final MemberChange.AddLearner D_AT_B = new MemberChange.AddLearner(D, "h:2");
+  private static final long COMMITTED = 100;
+
+  private final Members members = new Members("c", A, Map.of(A, "h:1"));
+  private final FakeContext context = new FakeContext(members);
+  private final FakePort port = new FakePort();
+  private final FakeCalls calls = context.calls;
+  private final Prober prober = FakeHealth.prober(context.get(), () -> COMMITTED);
+  private boolean sendsSnapshot;
+  private CompletableFuture<Void> barrier = CompletableFuture.completedFuture(null);
+  private final MembershipLeader leader =
+      new MembershipLeader(
+          context.get(),
+          new RaftProposer(
+              context.get(), port, new NoClock(), () -> COMMITTED, context.readYourWrites()),
+          timeout -> barrier,
+          prober,
+          new Control());
+
+  private final class Control implements ReplicationControl {
+    @Override
+    public long durableIndex() {
+      return 0;
+    }
+
+    @Override
+    public long lastMissingAt(MemberId id) {
+      return 0;
+    }
+
+    @Override
+    public boolean isSendingSnapshot(MemberId id) {
+      return sendsSnapshot;
+    }
+
+    @Override
+    public boolean restart(MemberId id) {
+      throw new AssertionError("not requested");
+    }
+
+    @Override
+    public boolean transfer() {
+      throw new AssertionError("not requested");
+    }
+  }
+
+  private final MemberTableHolder holder =
+      new MemberTableHolder(
+          MemberTable.EMPTY
+              .begin(1, new MemberChange.Bootstrap(List.of(new MemberEntry(A, "h:1", true))))
+              .begin(2, new MemberChange.AddLearner(B, "h:2"))
+              .settle(2, true));
+
+  @BeforeEach
+  void lead() {
+    members.follow(holder);
+    context.leadership.lead(1);
+  }
+
+  /** Requests the promotion of b, which reports that it has applied {@code index}. */
+  private CompletableFuture<MemberTable> promote(long index) {
+    CompletableFuture<MemberTable> promoted =
+        leader.change(new Request(3, new MemberChange.Promote(B)), Duration.ofSeconds(5));
+    respondAll(index);
+    return promoted;
+  }
+
+  private void respondAll(long index) {
+    // It is queried once for its progress and once for its availability as a voter.
+    for (int requested = 0; requested < calls.calls.size(); requested++) {
+      respond(requested, index);
+    }
+  }
+
+  private void respond(int requested, long index) {
+    byte[] response =
+        HealthCodec.encode(
+            new ReportResponse(FakeHealth.report(index, index), false, false, Optional.empty()),
+            true);
+    calls
+        .calls
+        .get(requested)
+        .response()
+        .complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
+  }
+
+  @Test
+  void promote_has90PercentOfTheLog_starts() {
+    assertThat(promote(90)).isNotDone();
+    assertThat(port.proposals).hasSize(1);
+  }
+
+  @Test
+  void promote_unknownToADeposedLeader_isLeftToTheNextOne() {
+    barrier = CompletableFuture.failedFuture(new UnavailableException("no quorum confirms it"));
+
+    assertThat(promoteUnknown())
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(NotLeaderSignal.class);
+  }
+
+  @Test
+  void promote_unknownToAConfirmedLeader_isRejected() {
+    assertThat(promoteUnknown())
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(MemberNotFoundException.class);
+  }
+
+  private CompletableFuture<MemberTable> promoteUnknown() {
+    Request request =
+        new Request(ChangeNumbers.ofApplication(), new MemberChange.Promote(MemberId.of("x")));
+    return leader.change(request, Duration.ofSeconds(5));
+  }
+
+  @Test
+  void promote_hasLessOfTheLog_isRejected() {
+    assertThat(promote(89)).isCompletedExceptionally();
+    assertThat(port.proposals).isEmpty();
+  }
+
+  @Test
+  void promote_isReceivingASnapshot_isRejected() {
+    sendsSnapshot = true;
+
+    assertThat(promote(99))
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(LearnerNotReadyException.class);
+    assertThat(port.proposals).isEmpty();
+  }
+
+  private void publish(MemberTable table) {
+    holder.publish(table);
+    leader.onTable(table);
+  }
+
+  /** The leader may only now have detected that b was opened after it was added. */
+  @Test
+  void promote_automaticChangeIsPending_waitsForIt() {
+    long own = ChangeNumbers.ofLeader();
+    publish(holder.table().begin(own, new MemberChange.Renew(B, 7)));
+    CompletableFuture<MemberTable> promoted = promote(90);
+    assertThat(port.proposals).isEmpty();
+
+    publish(holder.table().settle(own, true));
+    respondAll(90);
+
+    assertThat(promoted).isNotDone();
+    assertThat(port.proposals).hasSize(1);
+  }
+
+  @Test
+  void promote_anotherChangeWasRequested_isRejected() {
+    long other = ChangeNumbers.ofApplication();
+    publish(holder.table().begin(other, new MemberChange.Remove(B)));
+
+    assertThat(promote(90))
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(MembershipChangeInProgressException.class);
+  }
+
+  /** Of the four remaining voters, this member and two others suffice; the last may be slow. */
+  @Test
+  void remove_majorityResponds_startsWithoutTheRest() {
+    bootstrap("a", "b", "c", "d", "e");
+
+    CompletableFuture<MemberTable> removed = remove("e");
+
+    assertThat(calls.calls)
+        .hasSize(3)
+        .allMatch(call -> call.timeout().equals(Duration.ofSeconds(2)));
+    respond(0, COMMITTED);
+    assertThat(port.proposals).isEmpty();
+    respond(1, COMMITTED);
+    assertThat(port.proposals).hasSize(1);
+    assertThat(removed).isNotDone();
+  }
+
+  private void bootstrap(String... voters) {
+    List<MemberEntry> founders =
+        Stream.of(voters)
+            .map(name -> new MemberEntry(MemberId.of(name), name + ":1", true))
+            .toList();
+    publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders)));
+  }
+
+  private CompletableFuture<MemberTable> remove(String name) {
+    MemberChange change = new MemberChange.Remove(MemberId.of(name));
+    return leader.change(new Request(4, change), Duration.ofSeconds(5));
+  }
+
+  /** It responds, but cannot contribute to a commit. */
+  @Test
+  void remove_majorityNeedsAVoterThatHasLostItsData_isRejected() {
+    bootstrap("a", "b", "c");
+    prober.known().onHeader(B, FakeHealth.header(false), Optional.empty());
+
+    CompletableFuture<MemberTable> removed = remove("c");
+    respondAll(0);
+
+    assertThat(removed)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(QuorumAtRiskException.class);
+    assertThat(port.proposals).isEmpty();
+  }
+
+  /** The leader has admitted d at the address of the voter b. */
+  private CompletableFuture<MemberTable> admitAtAddressOfB() {
+    List<MemberEntry> founders =
+        List.of(new MemberEntry(A, "h:1", true), new MemberEntry(B, "h:2", true));
+    publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders, 5)));
+    return leader.admit(D_AT_B);
+  }
+
+  private void respondAs(MemberId requested, boolean isThere) {
+    for (FakeCalls.Call call : List.copyOf(calls.calls)) {
+      if (call.target().equals(requested) && isThere) {
+        respond(calls.calls.indexOf(call), COMMITTED);
+      } else if (call.target().equals(requested)) {
+        call.response().completeExceptionally(new TimeoutException());
+      }
+    }
+  }
+
+  private MemberChange proposed() {
+    byte[] entry = port.lastProposal().command();
+    return CommandCodec.decodeEntry(entry).commands().get(0).command()
+            instanceof Command.BeginMemberChange begin
+        ? begin.change()
+        : null;
+  }
+
+  @Test
+  void admit_unresponsiveVoterHadTheAddress_losesItAndKeepsItsVote() {
+    CompletableFuture<MemberTable> taken = admitAtAddressOfB();
+    respondAs(B, false);
+    assertThat(port.proposals).as("its absence is not detected yet").isEmpty();
+    respondAs(D, true);
+
+    publish(holder.table().begin(ChangeNumbers.ofLeader(), proposed()));
+    assertThat(holder.table().get(B)).contains(new MemberEntry(B, "b.invalid.:1", true));
+    assertThat(taken).isNotDone();
+  }
+
+  @Test
+  void admit_voterWithTheAddressResponds_isRejected() {
+    CompletableFuture<MemberTable> taken = admitAtAddressOfB();
+    respondAs(B, true);
+    respondAs(D, true);
+
+    assertThat(taken)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(MemberExistsException.class);
+    assertThat(port.proposals).isEmpty();
+  }
+
+  @Test
+  void admit_newcomerDoesNotRespond_isRejected() {
+    CompletableFuture<MemberTable> taken = admitAtAddressOfB();
+    respondAs(B, false);
+    respondAs(D, false);
+
+    assertThat(taken).isCompletedExceptionally();
+    assertThat(port.proposals).isEmpty();
+  }
+}

@@ -1,0 +1,132 @@
+package io.replistore.raft.internal.data.propose;
+
+import static io.replistore.raft.internal.data.propose.ProposerFixture.COMMAND;
+import static io.replistore.raft.internal.data.propose.ProposerFixture.OTHER;
+import static io.replistore.raft.internal.data.propose.ProposerFixture.OUTCOME;
+import static io.replistore.raft.internal.data.propose.ProposerFixture.THIRD;
+import static io.replistore.raft.internal.data.propose.ProposerFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.common.context.Failure;
+import io.replistore.raft.internal.common.context.FakeCalls;
+import io.replistore.raft.internal.common.context.FakePort;
+import io.replistore.raft.internal.common.context.LeaderTracker;
+import io.replistore.raft.internal.common.context.MemberClock;
+import io.replistore.raft.internal.common.wire.CommandCodec;
+import io.replistore.raft.internal.common.wire.OutcomeCodec;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.common.wire.RpcCodec;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Batching of commands on a busy member. */
+class RaftProposerBatchTest {
+  private final ProposerFixture fixture = new ProposerFixture();
+  private final ManualTicker ticker = fixture.ticker;
+  private final LeaderTracker leadership = fixture.leadership;
+  private final FakePort port = fixture.port;
+  private final FakeCalls calls = fixture.calls;
+
+  /** Proposes two commands, which make the next ones wait, and then {@code more}. */
+  private List<CompletableFuture<Outcome>> proposeTwoAnd(int more) {
+    RaftProposer busy = fixture.newProposer(100);
+    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
+    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
+    return IntStream.range(0, more).mapToObj(i -> busy.propose(COMMAND, TIMEOUT)).toList();
+  }
+
+  @Test
+  void propose_asABusyLeader_waitingCommandsShareTheNextEntry() {
+    leadership.lead(3);
+    List<CompletableFuture<Outcome>> futures = proposeTwoAnd(2);
+    assertThat(port.proposals).hasSize(2);
+    port.proposals.get(0).applied(OUTCOME);
+
+    assertThat(port.proposals).hasSize(3);
+    assertThat(CommandCodec.decodeEntry(port.lastProposal().command()).commands()).hasSize(2);
+    Outcome rejected = new Outcome.Rejected(new NoSpaceException(2, 1));
+    port.lastProposal().applied(OUTCOME, rejected);
+    assertThat(futures.get(0)).isCompletedWithValue(OUTCOME);
+    assertThat(futures.get(1)).isCompletedWithValue(rejected);
+  }
+
+  @Test
+  void propose_callersProposeAgainWhenNotified_allShareTheNextEntry() {
+    leadership.lead(3);
+    RaftProposer busy = fixture.newProposer(100);
+    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
+    propose(busy);
+    IntStream.range(0, 3).forEach(i -> propose(busy));
+    port.lastProposal().applied(OUTCOME);
+    assertThat(CommandCodec.decodeEntry(port.lastProposal().command()).commands()).hasSize(4);
+
+    port.lastProposal().applied(OUTCOME, OUTCOME, OUTCOME, OUTCOME);
+    assertThat(CommandCodec.decodeEntry(port.lastProposal().command()).commands()).hasSize(4);
+  }
+
+  /** A closed-loop caller. */
+  private static void propose(RaftProposer busy) {
+    CompletableFuture<?> unused = busy.propose(COMMAND, TIMEOUT).thenRun(() -> propose(busy));
+  }
+
+  @Test
+  void propose_asABusyFollower_waitingCommandsShareAMessageAndHaveOwnResponses() {
+    leadership.follow(OTHER, 3);
+    List<CompletableFuture<Outcome>> futures = proposeTwoAnd(4);
+    assertThat(calls.calls).hasSize(2);
+    calls.last().done(OUTCOME);
+
+    assertThat(calls.calls).hasSize(3);
+    assertThat(calls.last().kind()).isEqualTo(PeerCall.PROPOSE_ALL);
+    List<byte[]> sent = RpcCodec.decodeAll(calls.last().payload());
+    calls
+        .last()
+        .doneAll(
+            new RpcCodec.Response.Done(new RpcCodec.Payload(OutcomeCodec.encode(OUTCOME))),
+            new RpcCodec.Response.Failed(new NoSpaceException(2, 1)),
+            new RpcCodec.Response.Failed(new IndeterminateException("too long")),
+            new RpcCodec.Response.NotLeader());
+
+    assertThat(futures.get(0)).isCompletedWithValue(OUTCOME);
+    assertThat(Failure.of(futures.get(1))).isInstanceOf(NoSpaceException.class);
+    ticker.advance(Duration.ofMillis(5));
+    // A command with an unknown outcome is retried alone.
+    assertThat(calls.calls.stream().skip(3))
+        .anySatisfy(call -> assertThat(call.payload()).isEqualTo(sent.get(2)));
+    assertThat(futures.get(2)).isNotDone();
+    assertThat(futures.get(3)).isNotDone();
+  }
+
+  @Test
+  void propose_formerLeaderDoesNotRespond_blocksNoCommand() {
+    leadership.follow(OTHER, 3);
+    RaftProposer busy = fixture.newProposer(100);
+    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
+    leadership.follow(THIRD, 4);
+    CompletableFuture<Outcome> future = busy.propose(COMMAND, TIMEOUT);
+
+    assertThat(calls.last().target()).isEqualTo(THIRD);
+    calls.last().done(OUTCOME);
+    assertThat(future).isCompletedWithValue(OUTCOME);
+  }
+
+  @Test
+  void propose_batchMessageIsLost_eachOutcomeIsUnknown() {
+    leadership.follow(OTHER, 3);
+    List<CompletableFuture<Outcome>> futures = proposeTwoAnd(2);
+    calls.last().done(OUTCOME);
+    calls.last().response().completeExceptionally(new IOException("closed"));
+
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
+    assertThat(Failure.of(futures.get(0))).isInstanceOf(IndeterminateException.class);
+    assertThat(Failure.of(futures.get(1))).isInstanceOf(IndeterminateException.class);
+  }
+}

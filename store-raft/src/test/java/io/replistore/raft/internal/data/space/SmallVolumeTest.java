@@ -1,0 +1,271 @@
+package io.replistore.raft.internal.data.space;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.recipes.Proxies;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.RaftMember;
+import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.io.MemberEnvironment;
+import io.replistore.raft.internal.io.disk.DirectoryDisk;
+import io.replistore.raft.internal.io.disk.SpaceReserve;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members with real files, of which "a" reports a small volume. */
+class SmallVolumeTest {
+  private static final long MIB = 1 << 20;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Bytes KEY = Bytes.utf8("key");
+
+  @TempDir Path root;
+  private final InProcessNetwork network = new InProcessNetwork(1);
+  private final List<ReplicatedStore> opened = new ArrayList<>();
+  private final Random random = new Random(1);
+  private volatile long capacity = 32 * MIB;
+
+  /** Whether another program takes all space, also what the member frees. */
+  private volatile boolean isFilling;
+
+  private volatile boolean wasOverfilled;
+
+  @AfterEach
+  void close() {
+    opened.forEach(ReplicatedStore::close);
+  }
+
+  @Test
+  void overwrites_onlyAFollowerIsSmall_itCompactsAndFreesItsFiles() {
+    ReplicatedStore small = open("a", c -> c.peers("a=a:1", "b=b:1"));
+    ReplicatedStore large = open("b", c -> c.peers("a=a:1", "b=b:1"));
+    large.kv().put("first", "kept");
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptions()
+        .until(
+            () -> {
+              large.cluster().transferLeadership(MemberId.of("b"));
+              return large.status().isLeader();
+            });
+
+    for (int i = 0; i < 8; i++) {
+      overwrite(large, 4);
+      await().atMost(TIMEOUT).until(() -> small.monitoring().diskFreeBytes().orElse(0) > 6 * MIB);
+    }
+
+    assertThat(large.status().compactRevision()).isPresent();
+    assertThat(large.status().alarms()).isEmpty();
+    assertThat(small.kv().range(KeyRange.prefix("first")).keyValues()).hasSize(1);
+  }
+
+  @Test
+  void overwrites_explicitRetention_areRejectedUntilACompaction_alsoAfterARestart() {
+    UnaryOperator<RaftStoreConfig.Builder> config =
+        c -> c.peers("a=a:1").autoCompaction(AutoCompaction.keepFor(Duration.ofDays(1)));
+    ReplicatedStore store = open("a", config);
+    overwrite(store, 8);
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                reserveBytes("a") > 3 * MIB
+                    && store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
+    assertThat(store.cluster().localHealth().healthy()).isTrue();
+
+    isFilling = true;
+    awaitFull(store);
+
+    store.close();
+    ReplicatedStore restarted = open("a", config);
+    awaitFull(restarted);
+    assertThat(restarted.status().compactRevision()).isEmpty();
+
+    isFilling = false;
+    capacity += 2 * MIB;
+    restarted.kv().compact(restarted.kv().delete(KEY).header().revision());
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                restarted.monitoring().diskFreeBytes().orElse(0) > 6 * MIB
+                    && restarted.cluster().localHealth().healthy());
+    restarted.kv().put("last", "1");
+  }
+
+  @Test
+  void largeVolume_justFilledByAnotherProgram_keepsTheHistory() {
+    capacity = MIB * MIB;
+    ReplicatedStore store = open("a", c -> c.peers("a=a:1"));
+    overwrite(store, 2);
+
+    isFilling = true;
+    await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
+
+    assertThat(store.status().compactRevision()).isEmpty();
+  }
+
+  @Test
+  void merge_valuesStoredTwice_startsOnceATableFits_andStaysWithinTheVolume() {
+    UnaryOperator<RaftStoreConfig.Builder> config = c -> c.peers("a=a:1");
+    capacity = MIB * MIB;
+    try (ReplicatedStore store = open("a", config)) {
+      for (int i = 0; i < 40; i++) {
+        Op[] puts =
+            Stream.generate(() -> Op.put(bytes(8), bytes(1000))).limit(100).toArray(Op[]::new);
+        store.async(Runnable::run).txn(TxnRequest.when().then(puts)).join();
+      }
+      store.kv().compact(store.status().revision());
+    }
+    isFilling = true;
+    ReplicatedStore store = open("a", config, disk -> tableBytes());
+    await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
+    List<File> tables =
+        tables(root.resolve("a/state").toFile()).filter(file -> file.length() > MIB).toList();
+    assertThat(tables).isNotEmpty();
+
+    // Less than the 8 MiB of both tables.
+    setFree(6 * MIB);
+    await().atMost(TIMEOUT).until(() -> tables.stream().noneMatch(File::exists));
+    store.close();
+
+    assertThat(wasOverfilled).isFalse();
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
+  void freeBytes_stateOnAnotherDisk_isUnknown() throws IOException {
+    RaftStoreConfig config = config("a", c -> c.peers("a=a:1"));
+    try (MemberDisk disk = DirectoryDisk.open(config)) {
+      assertThat(disk.freeBytes()).isPresent();
+    }
+    Path state = root.resolve("a/state");
+    Files.createSymbolicLink(state, Files.move(state, root.resolve("other")));
+
+    try (MemberDisk disk = DirectoryDisk.open(config)) {
+      assertThat(disk.freeBytes()).isEmpty();
+    }
+  }
+
+  private void awaitFull(ReplicatedStore store) {
+    await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.NO_SPACE));
+    assertThatThrownBy(() -> overwrite(store, 1))
+        .isInstanceOf(NoSpaceException.class)
+        .hasMessageContaining("the disk is full");
+  }
+
+  private void overwrite(ReplicatedStore store, int mebibytes) {
+    for (int i = 0; i < 4 * mebibytes; i++) {
+      store.kv().put(KEY, bytes(256 << 10));
+    }
+  }
+
+  private Bytes bytes(int length) {
+    byte[] value = new byte[length];
+    random.nextBytes(value);
+    return Bytes.of(value);
+  }
+
+  /**
+   * Without the log and the reserve, whose sizes change in the background. Hard links count once.
+   */
+  private long tableBytes() {
+    return Stream.of("a/state", "a/snapshot")
+        .flatMap(part -> tables(root.resolve(part).toFile()))
+        .collect(Collectors.toMap(File::getName, File::length, Math::max))
+        .values()
+        .stream()
+        .reduce(0L, Long::sum);
+  }
+
+  private static Stream<File> tables(File tree) {
+    return tree.getName().endsWith(".sst")
+        ? Stream.of(tree)
+        : Stream.ofNullable(tree.listFiles()).flatMap(Stream::of).flatMap(SmallVolumeTest::tables);
+  }
+
+  private synchronized void setFree(long bytes) {
+    isFilling = false;
+    capacity += bytes;
+  }
+
+  private synchronized long freeBytes(long used) {
+    if (isFilling) {
+      capacity = used;
+    }
+    if (used > capacity) {
+      wasOverfilled = true;
+    }
+    return Math.max(0, capacity - used);
+  }
+
+  private long reserveBytes(String name) {
+    return new SpaceReserve(root.resolve(name)).bytes();
+  }
+
+  private RaftStoreConfig config(String name, UnaryOperator<RaftStoreConfig.Builder> options) {
+    return options
+        .apply(RaftStoreConfig.builder())
+        .clusterName("small")
+        .self(name, name + ":1")
+        .dataDirectory(root.resolve(name))
+        .requestTimeout(TIMEOUT)
+        .allowPlaintextOutsideLoopback()
+        .build();
+  }
+
+  private ReplicatedStore open(String name, UnaryOperator<RaftStoreConfig.Builder> options) {
+    return open(name, options, disk -> disk.fileBytes() + reserveBytes(name));
+  }
+
+  private ReplicatedStore open(
+      String name,
+      UnaryOperator<RaftStoreConfig.Builder> options,
+      ToLongFunction<MemberDisk> used) {
+    RaftStoreConfig config = config(name, options);
+    MemberDisk real = DirectoryDisk.open(config);
+    LongSupplier free = () -> name.equals("a") ? freeBytes(used.applyAsLong(real)) : MIB * MIB;
+    MemberDisk disk =
+        Proxies.of(
+            MemberDisk.class,
+            real,
+            (method, args) ->
+                method.getName().equals("freeBytes")
+                    ? OptionalLong.of(free.getAsLong())
+                    : Proxies.call(real, method, args));
+    ReplicatedStore store =
+        RaftMember.open(config, MemberEnvironment.on(disk, network, new PauseGate())).store();
+    opened.add(store);
+    await().atMost(TIMEOUT).until(() -> store.monitoring().diskFreeBytes().isPresent());
+    return store;
+  }
+}
