@@ -318,7 +318,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   }
 
   private boolean isDamaged() {
-    return context.lifecycle().state().needsRepair();
+    return context.lifecycle().hasDamagedData();
   }
 
   /** See {@link LeaderTracker#needLeaderWithin}. */

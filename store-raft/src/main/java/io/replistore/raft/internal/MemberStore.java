@@ -130,6 +130,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
           .flatMap(tls -> tls.outgoing())
           .ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
       supervisor = new Supervisor(config, repairs, recovery.isPresent(), state, lifecycle, this);
+      addLimited(supervisor::close); // For a start that fails; otherwise it closes earlier.
       assembly = newAssembly();
       addLimited(() -> assembly().close());
       cluster = new ClusterView(assembly().cluster(), attributes, threads.events());
@@ -418,7 +419,6 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   private void closeState() {
-
     boolean isCrash = environment.gate().isEnded() || !lifecycle.isActive();
     deadline.runLimited(state.compactor()::stop);
     try {

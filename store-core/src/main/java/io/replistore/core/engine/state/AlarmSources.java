@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 /** The conditions behind a member's alarms. They are evaluated on each query and must not block. */
 public final class AlarmSources {
   private final Host host;
-
   private final QuotaAlarm quota;
   private final LeaseMemory leases;
   private final CertificateMonitor certificates;
@@ -36,7 +35,6 @@ public final class AlarmSources {
       CertificateMonitor certificates,
       RejectedConfigs rejectedConfigs) {
     this.host = host;
-
     this.quota = quota;
     this.leases = leases;
     this.certificates = certificates;

@@ -13,6 +13,7 @@ import static io.replistore.raft.internal.common.lifecycle.Lifecycle.State.RUNNI
 import static io.replistore.raft.internal.common.lifecycle.Lifecycle.State.STOPPED;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.Availability;
 import io.replistore.core.util.ThreadFailures;
@@ -72,11 +73,6 @@ public final class Lifecycle {
     public boolean isActive() {
       return this == OPENING || isTentative() || this == RUNNING;
     }
-
-    /** Whether its data must be replaced. */
-    public boolean needsRepair() {
-      return this == DAMAGED || this == OBSOLETE;
-    }
   }
 
   /**
@@ -134,6 +130,12 @@ public final class Lifecycle {
   /** See {@link State#isActive}. */
   public boolean isActive() {
     return state().isActive();
+  }
+
+  /** Whether it waits for a repair, or has stopped for damage that it cannot repair. */
+  public boolean hasDamagedData() {
+    Status now = status;
+    return now.state() == OBSOLETE || now.availability().failure() instanceof CorruptionException;
   }
 
   public Availability availability() {

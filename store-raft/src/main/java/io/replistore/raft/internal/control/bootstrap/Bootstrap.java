@@ -56,13 +56,16 @@ public final class Bootstrap {
 
   /** Carries out the decisions. */
   interface Node {
-    /** Blocks; does not throw. */
+    /** Blocks. */
     void start(Start start);
 
     boolean hasEntries();
 
     /** Stops the node unless it gets a log entry first, and returns whether it did. Blocks. */
     boolean withdraw();
+
+    /** Reports a failure of this member. */
+    void fail(Throwable error);
 
     /** Stages the newest backup, and completes with its base; 0 if there is none. */
     CompletableFuture<Long> prepareBackup();
@@ -160,11 +163,15 @@ public final class Bootstrap {
   public Optional<Duration> step() {
     long now = ticker.nanos();
     State state = lifecycle.state();
-    if (state == State.BOOTSTRAPPING || state == State.JOINING) {
-      review(state);
-    }
-    if (lifecycle.state() == State.DECIDING) {
-      decide();
+    try {
+      if (state == State.BOOTSTRAPPING || state == State.JOINING) {
+        review(state);
+      }
+      if (lifecycle.state() == State.DECIDING) {
+        decide();
+      }
+    } catch (RuntimeException | Error e) {
+      node.fail(e); // A decision may be half carried out, so the loop cannot just retry.
     }
     return lifecycle.state().isTentative() ? Optional.of(pauseAfter(now)) : Optional.empty();
   }
@@ -229,11 +236,14 @@ public final class Bootstrap {
             .filter(failure -> decision.action() == Action.READ_BACKUP)
             .map(failure -> "this member has no data, and restoreFrom is being retried: " + failure)
             .orElse(decision.reason());
+    // Peers read this until the node has its incarnation, and must not count on a member that
+    // joins.
+    boolean isPreparing = BootstrapPolicy.isPreparing(observed) || decision.action() == Action.JOIN;
     status =
         new Status(
             attempt.base,
             needsLeader(now),
-            BootstrapPolicy.isPreparing(observed),
+            isPreparing,
             Optional.of(reason),
             attempt.neededNanos,
             attempt.neededNanos - attempt.beganNanos <= settings.listening().shortest().toNanos());
@@ -276,8 +286,12 @@ public final class Bootstrap {
     loop.execute(
         () -> {
           if (lifecycle.state() == State.DECIDING && !settings.hasBackupTarget()) {
-            begin(new Start(Incarnation.FIRST, true, false, "this member is isolated"));
-            lifecycle.fire(Event.SETTLE);
+            try {
+              begin(new Start(Incarnation.FIRST, true, false, "this member is isolated"));
+              lifecycle.fire(Event.SETTLE);
+            } catch (RuntimeException | Error e) {
+              node.fail(e);
+            }
           }
         });
   }

@@ -88,19 +88,16 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
     if (closed) {
       return;
     }
-    try {
-      endStaging(start.usesStagedBackup());
-      disk.noteIncarnation(start.incarnation());
-      members.begin(start.incarnation());
-      logStart(start);
-      run();
-    } catch (RuntimeException | Error e) {
-      fail(e);
-    }
+    endStaging(start.usesStagedBackup());
+    disk.noteIncarnation(start.incarnation());
+    members.begin(start.incarnation());
+    logStart(start);
+    run();
   }
 
-  /** An unknown error stops the member: it is no evidence of damage, and nothing would retry. */
-  private void fail(Throwable error) {
+  /** An unknown error stops the member: it is no evidence of damage. */
+  @Override
+  public void fail(Throwable error) {
     if (error instanceof StoreException failure) {
       base.state().fail(failure);
     } else {
@@ -119,18 +116,14 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
     if (closed || running == null || hasEntries()) {
       return false;
     }
-    try {
-      started = null;
-      wiring.get().withdraw(running);
-      if (hasEntries()) {
-        run();
-        return false;
-      }
-      clusterId.onWithdrawn();
-    } catch (RuntimeException | Error e) {
-      fail(e);
+    started = null;
+    wiring.get().withdraw(running);
+    if (hasEntries()) {
+      run();
       return false;
     }
+    clusterId.onWithdrawn();
+
     members.withdraw();
     log.info(
         "member has no log entry and its peers have changed; deciding again whether to bootstrap store={} member={}",

@@ -1,6 +1,6 @@
 /**
- * Cluster bootstrap and cluster IDs. Isolates two clusters with the same name, which can arise when
- * members lose their data and bootstrap again.
+ * How a member starts: whether it bootstraps a cluster or joins one, and the guard against a second
+ * bootstrap.
  */
 @NullMarked
 package io.replistore.raft.internal.control.bootstrap;

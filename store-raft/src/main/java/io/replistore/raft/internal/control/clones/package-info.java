@@ -1,4 +1,7 @@
-/** Distinguishes a member that has moved from a copy of one that is still running. */
+/**
+ * Stops a second instance of a running member: a copy of its directory, or an empty one with its
+ * name.
+ */
 @NullMarked
 package io.replistore.raft.internal.control.clones;
 

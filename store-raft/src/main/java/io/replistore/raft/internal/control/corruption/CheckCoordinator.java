@@ -171,7 +171,6 @@ final class CheckCoordinator {
     }
     long now = ticker.nanos();
     long interval = context.config().corruptionCheckInterval().toNanos();
-
     notBeforeNanos = now + Math.min((now - startNanos) * GAP_FACTOR, interval);
     isRunning = false;
     CompletableFuture<Void> done = requested;

@@ -4,6 +4,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.peers.HeaderProbe;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -105,11 +106,15 @@ public final class ControlLoop implements Executor {
 
   private void reactNow() {
     if (isStarted) {
-      Optional<Duration> pause = round.react();
-      if (reaction != null) {
-        reaction.cancel();
+      Optional<Duration> pause = Optional.of(HeaderProbe.INTERVAL); // if it throws
+      try {
+        pause = round.react();
+      } finally {
+        if (reaction != null) {
+          reaction.cancel();
+        }
+        reaction = pause.map(delay -> ticker.schedule(delay, () -> react(() -> {}))).orElse(null);
       }
-      reaction = pause.map(delay -> ticker.schedule(delay, () -> react(() -> {}))).orElse(null);
     }
   }
 

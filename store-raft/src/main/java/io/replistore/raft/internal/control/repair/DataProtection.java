@@ -19,7 +19,6 @@ public final class DataProtection implements AutoCloseable {
     disk = base.disk();
     state = base.state();
     standing = new Standing(disk);
-
     kept = new KeptDataAlarm(config, state);
     kept.refresh();
   }

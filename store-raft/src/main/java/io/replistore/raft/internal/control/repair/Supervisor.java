@@ -69,14 +69,11 @@ public final class Supervisor implements AutoCloseable {
   private final boolean mayRecover;
   private final Lifecycle lifecycle;
   private final LocalState state;
-
   private final Member member;
   private final ExecutorService thread;
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-
   private final ReentrantLock restarting = new ReentrantLock();
-
   private final RepairHistory history;
 
   // Only used by the thread.
@@ -142,7 +139,6 @@ public final class Supervisor implements AutoCloseable {
     this.config = config;
     this.isEnabled = isEnabled;
     this.state = state;
-
     this.member = member;
     history = new RepairHistory(config.dataDirectory(), state.ticker());
     if (isEnabled) {

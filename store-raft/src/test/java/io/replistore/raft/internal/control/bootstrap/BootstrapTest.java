@@ -30,7 +30,13 @@ class BootstrapTest {
       new MessageHeader(new ClusterId(0, false), false, 77, 0);
 
   private final List<Integer> decisions = new ArrayList<>();
-  private final FakeNode node = new FakeNode(start -> decisions.add(start.incarnation()));
+  private Runnable whileStarting = () -> {};
+  private final FakeNode node =
+      new FakeNode(
+          start -> {
+            whileStarting.run();
+            decisions.add(start.incarnation());
+          });
   private final ManualTicker ticker = new ManualTicker();
 
   private EmptyMember bootstrap(Rule rule, long base) {
@@ -167,6 +173,17 @@ class BootstrapTest {
 
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
     assertThat(node.withdrawals).isZero();
+  }
+
+  @Test
+  void joining_untilItHasAnIncarnation_doesNotLookReadyToBootstrap() {
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
+    List<MessageHeader> sent = new ArrayList<>();
+    whileStarting = () -> sent.add(bootstrap.header());
+
+    bootstrap.onHeader(B, BOOTSTRAPPED);
+
+    assertThat(sent).singleElement().matches(MessageHeader::isPreparing);
   }
 
   @Test

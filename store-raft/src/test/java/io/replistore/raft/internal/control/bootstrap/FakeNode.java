@@ -35,4 +35,9 @@ final class FakeNode implements Bootstrap.Node {
   public CompletableFuture<Long> prepareBackup() {
     return backup.get();
   }
+
+  @Override
+  public void fail(Throwable error) {
+    throw new AssertionError(error);
+  }
 }

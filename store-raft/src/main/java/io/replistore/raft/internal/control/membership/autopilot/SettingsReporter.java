@@ -39,7 +39,6 @@ public final class SettingsReporter {
   private final Members members;
   private final LeaderTracker leadership;
   private final Duration timeout;
-
   private final AtomicInteger turn = new AtomicInteger();
   private final Executor loop;
 
