@@ -238,6 +238,14 @@ public final class InvariantHooks {
     }
   }
 
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.common.lifecycle.Lifecycle")
+  public static void onTransition(Object lifecycle, Object from, Object event, Object to) {
+    Task me = Task.active();
+    if (me != null) {
+      World.current().onTransition(me.group().name(), from + " " + event + " " + to);
+    }
+  }
+
   private static Drive drive() {
     return (Drive) Objects.requireNonNull(SystemHooks.disk());
   }

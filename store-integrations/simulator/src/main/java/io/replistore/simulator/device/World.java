@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that exists for one seed. */
@@ -33,6 +34,7 @@ public final class World {
   private final PageCache cache;
   private final Map<String, Drive> drives = new LinkedHashMap<>();
   private final Set<String> removals = new HashSet<>();
+  private BiConsumer<String, String> lifecycleListener = (process, transition) -> {};
   private boolean checksInvariants;
   private boolean excusesOnlyDamagedDisks;
   private @Nullable ClockDrift drift;
@@ -150,6 +152,15 @@ public final class World {
   /** The names of the members whose removal is committed. */
   Set<String> removals() {
     return removals;
+  }
+
+  /** Sets what receives each life cycle transition, after the name of its process. */
+  public void listenToLifecycles(BiConsumer<String, String> listener) {
+    lifecycleListener = listener;
+  }
+
+  void onTransition(String process, String transition) {
+    lifecycleListener.accept(process, transition);
   }
 
   void atEnd(Runnable cleanup) {

@@ -10,7 +10,9 @@ import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
+import io.replistore.simulator.worker.Campaign;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 @NeedsProcesses
 class InvariantHooksTest {
@@ -26,5 +28,15 @@ class InvariantHooksTest {
     membership.remove(MemberId.of("c"));
 
     assertThat(World.current().removals()).containsExactly("c");
+  }
+
+  @Test
+  void illegalEvent_failsTheSeed() {
+    String id =
+        "[engine:junit-jupiter]/[class:%s]/[method:fire()]".formatted(IllegalEvent.class.getName());
+    Campaign campaign = new Campaign(new Campaign.Test(id, IllegalEvent.class, "fire", 1, 1));
+
+    assertThatThrownBy(campaign::run)
+        .hasMessageContaining("fires the illegal event SETTLE in the state OPENING");
   }
 }

@@ -1,13 +1,21 @@
 package io.replistore.raft.internal.common.lifecycle;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.engine.state.Availability;
+import io.replistore.core.engine.state.Availability.Mode;
 import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle.Event;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle.State;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -21,6 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class LifecycleTest {
   private static final Path MANUAL = Path.of("../docs/internals/membership.md");
@@ -29,6 +38,11 @@ class LifecycleTest {
   private static final String ACTIVE = "OPENING DECIDING BOOTSTRAPPING JOINING RUNNING";
 
   private static final String SUSPENDED = "DAMAGED OBSOLETE DISK_FULL RECOVERING";
+
+  private final StoreException first = new UnavailableException("first");
+  private final StoreException second = new UnavailableException("second");
+  private final ThreadFailures threads = new ThreadFailures();
+  private final Lifecycle member = new Lifecycle(MemberId.of("a"), threads);
 
   private static Lifecycle after(List<Event> events) {
     Lifecycle lifecycle = new Lifecycle(MemberId.of("a"), new ThreadFailures());
@@ -94,5 +108,74 @@ class LifecycleTest {
         .filteredOn(
             transition -> transition.startsWith("STOPPED") || transition.startsWith("CLOSED"))
         .containsExactly("STOPPED --> CLOSED: CLOSE");
+  }
+
+  @Test
+  void suspendedTwice_keepsTheFirstCauseUntilItResumes() {
+    member.fire(Event.DAMAGE, first);
+    assertThat(member.fire(Event.REPLACE, second)).contains(State.DAMAGED);
+    assertThat(member.availability().reportedFailure()).isNull();
+
+    member.fire(Event.REOPEN);
+    member.fire(Event.FIND_DATA);
+    assertThat(member.availability().rejection()).cause().isSameAs(first);
+
+    member.resume(7);
+    assertThat(member.availability())
+        .isEqualTo(new Availability(Mode.SERVING, null, false, 1, 1, 7));
+  }
+
+  @Test
+  void closedAfterAFailure_keepsTheFirstCause() {
+    member.fire(Event.FAIL, first);
+    member.fire(Event.CLOSE, second);
+
+    assertThat(member.availability().cause()).isSameAs(first);
+  }
+
+  @Test
+  void overtakenEvents_changeNothing() {
+    member.fire(Event.FILL_DISK, first);
+    Availability suspended = member.availability();
+
+    assertThat(member.fire(Event.FIND_DATA)).isFalse();
+    assertThat(member.fire(Event.FAIL, second)).isEmpty();
+    assertThat(member.resume(7)).isFalse();
+    assertThat(member.availability()).isEqualTo(suspended);
+  }
+
+  @Test
+  void threadError_stopsWithoutAnEvent_andOverridesResume() {
+    member.fire(Event.FILL_DISK, first);
+    member.fire(Event.REOPEN);
+    member.fire(Event.FIND_DATA);
+
+    threads.record(new OutOfMemoryError());
+    member.resume(7);
+
+    assertThat(member.state()).isEqualTo(State.STOPPED);
+    assertThat(member.availability().reportedFailure())
+        .hasRootCauseInstanceOf(OutOfMemoryError.class);
+  }
+
+  @Test
+  void illegalEvent_isLoggedAndIgnored_unlessAFailureOvertookIt() {
+    assumeTrue(LoggerFactory.getLogger(Lifecycle.class).isErrorEnabled());
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    PrintStream original = System.err;
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try {
+      assertThat(member.fire(Event.SETTLE)).isFalse();
+      member.fire(Event.FAIL, first);
+      member.fire(Event.SETTLE);
+    } finally {
+      System.setErr(original);
+    }
+
+    assertThat(log.toString(UTF_8).lines())
+        .filteredOn(line -> line.contains("illegal life cycle event"))
+        .singleElement()
+        .asString()
+        .contains("ERROR", "member=a state=OPENING event=SETTLE");
   }
 }
