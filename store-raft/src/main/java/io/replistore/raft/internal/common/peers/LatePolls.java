@@ -8,12 +8,11 @@ import java.util.stream.Stream;
  * The recent polls of a member that took much longer than its round trip. TCP hides lost packets,
  * but each costs a retransmission timeout of at least 200 ms.
  *
- * @param roundTripNanos the shortest recent poll
+ * @param roundTrips the durations of the last polls, newest first
  * @param times when the late responses arrived, oldest first
  */
-record LatePolls(long roundTripNanos, List<Long> times) {
-  /** The assumed round trip leaves room for members in different regions. */
-  static final LatePolls NONE = new LatePolls(Duration.ofMillis(300).toNanos(), List.of());
+record LatePolls(List<Long> roundTrips, List<Long> times) {
+  static final LatePolls NONE = new LatePolls(List.of(), List.of());
 
   private static final long LATE_NANOS = Duration.ofMillis(150).toNanos();
   private static final long WINDOW_NANOS = Duration.ofMinutes(1).toNanos();
@@ -21,8 +20,8 @@ record LatePolls(long roundTripNanos, List<Long> times) {
   /** Late polls within this time count once, so that a count takes time to build up. */
   private static final long SPACING_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /** The round trip follows a longer route within a few times this many polls. */
-  private static final int INERTIA = 256;
+  /** A longer route makes at most this many polls late, which must be too few for the alarm. */
+  private static final int ROUND_TRIPS = 4;
 
   /**
    * Records a response.
@@ -31,10 +30,12 @@ record LatePolls(long roundTripNanos, List<Long> times) {
    *     packets
    */
   LatePolls with(long tookNanos, boolean followsFailure, long now) {
-    boolean isLate = followsFailure || tookNanos - roundTripNanos >= LATE_NANOS;
+    boolean isLate =
+        followsFailure
+            || roundTrips.stream().anyMatch(earlier -> tookNanos - earlier >= LATE_NANOS);
     boolean isNew = times.isEmpty() || now - times.get(times.size() - 1) >= SPACING_NANOS;
     return new LatePolls(
-        Math.min(tookNanos, roundTripNanos + (tookNanos - roundTripNanos) / INERTIA),
+        Stream.concat(Stream.of(tookNanos), roundTrips.stream()).limit(ROUND_TRIPS).toList(),
         isLate && isNew ? Stream.concat(recent(now), Stream.of(now)).toList() : times);
   }
 

@@ -67,7 +67,7 @@ public final class SlowNetworkCheck {
     // With one slow connection, either end may be at fault.
     if (view.isLeading()
         && now - attemptedNanos >= pause.toNanos()
-        && needed(UNFIT_TO_LEAD).size() > 1
+        && needed(unfitToLead()).size() > 1
         && control.transfer()) {
       attemptedNanos = now;
       attemptedInTerm = view.term();
@@ -76,6 +76,11 @@ public final class SlowNetworkCheck {
           members.cluster(),
           members.self());
     }
+  }
+
+  /** Polls are an election timeout apart, so a long one leaves too few for the higher count. */
+  private int unfitToLead() {
+    return context.config().electionTimeout().toMillis() < 1_000 ? UNFIT_TO_LEAD : ALARMING;
   }
 
   /** Whether the polls of an idle cluster would be too few to decide. */
@@ -109,6 +114,7 @@ public final class SlowNetworkCheck {
     List<MemberId> voters = members.voters();
     List<MemberId> slow =
         voters.stream().filter(id -> peers.get(id).latePolls(now) >= latePolls).toList();
-    return voters.size() - slow.size() > voters.size() / 2 ? List.of() : slow;
+    // A follower keeps losing a lossy leader for a moment, which must not clear its alarm.
+    return view.isLeading() && voters.size() - slow.size() > voters.size() / 2 ? List.of() : slow;
   }
 }
