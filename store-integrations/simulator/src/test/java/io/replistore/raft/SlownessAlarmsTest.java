@@ -98,8 +98,11 @@ class SlownessAlarmsTest {
 
   @Test
   void follower_losesItsSlowLeader_keepsTheAlarm() {
-    simulation.network().delay(leader, follower, Duration.ZERO, Duration.ofSeconds(1));
-    simulation.sleep(Duration.ofSeconds(90));
+    for (int i = 0; i < 48; i++) {
+      Duration delay = Duration.ofMillis(i % 2 * 200L);
+      simulation.network().delay(leader, follower, delay, delay);
+      simulation.sleep(Duration.ofMillis(2_500));
+    }
 
     simulation.network().isolate(follower);
 
