@@ -155,4 +155,26 @@ class DuplicateNameTest {
     replacement.kv().put("k", "w");
     assertThat(replacement.status().alarms()).isEmpty();
   }
+
+  @Test
+  void restoredMember_discoversItsNamesakeInTheOldCluster_startsItsOwn() {
+    openCluster(Contact.PEERS, 0);
+    Path backup = root.resolve("backup");
+    stores.get(MEMBER).maintenance().backup(backup);
+    RaftStoreConfig config =
+        RaftStoreConfig.builder()
+            .clusterName("names")
+            .self("m-2", address(DUPLICATE))
+            .peers(peer(DUPLICATE))
+            .discover(Discovery.of(address(MEMBER)))
+            .dataDirectory(root.resolve("restored"))
+            .build();
+    RaftRecovery.restore(config, backup);
+
+    try (ReplicatedStore restored = RaftStore.open(config)) {
+      restored.cluster().awaitReady(TIMEOUT);
+
+      assertThat(restored.kv().get("k").utf8()).isEqualTo("v");
+    }
+  }
 }

@@ -164,7 +164,7 @@ public final class ControlPlane implements ControlLoop.Round {
     addresses = new AddressUpdates(context, prober);
     lookup = new AddressLookup(context, base.storeThreads().events(), loop::react);
     reporter = new SettingsReporter(context, loop);
-    names = new NameCheck(context, prober, reporter.own(), loop, clones::rejectAsDuplicate);
+    names = new NameCheck(context, prober, reporter.own(), loop, clones, base.disk()::base);
     slowDisk = new SlowDiskCheck(context, node::syncTimes);
     slowNetwork = new SlowNetworkCheck(context, peers, replication);
     controller =

@@ -45,7 +45,7 @@ public final class Lifecycle {
     OPENING,
     /** It has no log entry, and stays out of Raft until its peers have reported. */
     DECIDING,
-    /** It runs as an initial member of a new cluster, without a log entry so far. */
+    /** It runs as an initial member of a new cluster, until it is known to have a log entry. */
     BOOTSTRAPPING,
     /** It runs as a new incarnation, and waits to be admitted. */
     JOINING,

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,7 +118,7 @@ public final class CloneCheck implements AutoCloseable {
         () -> first(duplicates).thenCombine(first(stayed), this::verdict),
         (rejection, error) -> {
           try {
-            end(rejection);
+            end(rejection, stop);
           } finally {
             firstVerdict.complete(null);
           }
@@ -171,14 +172,15 @@ public final class CloneCheck implements AutoCloseable {
         false);
   }
 
-  private synchronized void end(@Nullable Rejection rejection) {
+  private synchronized void end(
+      @Nullable Rejection rejection, Consumer<StoreException> onRejected) {
     if (closed) {
       return;
     }
     closed = rejection != null;
     members.isolation().set(rejection != null);
     if (rejection != null) {
-      reject(rejection);
+      onRejected.accept(recorded(rejection));
       return;
     }
     boolean hasLeader = context.leadership().view().leader() != null;
@@ -186,12 +188,17 @@ public final class CloneCheck implements AutoCloseable {
     context.timing().retries().after(pause, new CompletableFuture<Void>(), this::round);
   }
 
-  /** Stops this instance for good, because {@link NameCheck} has found the member of its name. */
-  public void rejectAsDuplicate(String reason) {
-    end(new Rejection(reason, true));
+  /**
+   * Isolates this instance and marks its directory, because {@link NameCheck} has found the member
+   * of its name. Stopping closes the connections, so that follows {@code lastCall}.
+   */
+  void rejectAsDuplicate(String reason, Supplier<CompletableFuture<Boolean>> lastCall) {
+    end(
+        new Rejection(reason, true),
+        failure -> Retries.begin(lastCall, (response, error) -> stop.accept(failure)));
   }
 
-  private void reject(Rejection rejection) {
+  private StoreException recorded(Rejection rejection) {
     String directory = config.dataDirectory().toString();
     StoreException failure =
         new InvalidConfigException("dataDirectory", directory, rejection.reason());
@@ -203,7 +210,7 @@ public final class CloneCheck implements AutoCloseable {
     } catch (StoreException e) {
       failure.addSuppressed(e);
     }
-    stop.accept(failure);
+    return failure;
   }
 
   /** Once this returns, nothing more is recorded. */

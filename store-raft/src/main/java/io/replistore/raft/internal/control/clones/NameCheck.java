@@ -5,7 +5,6 @@ import io.replistore.core.util.LogText;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;
-import io.replistore.raft.internal.common.context.Retries;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.MemberSettings;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,27 +40,32 @@ public final class NameCheck {
   private final CloneSearch search;
   private final MemberSettings own;
   private final Executor loop;
-  private final Consumer<String> stop;
+  private final CloneCheck clones;
+  private final LongSupplier base;
   private final Set<MemberId> asked = new HashSet<>();
   private boolean hasProbedDiscovered;
   private volatile @Nullable Conflict conflict;
 
   private record Conflict(String text, boolean isDuplicate, long nanos) {}
 
-  /** {@code stop} marks the directory with a reason, and stops this instance. */
+  /**
+   * {@code base} identifies the backup that this member's directory was restored from; 0 for none.
+   */
   public NameCheck(
       MemberContext context,
       Prober prober,
       MemberSettings own,
       Executor loop,
-      Consumer<String> stop) {
+      CloneCheck clones,
+      LongSupplier base) {
     this.context = context;
     this.members = context.members();
     this.peers = prober.known();
     this.search = new CloneSearch(members, context.calls(), prober);
     this.own = own;
     this.loop = loop;
-    this.stop = stop;
+    this.clones = clones;
+    this.base = base;
   }
 
   /**
@@ -96,28 +100,25 @@ public final class NameCheck {
     hasProbedDiscovered = false;
   }
 
+  /** A restored member starts a cluster of its own, so it replaces no member of the old one. */
   private boolean isEmpty() {
-    return context.lifecycle().state().isTentative() && !peers.own().hasEntries();
+    return context.lifecycle().state().isTentative()
+        && !peers.own().hasEntries()
+        && base.getAsLong() == 0;
   }
 
   private void onFound(String original) {
     if (conflict != null || !isEmpty()) {
       return;
     }
-    String text = describe(original, members.selfAddress());
-    conflict = new Conflict(text, true, context.ticker().nanos());
-    // An announcement of its own name shows the member the conflict. Stopping closes the
-    // connection.
-    Retries.begin(
-        () ->
-            context
-                .calls()
-                .call(
-                    PeerCalls.Target.at(members.self(), original),
-                    PeerCall.ANNOUNCE,
-                    own,
-                    Prober.FIRST_CONTACT_TIMEOUT),
-        (response, error) -> loop.execute(() -> stop.accept("belongs to a duplicate: " + text)));
+    conflict = new Conflict("", true, context.ticker().nanos()); // The failure has the text.
+    // An announcement of its own name shows the member the conflict.
+    PeerCalls.Target member = new PeerCalls.Target(members.self(), original, true);
+    clones.rejectAsDuplicate(
+        "belongs to a duplicate: "
+            + describe(original, members.selfAddress())
+            + ". The rejected directory is",
+        () -> context.calls().call(member, PeerCall.ANNOUNCE, own, Prober.FIRST_CONTACT_TIMEOUT));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.ReplicationControl;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ public final class SlowNetworkCheck {
   private final LogThrottle warnings;
   private long attemptedNanos;
   private long attemptedInTerm;
+  private Duration retry = RETRY;
 
   public SlowNetworkCheck(MemberContext context, KnownPeers peers, ReplicationControl control) {
     this.context = context;
@@ -63,18 +65,23 @@ public final class SlowNetworkCheck {
     LeaderTracker.View view = context.leadership().view();
     long now = context.ticker().nanos();
     // The request to take over can be lost too, so a leader that has kept its term retries sooner.
-    Duration pause = view.term() == attemptedInTerm ? RETRY : PAUSE;
+    Duration pause = view.term() == attemptedInTerm ? retry : PAUSE;
     // With one slow connection, either end may be at fault.
     if (view.isLeading()
         && now - attemptedNanos >= pause.toNanos()
-        && needed(unfitToLead()).size() > 1
-        && control.transfer()) {
+        && needed(unfitToLead()).size() > 1) {
+      retry =
+          view.term() == attemptedInTerm
+              ? Collections.min(List.of(retry.multipliedBy(2), PAUSE))
+              : RETRY;
       attemptedNanos = now;
       attemptedInTerm = view.term();
-      log.warn(
-          "leader's network is slow; transferring leadership store={} member={}",
-          members.cluster(),
-          members.self());
+      if (control.transfer()) {
+        log.warn(
+            "leader's network is slow; transferring leadership store={} member={}",
+            members.cluster(),
+            members.self());
+      }
     }
   }
 
@@ -114,7 +121,9 @@ public final class SlowNetworkCheck {
     List<MemberId> voters = members.voters();
     List<MemberId> slow =
         voters.stream().filter(id -> peers.get(id).latePolls(now) >= latePolls).toList();
+    long prompt =
+        voters.stream().filter(id -> !slow.contains(id) && peers.get(id).error().isEmpty()).count();
     // A follower keeps losing a lossy leader for a moment, which must not clear its alarm.
-    return view.isLeading() && voters.size() - slow.size() > voters.size() / 2 ? List.of() : slow;
+    return view.isLeading() && prompt > voters.size() / 2 ? List.of() : slow;
   }
 }
