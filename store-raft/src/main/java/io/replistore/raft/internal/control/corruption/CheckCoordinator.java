@@ -60,7 +60,8 @@ final class CheckCoordinator {
    * thread.
    */
   CompletableFuture<Void> request() {
-    return CompletableFuture.supplyAsync(this::onRequest, loop).thenCompose(done -> done);
+    return CompletableFuture.completedFuture(this)
+        .thenComposeAsync(CheckCoordinator::onRequest, loop);
   }
 
   private CompletableFuture<Void> onRequest() {
