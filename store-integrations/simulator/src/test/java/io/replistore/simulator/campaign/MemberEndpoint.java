@@ -39,9 +39,13 @@ final class MemberEndpoint extends ForwardingEndpoint {
     }
   }
 
+  /**
+   * The status of a reopened member goes back while it replays its log, but new watchers do not
+   * start there.
+   */
   @Override
   public long revision() {
-    return call(super::revision);
+    return call(() -> Math.max(StoreInternals.revisionBeforeReopen(store), super.revision()));
   }
 
   @Override

@@ -53,4 +53,9 @@ final class StoreInternals {
     field.setAccessible(true);
     return field;
   }
+
+  /** The newest revision that a suspended member had applied; 0 while it serves. */
+  static long revisionBeforeReopen(ReplicatedStore store) {
+    return (Long) get(get(state(store).hub(), "registry"), "newestBeforeHold");
+  }
 }
