@@ -171,7 +171,7 @@ public final class Supervisor implements AutoCloseable {
       } else if (lifecycle.isActive()) {
         stop(Event.FAIL, unrepairable(damage));
       }
-    } else if (DiskSpace.isCauseOf(cause, config.dataDirectory())) {
+    } else if (FreeSpace.isFullDisk(cause, config.dataDirectory())) {
       suspendAfterFailure(Event.FILL_DISK, cause);
     } else {
       stop(Event.FAIL, cause);
@@ -346,7 +346,7 @@ public final class Supervisor implements AutoCloseable {
     try {
       whilePending(() -> member.reopen(() -> {}));
     } catch (StoreException e) {
-      if (!DiskSpace.isCauseOf(e, config.dataDirectory())) {
+      if (!FreeSpace.isFullDisk(e, config.dataDirectory())) {
         throw e;
       }
       onFailure(e);

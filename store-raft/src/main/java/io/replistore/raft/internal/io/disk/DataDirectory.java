@@ -161,7 +161,10 @@ final class DataDirectory implements AutoCloseable {
         throw e;
       }
     } catch (IOException e) {
-      throw unusable(root, e);
+      // A full disk is temporary, so a member that reopens must not take it for a wrong option.
+      throw FreeSpace.isReportedFull(e)
+          ? new StorageException("cannot open the data directory " + root, e)
+          : unusable(root, e);
     }
   }
 

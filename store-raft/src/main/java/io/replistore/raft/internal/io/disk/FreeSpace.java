@@ -1,17 +1,24 @@
 package io.replistore.raft.internal.io.disk;
 
+import io.replistore.api.error.StorageException;
+import io.replistore.api.error.StoreException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** The free space of a volume. The simulator replaces {@link #of}. */
 public final class FreeSpace {
   private static final int PROBE_BYTES = 1 << 20;
   private static final int BLOCK_BYTES = 8 << 10;
+
+  /** The operating system's texts; neither Java nor RocksDB passes all of the error codes on. */
+  private static final List<String> TEXTS =
+      List.of("No space left on device", "Disk quota exceeded", "not enough space on the disk");
 
   private FreeSpace() {}
 
@@ -57,5 +64,23 @@ public final class FreeSpace {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /**
+   * Whether {@code failure} is that of a full disk. After a write that failed for another reason,
+   * the disk may silently lack data. The free space decides if the texts are translated.
+   */
+  public static boolean isFullDisk(StoreException failure, Path directory) {
+    return failure.getClass() == StorageException.class
+        && (isReportedFull(failure) || (failure.getCause() != null && isExhausted(directory)));
+  }
+
+  static boolean isReportedFull(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (TEXTS.stream().anyMatch(String.valueOf(cause.getMessage())::contains)) {
+        return true;
+      }
+    }
+    return false;
   }
 }
