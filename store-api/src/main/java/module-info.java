@@ -3,6 +3,7 @@ module io.replistore.api {
   requires static org.jspecify;
 
   exports io.replistore.api;
+  exports io.replistore.api.admin;
   exports io.replistore.api.backup;
   exports io.replistore.api.cluster;
   exports io.replistore.api.codec;

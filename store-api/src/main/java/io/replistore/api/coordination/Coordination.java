@@ -1,6 +1,8 @@
 package io.replistore.api.coordination;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.AdminOptions;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
@@ -189,4 +191,22 @@ public interface Coordination extends SessionRecipes {
 
   /** The sequence with that name; see {@link Sequence}. */
   Sequence sequence(String name, UnaryOperator<SequenceOptions> options);
+
+  /**
+   * Views and repairs of all recipes; see {@link Admin}.
+   *
+   * @since 0.5.0
+   */
+  default Admin admin() {
+    return admin(o -> o);
+  }
+
+  /**
+   * As {@link #admin()}, on behalf of a user.
+   *
+   * @since 0.5.0
+   */
+  default Admin admin(UnaryOperator<AdminOptions> options) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no admin API");
+  }
 }

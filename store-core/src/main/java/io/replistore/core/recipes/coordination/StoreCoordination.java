@@ -2,6 +2,8 @@ package io.replistore.core.recipes.coordination;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.AdminOptions;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigReader;
@@ -24,6 +26,7 @@ import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.api.stm.Stm;
 import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicOptions;
+import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.barrier.StoreBarrier;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.config.StoreConfig;
@@ -131,6 +134,12 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
   @Override
   public <T> Topic<T> topic(String name, Codec<T> codec, UnaryOperator<TopicOptions> options) {
     return new StoreTopic<>(name, part, codec, options.apply(TopicOptions.DEFAULT), context);
+  }
+
+  @Override
+  public Admin admin(UnaryOperator<AdminOptions> options) {
+    AdminOptions chosen = Objects.requireNonNull(options.apply(AdminOptions.DEFAULT), "options");
+    return new StoreAdmin(new AdminScope(sessions, chosen));
   }
 
   /** A session that the application has opened, with its recipes. */

@@ -66,7 +66,16 @@ public enum RecipeKind {
     if (name.isEmpty()) {
       throw new InvalidArgumentException("name", name, "must not be empty");
     }
-    return directory().inner(name.replace("%", "%25").replace("/", "%2F"));
+    return directory().inner(escaped(name));
+  }
+
+  /** The keys of the recipes whose names begin with {@code start}. */
+  public KeyRange startingWith(String start) {
+    return KeyRange.prefix(directory().key(escaped(start)));
+  }
+
+  private static String escaped(String name) {
+    return name.replace("%", "%25").replace("/", "%2F");
   }
 
   /** The keys of all recipes of this kind. */

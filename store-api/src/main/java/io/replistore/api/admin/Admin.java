@@ -1,0 +1,118 @@
+package io.replistore.api.admin;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
+import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.error.ConfigRejectedException;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.NotPermittedException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The state of all recipes in a store or namespace, whichever instance uses them, and the
+ * operations that repair them.
+ *
+ * <p><b>Views</b> read the data of this member, or of a client's endpoint. They work without a
+ * quorum, and may be stale. Lists are in key order, and are no snapshot. They omit what is not
+ * {@linkplain AdminOptions#readable readable}; a view of one named recipe throws {@link
+ * NotPermittedException} instead.
+ *
+ * <p><b>Operations</b> are linearizable, and are logged with the {@linkplain AdminOptions#user
+ * user}. Each names exactly what a view has shown, so it is safe to repeat after an unknown
+ * outcome.
+ *
+ * <p><b>Ages</b> are lower bounds, usually within 1 s or 3 %. They omit time in which the store was
+ * stopped. A client of etcd, or of a gateway before 0.5.0, counts only from its own start.
+ *
+ * <p>Thread-safe. Calls block, and fail as those of the store do.
+ *
+ * <pre>{@code
+ * Admin admin = store.coordination().admin();
+ * LockStatus stuck = admin.lock(LockKind.LOCK, "invoices").orElseThrow();
+ * admin.release(LockKind.LOCK, "invoices", stuck.holders().get(0).token());
+ * }</pre>
+ *
+ * @since 0.5.0
+ */
+public interface Admin {
+  /** The locks, semaphores or elections that are held. */
+  Page<LockStatus> locks(LockKind kind, UnaryOperator<PageOptions> options);
+
+  /** The lock, semaphore or election with that name; empty if it is free. */
+  Optional<LockStatus> lock(LockKind kind, String name);
+
+  /**
+   * Takes a lock, permits or a leadership from the holder with {@code token}, which keeps its
+   * session and everything else. Its guard fails from then on and it is notified of the loss, but
+   * its unguarded work may continue. A former leader joins the election again, as the last
+   * candidate.
+   *
+   * @return false if no holder has that token; nothing has changed
+   */
+  boolean release(LockKind kind, String name, FencingToken token);
+
+  /** The partition groups that have participants. */
+  Page<PartitionGroupStatus> partitionGroups(UnaryOperator<PageOptions> options);
+
+  /** The scheduled jobs of the Spring Boot starter. */
+  Page<JobSummary> jobs(UnaryOperator<PageOptions> options);
+
+  /**
+   * Makes the owner of a job run it for a due time that was missed or has failed.
+   *
+   * @param job a {@link JobSummary#id}
+   * @param due the due time of its {@link JobSummary#lastFailure}
+   * @return false if the job has no such run, or it is already being repeated; nothing has changed
+   */
+  boolean rerun(String job, Instant due);
+
+  /** The queues that have items, dead letters or waiting consumers. */
+  Page<QueueStatus> queues(QueueKind kind, UnaryOperator<PageOptions> options);
+
+  /** The items of a queue that consumers are working on. */
+  Page<ClaimedItem> claims(QueueKind kind, String queue, UnaryOperator<PageOptions> options);
+
+  /** The dead letters of a queue. */
+  Page<DeadItem> deadLetters(QueueKind kind, String queue, UnaryOperator<PageOptions> options);
+
+  /**
+   * Returns dead letters to their queue as new items, each atomically. This also works in a full
+   * store, and can exceed the {@code sizeMax} of the queue's producers.
+   *
+   * @param ids {@link DeadItem#id}s, at most {@link PageOptions#LIMIT_MAX}
+   * @return how many were moved; the others are gone, or claimed by a consumer of the dead letters
+   */
+  int redrive(QueueKind kind, String queue, Collection<String> ids);
+
+  /** Deletes dead letters permanently; otherwise like {@link #redrive}. */
+  int discard(QueueKind kind, String queue, Collection<String> ids);
+
+  /** The configurations that have a history, or an open view on this instance. */
+  Page<ConfigStatus> configurations(UnaryOperator<PageOptions> options);
+
+  /** The last versions of a configuration, newest first. They outlast compaction. */
+  List<ConfigChange> history(Bytes prefix);
+
+  /**
+   * Restores all values of a version in the {@link #history}, atomically and as a new change. The
+   * views of that configuration on this instance validate them first.
+   *
+   * @return the revision from which the store has these values
+   * @throws ConfigRejectedException if a view rejects them; nothing has changed
+   * @throws InvalidArgumentException if the history has no such version, or this instance has no
+   *     open view to validate it
+   */
+  Revision revert(Bytes prefix, Revision revision);
+
+  /**
+   * What the keys below {@code prefix} use of the quota. The cost is bounded, whatever their
+   * number.
+   *
+   * @param prefix may be empty, for all keys
+   */
+  Usage usage(Bytes prefix);
+}

@@ -1,0 +1,17 @@
+package io.replistore.api.admin;
+
+import io.replistore.api.lease.LeaseId;
+import java.time.Duration;
+
+/**
+ * An item that a consumer is working on.
+ *
+ * @param id unique in its queue
+ * @param instance the consumer's member or client; empty if unknown
+ * @param lease the lease of the consumer's session
+ * @param age the time since it was claimed
+ * @param deliveries how often it was claimed, including this time
+ * @since 0.5.0
+ */
+public record ClaimedItem(
+    String id, String instance, LeaseId lease, Duration age, long deliveries) {}

@@ -1,0 +1,34 @@
+package io.replistore.api.admin;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A version of a configuration.
+ *
+ * @param revision for {@link Admin#revert}
+ * @param time when it was written, or first seen by a view; empty if unknown
+ * @param instance the member or client that wrote it; empty if unknown, as for a direct put
+ * @param user the {@link AdminOptions#user} who wrote it; empty if unknown
+ * @param edits how it differs from the previous version
+ * @since 0.5.0
+ */
+public record ConfigChange(
+    Revision revision, Optional<Instant> time, String instance, String user, List<Edit> edits) {
+  /** Copies the list. */
+  public ConfigChange {
+    edits = List.copyOf(edits);
+  }
+
+  /**
+   * The change of one value.
+   *
+   * @param name the key without the prefix
+   * @param before empty if it was added
+   * @param after empty if it was deleted
+   */
+  public record Edit(String name, Optional<Bytes> before, Optional<Bytes> after) {}
+}

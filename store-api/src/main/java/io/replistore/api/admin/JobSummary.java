@@ -1,0 +1,61 @@
+package io.replistore.api.admin;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What the store has recorded of a scheduled job.
+ *
+ * @param id unique in the store
+ * @param name its class and method
+ * @param scope the name of its election or partition group
+ * @param isPartitioned whether {@code scope} is a partition group
+ * @param lastRun of several partitions, the one with the worst outcome
+ * @param lastFailure the latest run that did not succeed, until it is repeated successfully
+ * @param lastSuccess of several partitions, the oldest
+ * @param nextRun in the past if the job is overdue
+ * @since 0.5.0
+ */
+public record JobSummary(
+    String id,
+    String name,
+    String scope,
+    boolean isPartitioned,
+    Optional<Run> lastRun,
+    Optional<Run> lastFailure,
+    Optional<Instant> lastSuccess,
+    Optional<Instant> nextRun) {
+  /**
+   * One run.
+   *
+   * @param due its due time
+   * @param partition 0 for a job that is not partitioned
+   * @param instance the one that ran it, or that found it missed
+   * @param start empty if it was missed
+   * @param end empty if it is running, or its end is unknown
+   * @param outcome its result
+   */
+  public record Run(
+      Instant due,
+      int partition,
+      String instance,
+      Optional<Instant> start,
+      Optional<Instant> end,
+      Outcome outcome) {}
+
+  /** The result of a run, from the worst to the best. */
+  public enum Outcome {
+    /** It was never started. */
+    MISSED,
+    /** It exceeded its {@code runTimeout}. */
+    TIMED_OUT,
+    /** It threw an exception. */
+    FAILED,
+    /** A crash, a lost session or a shutdown ended it. */
+    INTERRUPTED,
+    /** It has not ended yet. */
+    RUNNING,
+    /** It returned normally. */
+    SUCCEEDED
+  }
+}

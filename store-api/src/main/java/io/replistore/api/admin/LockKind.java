@@ -1,0 +1,17 @@
+package io.replistore.api.admin;
+
+/**
+ * The recipes that have holders and waiters.
+ *
+ * @since 0.5.0
+ */
+public enum LockKind {
+  /** A lock. */
+  LOCK,
+  /** Both sides of a read-write lock. */
+  READ_WRITE_LOCK,
+  /** A semaphore. */
+  SEMAPHORE,
+  /** An election: the leader is its holder, and the other candidates are its waiters. */
+  ELECTION
+}

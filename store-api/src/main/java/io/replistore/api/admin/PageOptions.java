@@ -1,0 +1,49 @@
+package io.replistore.api.admin;
+
+import io.replistore.api.error.InvalidArgumentException;
+import java.util.Objects;
+
+/**
+ * Selects a {@link Page}.
+ *
+ * @param prefix how the names or IDs of its items begin; empty for all
+ * @param after the {@link Page#next} of the previous page; empty for the first
+ * @param limit the maximum number of items
+ * @since 0.5.0
+ */
+public record PageOptions(String prefix, String after, int limit) {
+  /** The largest page. */
+  public static final int LIMIT_MAX = 1_000;
+
+  /** The first 100 items. */
+  public static final PageOptions DEFAULT = new PageOptions("", "", 100);
+
+  /**
+   * Checks the components.
+   *
+   * @throws InvalidArgumentException if {@code limit} is not from 1 to {@link #LIMIT_MAX}
+   */
+  public PageOptions {
+    Objects.requireNonNull(prefix, "prefix");
+    Objects.requireNonNull(after, "after");
+    if (limit < 1 || limit > LIMIT_MAX) {
+      throw new InvalidArgumentException(
+          "limit", Integer.toString(limit), "must be from 1 to " + LIMIT_MAX);
+    }
+  }
+
+  /** Only items whose name or ID begins with {@code start}. */
+  public PageOptions prefix(String start) {
+    return new PageOptions(start, after, limit);
+  }
+
+  /** Continues at the {@link Page#next} of a page. */
+  public PageOptions after(String next) {
+    return new PageOptions(prefix, next, limit);
+  }
+
+  /** At most that many items. */
+  public PageOptions limit(int items) {
+    return new PageOptions(prefix, after, items);
+  }
+}

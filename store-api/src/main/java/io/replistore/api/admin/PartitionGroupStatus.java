@@ -1,0 +1,37 @@
+package io.replistore.api.admin;
+
+import java.util.List;
+
+/**
+ * A partition group and its assignment.
+ *
+ * @param name its name
+ * @param count the number of partitions
+ * @param participants the number of participants, including those that own nothing
+ * @param shares one for each participant that owns partitions
+ * @since 0.5.0
+ */
+public record PartitionGroupStatus(String name, int count, int participants, List<Share> shares) {
+  /** Copies the list. */
+  public PartitionGroupStatus {
+    shares = List.copyOf(shares);
+  }
+
+  /** The number of partitions without an owner. */
+  public int unowned() {
+    return count - shares.stream().mapToInt(share -> share.partitions().size()).sum();
+  }
+
+  /**
+   * The partitions of one participant.
+   *
+   * @param instance the value with which it has joined
+   * @param partitions in ascending order
+   */
+  public record Share(String instance, List<Integer> partitions) {
+    /** Copies the list. */
+    public Share {
+      partitions = List.copyOf(partitions);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Inspecting and repairing an application's locks, jobs, queues and configurations. */
+@NullMarked
+package io.replistore.api.admin;
+
+import org.jspecify.annotations.NullMarked;

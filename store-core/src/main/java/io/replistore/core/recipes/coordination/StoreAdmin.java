@@ -1,0 +1,111 @@
+package io.replistore.core.recipes.coordination;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.ClaimedItem;
+import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.admin.ConfigStatus;
+import io.replistore.api.admin.DeadItem;
+import io.replistore.api.admin.JobSummary;
+import io.replistore.api.admin.LockKind;
+import io.replistore.api.admin.LockStatus;
+import io.replistore.api.admin.Page;
+import io.replistore.api.admin.PageOptions;
+import io.replistore.api.admin.PartitionGroupStatus;
+import io.replistore.api.admin.QueueKind;
+import io.replistore.api.admin.QueueStatus;
+import io.replistore.api.admin.Usage;
+import io.replistore.api.coordination.FencingToken;
+import io.replistore.core.recipes.admin.AdminScope;
+import io.replistore.core.recipes.config.ConfigAdmin;
+import io.replistore.core.recipes.job.JobAdmin;
+import io.replistore.core.recipes.lock.LockAdmin;
+import io.replistore.core.recipes.partition.PartitionAdmin;
+import io.replistore.core.recipes.queue.QueueAdmin;
+import io.replistore.core.recipes.usage.UsageAdmin;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Passes each call to the package of its recipe, which alone knows its keys. */
+record StoreAdmin(AdminScope scope) implements Admin {
+  @Override
+  public Page<LockStatus> locks(LockKind kind, UnaryOperator<PageOptions> options) {
+    return new LockAdmin(scope, kind).locks(options.apply(PageOptions.DEFAULT));
+  }
+
+  @Override
+  public Optional<LockStatus> lock(LockKind kind, String name) {
+    return new LockAdmin(scope, kind).lock(name);
+  }
+
+  @Override
+  public boolean release(LockKind kind, String name, FencingToken token) {
+    return new LockAdmin(scope, kind).release(name, token);
+  }
+
+  @Override
+  public Page<PartitionGroupStatus> partitionGroups(UnaryOperator<PageOptions> options) {
+    return new PartitionAdmin(scope).partitionGroups(options.apply(PageOptions.DEFAULT));
+  }
+
+  @Override
+  public Page<JobSummary> jobs(UnaryOperator<PageOptions> options) {
+    return new JobAdmin(scope).jobs(options.apply(PageOptions.DEFAULT));
+  }
+
+  @Override
+  public boolean rerun(String job, Instant due) {
+    return new JobAdmin(scope).rerun(job, due);
+  }
+
+  @Override
+  public Page<QueueStatus> queues(QueueKind kind, UnaryOperator<PageOptions> options) {
+    return new QueueAdmin(scope, kind).queues(options.apply(PageOptions.DEFAULT));
+  }
+
+  @Override
+  public Page<ClaimedItem> claims(
+      QueueKind kind, String queue, UnaryOperator<PageOptions> options) {
+    return new QueueAdmin(scope, kind).claims(queue, options.apply(PageOptions.DEFAULT));
+  }
+
+  @Override
+  public Page<DeadItem> deadLetters(
+      QueueKind kind, String queue, UnaryOperator<PageOptions> options) {
+    return new QueueAdmin(scope, kind).deadLetters(queue, options.apply(PageOptions.DEFAULT));
+  }
+
+  @Override
+  public int redrive(QueueKind kind, String queue, Collection<String> ids) {
+    return new QueueAdmin(scope, kind).redrive(queue, ids);
+  }
+
+  @Override
+  public int discard(QueueKind kind, String queue, Collection<String> ids) {
+    return new QueueAdmin(scope, kind).discard(queue, ids);
+  }
+
+  @Override
+  public Page<ConfigStatus> configurations(UnaryOperator<PageOptions> options) {
+    return new ConfigAdmin(scope).configurations(options.apply(PageOptions.DEFAULT));
+  }
+
+  @Override
+  public List<ConfigChange> history(Bytes prefix) {
+    return new ConfigAdmin(scope).history(prefix);
+  }
+
+  @Override
+  public Revision revert(Bytes prefix, Revision revision) {
+    return new ConfigAdmin(scope).revert(prefix, revision);
+  }
+
+  @Override
+  public Usage usage(Bytes prefix) {
+    return new UsageAdmin(scope).usage(prefix);
+  }
+}
