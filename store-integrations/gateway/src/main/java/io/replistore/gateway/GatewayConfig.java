@@ -41,6 +41,7 @@ public final class GatewayConfig {
   private final List<String> hosts;
   private final List<String> origins;
   private final boolean console;
+  private final boolean consoleOperations;
 
   private GatewayConfig(Builder builder) {
     this.addresses = List.copyOf(builder.addresses);
@@ -61,6 +62,7 @@ public final class GatewayConfig {
     this.hosts = List.copyOf(builder.hosts);
     this.origins = List.copyOf(builder.origins);
     this.console = builder.console;
+    this.consoleOperations = builder.consoleOperations;
   }
 
   /** Returns a builder with the default options. */
@@ -166,6 +168,15 @@ public final class GatewayConfig {
     return console;
   }
 
+  /**
+   * See {@link Builder#consoleOperations}.
+   *
+   * @since 0.5.0
+   */
+  public boolean hasConsoleOperations() {
+    return consoleOperations;
+  }
+
   /** All options except the view function, for logs; contains no secrets. */
   @Override
   public String toString() {
@@ -188,7 +199,8 @@ public final class GatewayConfig {
             "progressInterval=" + progressInterval,
             "hosts=" + hosts,
             "origins=" + origins,
-            "console=" + console)
+            "console=" + console,
+            "consoleOperations=" + consoleOperations)
         + "]";
   }
 
@@ -213,6 +225,7 @@ public final class GatewayConfig {
     private List<String> hosts = List.of();
     private List<String> origins = List.of();
     private boolean console;
+    private boolean consoleOperations;
 
     private Builder() {}
 
@@ -376,12 +389,24 @@ public final class GatewayConfig {
 
     /**
      * Serves the console at {@code /console/}: a read-only web page that shows members, keys,
-     * watches, leases and metrics. It shows what other clients of this port can read, and asks for
-     * a user name and password when authentication is enabled.
+     * watches, leases, recipes and metrics. It shows what other clients of this port can read, and
+     * asks for a user name and password when authentication is enabled.
      */
     public Builder console() {
       console = true;
       return this;
+    }
+
+    /**
+     * Serves the {@link #console}, and lets its users release locks, rerun jobs, redrive and
+     * discard dead letters, and revert configurations. Each operation requires write access to the
+     * recipe's keys, and is logged with the user.
+     *
+     * @since 0.5.0
+     */
+    public Builder consoleOperations() {
+      consoleOperations = true;
+      return console();
     }
 
     /** Builds the configuration. */
