@@ -17,4 +17,9 @@ public interface RecipeSupport {
 
   /** The newest revision that is known to be at least {@code age} old; 0 if there is none. */
   long newestOlderThan(Duration age);
+
+  /**
+   * The encoded ages of up to {@code limit} sampled revisions above {@code after}, oldest first.
+   */
+  byte[] ages(long after, int limit);
 }

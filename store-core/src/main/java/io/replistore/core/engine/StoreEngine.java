@@ -359,6 +359,11 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     }
 
     @Override
+    public byte[] ages(long after, int limit) {
+      return state.ages().export(after, limit);
+    }
+
+    @Override
     public long newestOlderThan(Duration age) {
       return state.ages().newestOlderThan(age);
     }

@@ -2,7 +2,7 @@ package io.replistore.core.time;
 
 import java.time.Duration;
 
-/** Lower bounds for the ages of revisions, as retention by time needs them. Thread-safe. */
+/** Lower bounds for the ages of revisions. Thread-safe. */
 public interface Ages {
   /** Records that {@code revision} is committed. */
   void record(long revision);
@@ -11,4 +11,10 @@ public interface Ages {
    * The newest revision that is known to be at least {@code age} old, or 0. May block on a client.
    */
   long newestOlderThan(Duration age);
+
+  /**
+   * A lower bound of the time since {@code revision} was committed; zero if unknown. May block on a
+   * client.
+   */
+  Duration ageOf(long revision);
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lower bounds for the ages of a store's revisions, for retention by time. Thread-safe.
+ * Lower bounds for the ages of a store's revisions. Thread-safe.
  *
  * <p>Ages are measured with the monotonic clock only, and are exported as durations. An imported
  * age continues from its exported value, so the time in between is not counted. An age can
@@ -40,7 +40,7 @@ public final class RevisionAges implements Ages {
   /** {@code revision} existed at {@code nanos}. */
   private record Sample(long nanos, long revision) {}
 
-  /** Creates an empty record that runs {@code onUse} at every call of {@link #newestOlderThan}. */
+  /** Creates an empty record that runs {@code onUse} at every query. */
   public RevisionAges(Ticker ticker, Runnable onUse) {
     this.ticker = ticker;
     this.onUse = onUse;
@@ -117,14 +117,49 @@ public final class RevisionAges implements Ages {
     }
   }
 
+  @Override
+  public Duration ageOf(long revision) {
+    onUse.run();
+    lock.lock();
+    try {
+      for (Sample sample : samples) {
+        if (revision > 0 && sample.revision >= revision) {
+          return Duration.ofNanos(ticker.nanos() - sample.nanos);
+        }
+      }
+      return Duration.ZERO;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** The newest revision whose age is known; 0 if there is none. */
+  public long newest() {
+    lock.lock();
+    try {
+      return samples.isEmpty() ? 0 : samples.get(samples.size() - 1).revision;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** The ages as of now: {@code version(1)}, then {@code ageNanos(8) revision(8)} per sample. */
   public byte[] export() {
+    return export(-1, Integer.MAX_VALUE);
+  }
+
+  /**
+   * A page of {@link #export()}: the first {@code limit} samples above the revision {@code after}.
+   */
+  public byte[] export(long after, int limit) {
     lock.lock();
     try {
       thin();
       long now = ticker.nanos();
-      ByteBuffer out = ByteBuffer.allocate(1 + samples.size() * SAMPLE_BYTES).put(VERSION);
-      samples.forEach(sample -> out.putLong(now - sample.nanos).putLong(sample.revision));
+      List<Sample> page =
+          samples.stream().filter(sample -> sample.revision > after).limit(limit).toList();
+      ByteBuffer out = ByteBuffer.allocate(1 + page.size() * SAMPLE_BYTES).put(VERSION);
+      page.forEach(sample -> out.putLong(now - sample.nanos).putLong(sample.revision));
       return out.array();
     } finally {
       lock.unlock();

@@ -208,6 +208,11 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
     }
 
     @Override
+    public byte[] ages(long after, int limit) {
+      return async instanceof RecipeSupport member ? member.ages(after, limit) : new byte[0];
+    }
+
+    @Override
     public long newestOlderThan(Duration age) {
       return async instanceof RecipeSupport member ? member.newestOlderThan(age) : 0;
     }

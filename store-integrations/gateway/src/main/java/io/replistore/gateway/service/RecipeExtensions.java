@@ -3,6 +3,7 @@ package io.replistore.gateway.service;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.internal.RecipeSupport;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.regex.Pattern;
 
 /** The {@link Extensions} with which recipes and TTLs work on a client as they do on a member. */
@@ -11,6 +12,11 @@ public final class RecipeExtensions {
   private static final String KEY_TTL = "key-ttl";
   private static final String OLDER_THAN = "older-than";
   private static final Pattern MILLIS = Pattern.compile("\\d{1,15}");
+  private static final String AGES_AFTER = "ages-after";
+  private static final Pattern REVISION = Pattern.compile("\\d{1,18}");
+
+  /** About 4 KiB, half of gRPC's default limit for headers. */
+  private static final int AGES_MAX = 200;
 
   private RecipeExtensions() {}
 
@@ -33,6 +39,14 @@ public final class RecipeExtensions {
     Extensions extensions = caller.extensions();
     if (hasKeyTtls(caller)) {
       extensions.reply(KEY_TTL, "1");
+    }
+    String after = extensions.get(AGES_AFTER);
+    if (after != null
+        && REVISION.matcher(after).matches()
+        && caller.async() instanceof RecipeSupport member) {
+      extensions.reply(
+          AGES_AFTER,
+          Base64.getEncoder().encodeToString(member.ages(Long.parseLong(after), AGES_MAX)));
     }
     String millis = extensions.get(OLDER_THAN);
     if (millis != null

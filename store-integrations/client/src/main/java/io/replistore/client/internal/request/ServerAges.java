@@ -20,6 +20,7 @@ public final class ServerAges implements Ages {
   private final Position position;
   private final Ticker ticker;
   private final Duration timeout;
+  private final FetchedAges fetched;
   private final Map<Duration, Reply> replies = new ConcurrentHashMap<>();
 
   private record Reply(long revision, long epoch, Deadline valid) {}
@@ -30,6 +31,13 @@ public final class ServerAges implements Ages {
     this.position = position;
     this.ticker = ticker;
     this.timeout = timeout;
+    this.fetched =
+        new FetchedAges(
+            (after, deadline) ->
+                BlockingWaits.result(
+                    Questions.ask(calls, "ages-after", after.toString(), deadline)),
+            position,
+            ticker);
   }
 
   @Override
@@ -47,6 +55,13 @@ public final class ServerAges implements Ages {
     }
     return Math.max(
         own.newestOlderThan(age), reply.epoch() == position.epoch() ? reply.revision() : 0);
+  }
+
+  @Override
+  public Duration ageOf(long revision) {
+    Duration remote = fetched.ageOf(revision);
+    Duration local = own.ageOf(revision);
+    return remote.compareTo(local) > 0 ? remote : local;
   }
 
   private Reply ask(Duration age) {
