@@ -3,6 +3,7 @@ package io.replistore.raft;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.recipes.KeyTtlContract;
 import io.replistore.core.recipes.SteppedDeleteContract;
+import io.replistore.core.recipes.admin.AdminContract;
 import io.replistore.core.recipes.election.ElectionContract;
 import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
 import io.replistore.core.recipes.lock.LockContract;
@@ -39,6 +40,16 @@ class RaftRecipesTest {
 
   @Nested
   class SteppedDeletes extends SteppedDeleteContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class Repairs extends AdminContract {
     private final ReplicatedStore part = newPart();
 
     @Override

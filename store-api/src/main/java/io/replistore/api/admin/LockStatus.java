@@ -10,8 +10,8 @@ import java.util.List;
  *
  * @param kind its kind
  * @param name its name
- * @param heldFor how long the first holder has held it. If that holder had to wait, time before the
- *     last compaction may be missing
+ * @param heldFor how long the first holder has held it. Once the acquisition is compacted, this
+ *     includes the time that it waited
  * @param holders the first {@link #CONTENDERS_MAX}, oldest first; never empty
  * @param holderCount the number of all holders
  * @param waiters the next {@link #CONTENDERS_MAX} to acquire it, in that order

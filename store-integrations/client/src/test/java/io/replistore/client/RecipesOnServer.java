@@ -5,6 +5,7 @@ import io.replistore.api.kv.KeyValueStore;
 import io.replistore.core.recipes.KeyTtlContract;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.SteppedDeleteContract;
+import io.replistore.core.recipes.admin.AdminContract;
 import io.replistore.core.recipes.barrier.BarrierContract;
 import io.replistore.core.recipes.config.ConfigContract;
 import io.replistore.core.recipes.election.ElectionContract;
@@ -179,6 +180,16 @@ abstract class RecipesOnServer {
 
   @Nested
   class SteppedDeletes extends SteppedDeleteContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class Repairs extends AdminContract {
     private final ReplicatedStore part = newPart();
 
     @Override

@@ -1,8 +1,10 @@
 package io.replistore.core.recipes.admin;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.AdminOptions;
 import io.replistore.api.admin.Page;
@@ -10,12 +12,18 @@ import io.replistore.api.admin.PageOptions;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.util.LogText;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,6 +34,7 @@ import org.slf4j.LoggerFactory;
 public record AdminScope(SessionSource sessions, AdminOptions options) {
   private static final Logger log = LoggerFactory.getLogger(Admin.class);
   private static final int LOG_CHARS_MAX = 300;
+  private static final int INSTANCE_BYTES_MAX = 300;
 
   public ReplicatedStore store() {
     return sessions.part();
@@ -53,6 +62,16 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
     return new NotPermittedException(
         operation,
         "range " + keys + ", which the user " + quoted(options.user()) + " may not " + access);
+  }
+
+  /** A lower bound of the time since {@code revision} was committed. */
+  public Duration ageOf(Revision revision) {
+    return sessions.context().ages().ageOf(revision.value()).truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /** The start of a value that names an instance. Applications may store anything there. */
+  public static String instanceIn(Bytes value) {
+    return value.slice(0, Math.min(value.length(), INSTANCE_BYTES_MAX)).utf8();
   }
 
   /** Reads local data lazily. */
@@ -87,6 +106,34 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
       }
     }
     return new Page<>(items, Optional.empty());
+  }
+
+  /**
+   * A page of the keys in a directory.
+   *
+   * @param describe returns the item for an ID and its entry; empty omits it
+   */
+  public <T> Page<T> page(
+      RecipeKeys directory, PageOptions page, BiFunction<String, KeyValue, Optional<T>> describe) {
+    KeyRange matching = KeyRange.prefix(directory.key(page.prefix()));
+    Bytes end = Objects.requireNonNull(matching.endExclusive());
+    Bytes from = Collections.max(List.of(matching.start(), directory.key(page.after() + '\0')));
+    List<KeyValue> entries =
+        from.compareTo(end) >= 0
+            ? List.of()
+            : store().kv().stream(
+                    KeyRange.closedOpen(from, end), o -> o.serializable().limit(page.limit() + 1L))
+                .toList();
+    List<T> items =
+        entries.stream()
+            .limit(page.limit())
+            .flatMap(entry -> describe.apply(directory.rest(entry.key()), entry).stream())
+            .toList();
+    return new Page<>(
+        items,
+        entries.size() > page.limit()
+            ? Optional.of(directory.rest(entries.get(page.limit() - 1).key()))
+            : Optional.empty());
   }
 
   /**

@@ -1,23 +1,120 @@
 package io.replistore.core.recipes.lock;
 
+import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
 import io.replistore.api.admin.LockKind;
 import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.error.CompactedException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.admin.AdminScope;
+import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
+/** Shows and releases the locks, semaphores or elections of one kind. */
 public record LockAdmin(AdminScope scope, LockKind kind) {
   public Page<LockStatus> locks(PageOptions page) {
-    throw new UnsupportedOperationException();
+    return scope.page(recipe(), page, this::lock);
   }
 
   public Optional<LockStatus> lock(String name) {
-    throw new UnsupportedOperationException();
+    RecipeKeys keys = recipe().keys(name);
+    scope.checkRead("lock", keys.all());
+    RangeResult read = scope.store().kv().range(keys.all(), RangeOptions::serializable);
+    Contenders now = Contenders.of(kind, keys, read.keyValues());
+    if (now.holders().isEmpty()) {
+      return Optional.empty();
+    }
+    Revision since = heldSince(keys, now.holders().get(0).createRevision(), read.revision());
+    return Optional.of(
+        new LockStatus(
+            kind,
+            name,
+            scope.ageOf(since),
+            describe(now.holders()),
+            now.holders().size(),
+            describe(now.waiters()),
+            now.waiters().size()));
+  }
+
+  /** A waiter writes nothing when its turn comes, so this bisects the history for that revision. */
+  private Revision heldSince(RecipeKeys keys, Revision token, Revision now) {
+    long waiting = token.value() - 1;
+    long held = now.value();
+    boolean isSeenWaiting = false;
+    for (long at = token.value(); at > waiting; at = waiting + (held - waiting) / 2) {
+      try {
+        if (isHeldAt(keys, token, Revision.of(at))) {
+          held = at;
+        } else {
+          waiting = at;
+          isSeenWaiting = true;
+        }
+      } catch (CompactedException e) {
+        waiting = at;
+      }
+    }
+    return isSeenWaiting ? Revision.of(held) : token;
+  }
+
+  private boolean isHeldAt(RecipeKeys keys, Revision token, Revision at) {
+    return read(keys, o -> o.serializable().atRevision(at).maxCreateRevision(token))
+        .holder(token.value())
+        .isPresent();
+  }
+
+  private Contenders read(RecipeKeys keys, UnaryOperator<RangeOptions> options) {
+    return Contenders.of(kind, keys, scope.store().kv().range(keys.all(), options).keyValues());
+  }
+
+  private List<LockStatus.Contender> describe(List<KeyValue> entries) {
+    return entries.stream().limit(LockStatus.CONTENDERS_MAX).map(this::describe).toList();
+  }
+
+  private LockStatus.Contender describe(KeyValue entry) {
+    return new LockStatus.Contender(
+        kind == LockKind.SEMAPHORE ? "" : AdminScope.instanceIn(entry.value()),
+        entry.lease(),
+        new FencingToken(entry.createRevision().value()),
+        scope.ageOf(entry.createRevision()));
   }
 
   public boolean release(String name, FencingToken token) {
-    throw new UnsupportedOperationException();
+    RecipeKeys keys = recipe().keys(name);
+    return scope.logged(
+        "release",
+        "kind=" + kind + " name=" + AdminScope.quoted(name) + " token=" + token.value(),
+        () -> {
+          scope.checkWrite("release", keys.all());
+          return read(keys, o -> o).holder(token.value()).map(this::delete).orElse(false);
+        });
+  }
+
+  /** A session reuses its keys, so the next holder may have the same one. */
+  private boolean delete(KeyValue holder) {
+    return scope
+        .store()
+        .txn()
+        .when(Compare.createRevision(holder.key()).isEqualTo(holder.createRevision()))
+        .then(Op.delete(holder.key()))
+        .commit()
+        .succeeded();
+  }
+
+  private RecipeKind recipe() {
+    return switch (kind) {
+      case LOCK -> RecipeKind.LOCK;
+      case READ_WRITE_LOCK -> RecipeKind.READ_WRITE_LOCK;
+      case SEMAPHORE -> RecipeKind.SEMAPHORE;
+      case ELECTION -> RecipeKind.ELECTION;
+    };
   }
 }

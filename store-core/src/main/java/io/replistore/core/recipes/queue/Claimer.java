@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Claims an item for one consumer. The item is reserved in the index meanwhile.
  *
- * <p>The value of a claim is a unique mark. The request is fenced by the session's {@link
- * FenceKey}, so if its outcome stays unknown, the claim is undone without affecting the next one.
+ * <p>The value of a claim is a unique mark and the name of this instance. The request is fenced by
+ * the session's {@link FenceKey}, so if its outcome stays unknown, the claim is undone without
+ * affecting the next one.
  *
  * <p>The same transaction counts the delivery, so the count includes consumers that crash. It
  * requires the item's key to be unchanged, because a stale index may have missed a delayed release.
@@ -40,7 +41,7 @@ final class Claimer {
   private final RequestTimeouts timing;
   private final Item item;
   private final Piggyback piggyback;
-  private final Bytes own = Bytes.utf8(Nonces.next());
+  private final Bytes own;
 
   /** Whether a request without a response may have created the claim, or still may. */
   private boolean isInDoubt;
@@ -61,6 +62,13 @@ final class Claimer {
     this.session = session;
     this.timing = timing;
     this.item = item;
+    own = Bytes.utf8(Nonces.next() + " " + storage.store().cluster().self().name());
+  }
+
+  /** The instance that the value of a claim names; empty before 0.5.0. */
+  static String instanceIn(Bytes claim) {
+    String[] fields = claim.utf8().split(" ", 2);
+    return fields.length == 2 ? fields[1] : "";
   }
 
   /**

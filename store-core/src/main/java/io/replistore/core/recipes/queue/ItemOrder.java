@@ -36,6 +36,10 @@ public enum ItemOrder {
     this.prefixLength = prefixLength;
   }
 
+  RecipeKind kind() {
+    return kind;
+  }
+
   QueueKeys keys(String name) {
     return new QueueKeys(kind.keys(name));
   }

@@ -13,7 +13,7 @@ import java.util.List;
  *
  * <pre>
  *   .../added            counts the bounded adds; deleted by others, and when the queue is empty
- *   .../claim/MARK       while an item is claimed, on the claimer's lease
+ *   .../claim/MARK       while an item is claimed, on the claimer's lease: NONCE INSTANCE
  *   .../item/MARK        one for each item; its value is the item's {@link Deliveries}
  *   .../line/CONSUMER    for each consumer that waits, on its lease
  *   .../undeliverable/   the dead-letter queue, with the same layout
@@ -61,8 +61,16 @@ record QueueKeys(RecipeKeys keys) {
     return new QueueKeys(keys.inner("undeliverable"));
   }
 
+  RecipeKeys claimDirectory() {
+    return keys.inner("claim");
+  }
+
+  RecipeKeys itemDirectory() {
+    return keys.inner("item");
+  }
+
   KeyRange items() {
-    return keys.inner("item").all();
+    return itemDirectory().all();
   }
 
   /** The range that consumers watch. */
@@ -105,17 +113,13 @@ record QueueKeys(RecipeKeys keys) {
   }
 
   Part part(Bytes key) {
-    String rest = rest(key);
+    String rest = keys.rest(key);
     return rest.startsWith(CLAIM) ? Part.CLAIM : rest.startsWith(ITEM) ? Part.ITEM : Part.LINE;
   }
 
   /** The mark, or the consumer, in {@code key}. */
   String mark(Bytes key) {
-    String rest = rest(key);
+    String rest = keys.rest(key);
     return rest.substring(rest.indexOf('/') + 1);
-  }
-
-  private String rest(Bytes key) {
-    return key.slice(keys.directory().length(), key.length()).utf8();
   }
 }

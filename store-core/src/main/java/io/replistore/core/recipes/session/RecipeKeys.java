@@ -22,6 +22,11 @@ public record RecipeKeys(Bytes directory) {
     return directory.concat(Bytes.utf8(last));
   }
 
+  /** What follows this directory in {@code key}. */
+  public String rest(Bytes key) {
+    return key.slice(directory.length(), key.length()).utf8();
+  }
+
   /** A key in this directory that is not currently in use. */
   public Bytes ticket(SessionLease lease) {
     return lease.tickets().take(number -> ticket(lease, number));

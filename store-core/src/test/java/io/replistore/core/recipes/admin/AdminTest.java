@@ -1,0 +1,163 @@
+package io.replistore.core.recipes.admin;
+
+import static io.replistore.api.admin.LockKind.LOCK;
+import static io.replistore.api.admin.QueueKind.FIFO;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.DeadItem;
+import io.replistore.api.admin.LockStatus;
+import io.replistore.api.admin.Page;
+import io.replistore.api.admin.QueueKind;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The contract in memory, and what needs a manual clock, a small quota or a restricted user. */
+class AdminTest extends AdminContract {
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration RESOLUTION = Duration.ofSeconds(10);
+
+  private final ManualTicker ticker = new ManualTicker();
+  private final ReplicatedStore store =
+      InMemoryStore.create(
+          o -> o.ticker(ticker).limits(o.limits().toBuilder().quotaBytes(1 << 20).build()));
+  private final Admin admin = store.coordination().admin();
+
+  @Override
+  protected ReplicatedStore store() {
+    return store;
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @Test
+  void heldFor_excludesTheWait_untilTheAcquisitionIsCompacted() {
+    HeldLock first = recipes().lock("a").lock(LONG);
+    CompletableFuture<HeldLock> second = recipes().lock("a").lockAsync(FOREVER);
+    ticker.advance(MINUTE);
+    assertThat(heldFor()).isEqualTo(MINUTE);
+    Revision waiting = store.kv().put("k", "").revision();
+    first.close();
+    assertThat(second).succeedsWithin(LONG);
+    ticker.advance(MINUTE);
+    Revision holding = store.kv().put("k", "").revision();
+
+    assertThat(heldFor()).isEqualTo(MINUTE);
+    store.kv().compact(waiting);
+    assertThat(heldFor()).isEqualTo(MINUTE);
+    store.kv().compact(holding);
+    assertThat(heldFor()).isEqualTo(MINUTE.multipliedBy(2));
+  }
+
+  private Duration heldFor() {
+    return admin.lock(LOCK, "a").orElseThrow().heldFor();
+  }
+
+  @Test
+  void oldestAge_findsAStarvedPriority_andCountsDelaysFromTheirEnd() {
+    recipes().queue("q").add("old");
+    recipes().priorityQueue("q").add("starved", 9);
+    recipes().delayQueue("q").add("due", MINUTE);
+    assertThat(oldestAge(QueueKind.DELAY)).isZero();
+    ticker.advance(MINUTE.multipliedBy(2));
+    for (int i = 0; i < 100; i++) {
+      recipes().queue("q").add("new");
+      recipes().priorityQueue("q").add("urgent", i % 2);
+    }
+
+    assertThat(oldestAge(FIFO)).isCloseTo(MINUTE.multipliedBy(2), RESOLUTION);
+    assertThat(oldestAge(QueueKind.PRIORITY)).isCloseTo(MINUTE.multipliedBy(2), RESOLUTION);
+    assertThat(oldestAge(QueueKind.DELAY)).isEqualTo(MINUTE);
+  }
+
+  private Duration oldestAge(QueueKind kind) {
+    return admin.queues(kind, o -> o).items().get(0).oldestAge();
+  }
+
+  @Test
+  void pages_seekPastLargeRecipes() {
+    IntStream.range(0, 200).forEach(i -> recipes().queue("large").add(""));
+    IntStream.range(0, 100).forEach(i -> recipes().queue("small" + i).add(""));
+
+    assertThat(admin.queues(FIFO, o -> o.limit(101)).items()).hasSize(101).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void repairs_workInAFullStore() {
+    HeldLock held = recipes().lock("a").lock(LONG);
+    withDeadLetters(recipes(), "1", "2");
+    assertThatThrownBy(
+            () -> IntStream.range(0, 10_000).forEach(i -> store.kv().put("fill" + i, "")))
+        .isInstanceOf(NoSpaceException.class);
+
+    assertThat(admin.redrive(FIFO, "q", deadIds().subList(0, 1))).isOne();
+    assertThat(admin.discard(FIFO, "q", deadIds())).isOne();
+    assertThat(admin.release(LOCK, "a", held.token())).isTrue();
+  }
+
+  private List<String> deadIds() {
+    return admin.deadLetters(FIFO, "q", o -> o).items().stream().map(DeadItem::id).toList();
+  }
+
+  @Test
+  void unreadableRecipes_areInNoPageAndNoCursor() {
+    List.of("a", "b-secret", "c", "d-secret").forEach(name -> recipes().lock(name).lock(LONG));
+    Admin limited =
+        recipes().admin(o -> o.readable(keys -> !keys.start().utf8().contains("secret")));
+
+    Page<LockStatus> page = limited.locks(LOCK, o -> o.limit(2));
+    assertThat(page.items()).extracting(LockStatus::name).containsExactly("a", "c");
+    assertThat(page.next()).isEmpty();
+    assertThatThrownBy(() -> limited.lock(LOCK, "b-secret"))
+        .isInstanceOf(NotPermittedException.class);
+    assertThatThrownBy(() -> limited.claims(FIFO, "secret", o -> o))
+        .isInstanceOf(NotPermittedException.class);
+    assertThatThrownBy(() -> limited.deadLetters(FIFO, "secret", o -> o))
+        .isInstanceOf(NotPermittedException.class);
+  }
+
+  @Test
+  void repairs_withoutWriteAccess_changeNothing() {
+    HeldLock held = recipes().lock("a").lock(LONG);
+    withDeadLetters(recipes(), "1");
+    Revision before = store.status().revision();
+
+    for (Admin reader :
+        List.of(
+            store.readOnly().coordination().admin(),
+            recipes().admin(o -> o.writable(keys -> false)))) {
+      assertThat(reader.queues(FIFO, o -> o).items()).hasSize(1);
+      assertThatThrownBy(() -> reader.release(LOCK, "a", held.token()))
+          .isInstanceOf(NotPermittedException.class);
+      assertThatThrownBy(() -> reader.redrive(FIFO, "q", deadIds()))
+          .isInstanceOf(NotPermittedException.class);
+      assertThatThrownBy(() -> reader.discard(FIFO, "q", deadIds()))
+          .isInstanceOf(NotPermittedException.class);
+    }
+    assertThat(store.status().revision()).isEqualTo(before);
+  }
+
+  @Test
+  void requestsAboveTheLimit_areRejected() {
+    assertThatThrownBy(() -> admin.locks(LOCK, o -> o.limit(1_001)))
+        .hasMessage("limit must be from 1 to 1000: 1001");
+    assertThatThrownBy(() -> admin.discard(FIFO, "q", Collections.nCopies(1_001, "id")))
+        .hasMessage("ids must be at most 1000 per call: 1001 IDs");
+  }
+}
