@@ -13,7 +13,7 @@ import java.util.function.Function;
  * must not call the store.
  *
  * <pre>{@code
- * Codec<Instant> instants = Codec.int64().as(Instant::toEpochMilli, Instant::ofEpochMilli);
+ * Codec<LocalDate> days = Codec.int64().as(LocalDate::toEpochDay, LocalDate::ofEpochDay);
  * Codec<UUID> ids = Codec.utf8().as(UUID::toString, UUID::fromString);
  * }</pre>
  *

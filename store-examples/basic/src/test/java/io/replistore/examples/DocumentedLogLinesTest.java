@@ -77,8 +77,8 @@ class DocumentedLogLinesTest {
   }
 
   @Test
-  void quotedLines_ofTheMonitoringPage_areFound() throws IOException {
-    assertThat(quotedLines(Files.readString(ROOT.resolve("docs/operations/monitoring.md"))))
+  void quotedLines_ofTheReference_areFound() throws IOException {
+    assertThat(quotedLines(Files.readString(ROOT.resolve("docs/reference/log-messages.md"))))
         .as("the rows of the table whose header is 'Message begins with'")
         .hasSizeGreaterThan(20);
   }

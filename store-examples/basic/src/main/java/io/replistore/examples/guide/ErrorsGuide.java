@@ -47,7 +47,8 @@ public final class ErrorsGuide {
         store
             .txn()
             .when(Compare.notExists(marker))
-            .then(Op.put(marker, ""), Op.put("/orders/7/state", "paid"));
+            .then(Op.put(marker, "", o -> o.ttl(Duration.ofDays(1))))
+            .then(Op.put("/orders/7/state", "paid"));
     return retry(payment::commit);
   }
 

@@ -8,7 +8,7 @@ import io.replistore.api.coordination.SharedQueue;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The worker and the redrive of docs/guide/recipes.md. */
+/** The worker and the redrive of docs/guide/queues.md. */
 public final class OrderWorker {
   private OrderWorker() {}
 
