@@ -21,7 +21,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 
-/** The short snippets of docs/guide/recipes.md; the others are in the example programs. */
+/** The short snippets of the guide's pages on recipes; the others are in the example programs. */
 public final class RecipesGuide {
   private RecipesGuide() {}
 
