@@ -3,7 +3,8 @@ package io.replistore.api.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the latencies of requests, log operations and peer round trips on one member.
+ * Receives the latencies of requests, log operations and peer round trips on one member, and the
+ * acquisitions and events of its recipes.
  *
  * <ul>
  *   <li>Thread: the one that has just done the work, often on the critical path of other requests,
@@ -54,8 +55,53 @@ public interface TimingListener {
   }
 
   /**
-   * Called when a request begins. Unlike the other methods, this runs on the thread that makes the
-   * request, so that a tracer can capture its context.
+   * What an acquisition requests.
+   *
+   * @since 0.5.0
+   */
+  enum AcquisitionKind {
+    /** An exclusive lock. */
+    LOCK,
+    /** The read lock of a read-write lock. */
+    READ_LOCK,
+    /** The write lock of a read-write lock. */
+    WRITE_LOCK,
+    /** Permits of a semaphore. */
+    SEMAPHORE
+  }
+
+  /**
+   * An event of a recipe on this instance. Closing a recipe, a session or the store is not a loss.
+   * Later releases may add constants.
+   *
+   * @since 0.5.0
+   */
+  enum RecipeEvent {
+    /** A session expired, was revoked, or could not be renewed in time. */
+    SESSION_LOST,
+    /** A lock, a read lock or a write lock was lost. */
+    LOCK_LOST,
+    /** The permits of one acquisition were lost. */
+    PERMITS_LOST,
+    /** A candidate was elected. */
+    LEADERSHIP_GAINED,
+    /** A leadership was lost. */
+    LEADERSHIP_LOST,
+    /** One partition was lost. */
+    PARTITION_LOST,
+    /** The claim of a queue's item was lost. */
+    CLAIM_LOST,
+    /** A service registration or an ephemeral key was lost. */
+    REGISTRATION_LOST,
+    /** A lost service registration or ephemeral key was written again. */
+    REGISTRATION_RESTORED,
+    /** An item was moved to a dead-letter queue. */
+    DEAD_LETTER
+  }
+
+  /**
+   * Called when a request begins. This runs on the thread that makes the request, so that a tracer
+   * can capture its context.
    *
    * @return the listener to notify of the response: this one, or one for this request alone
    */
@@ -82,4 +128,34 @@ public interface TimingListener {
    * @param nanos the time from the probe to its response, or until it was abandoned
    */
   default void onRoundTrip(MemberId other, boolean answered, long nanos) {}
+
+  /**
+   * Called on the caller's thread when an acquisition begins, whether it blocks, only tries, or is
+   * asynchronous. Calls with invalid arguments are not reported.
+   *
+   * @param name the name of the recipe. Names are unbounded, so do not use it as a metric tag
+   * @return the listener to notify of the outcome: this one, or one for this acquisition alone
+   * @since 0.5.0
+   */
+  default TimingListener onAcquisitionBegun(AcquisitionKind kind, String name) {
+    return this;
+  }
+
+  /**
+   * Called when an acquisition has ended.
+   *
+   * @param acquired whether the caller holds what it requested
+   * @param failure why it failed; null if it succeeded, or if a try found the recipe busy
+   * @param nanos the time from the call to its outcome, including the wait for other holders
+   * @since 0.5.0
+   */
+  default void onAcquisition(
+      AcquisitionKind kind, boolean acquired, @Nullable Throwable failure, long nanos) {}
+
+  /**
+   * Called once for each event, even if its log line is suppressed.
+   *
+   * @since 0.5.0
+   */
+  default void onRecipeEvent(RecipeEvent event) {}
 }

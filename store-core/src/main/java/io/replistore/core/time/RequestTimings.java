@@ -1,6 +1,8 @@
 package io.replistore.core.time;
 
+import io.replistore.api.cluster.TimingListener.AcquisitionKind;
 import io.replistore.api.cluster.TimingListener.Operation;
+import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -15,4 +17,10 @@ public interface RequestTimings {
 
   /** Runs {@code step} without measuring the requests that it begins on this thread. */
   <T> T unmeasured(Supplier<T> step);
+
+  /** Begins to measure an acquisition, on the caller's thread. */
+  AcquisitionTimer beginAcquisition(AcquisitionKind kind, String name);
+
+  /** Counts an event. */
+  void onRecipeEvent(RecipeEvent event);
 }

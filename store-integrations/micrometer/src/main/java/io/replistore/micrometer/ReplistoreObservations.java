@@ -6,12 +6,17 @@ import io.micrometer.observation.ObservationRegistry;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
+import io.replistore.api.internal.MessageText;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records each request to a member as an {@link Observation}, and so as a span in the application's
  * trace. Its name is {@value #NAME}, and it has the same tags as the metric {@code
  * replistore.requests}. No key or value ever becomes a tag.
+ *
+ * <p>Each acquisition of a lock or of permits is an observation {@value #ACQUISITION_NAME} with the
+ * tags of the metric {@code replistore.acquisitions}. The recipe's name is its high-cardinality
+ * attribute {@code name}.
  *
  * <p>Automatic lease renewals by sessions start no traces.
  *
@@ -22,8 +27,15 @@ import org.jspecify.annotations.Nullable;
  * @since 0.2.0
  */
 public final class ReplistoreObservations implements AutoCloseable {
-  /** The name of all observations. */
+  /** The name of the observations of requests. */
   public static final String NAME = "replistore.request";
+
+  /**
+   * The name of the observations of acquisitions.
+   *
+   * @since 0.5.0
+   */
+  public static final String ACQUISITION_NAME = "replistore.acquisition";
 
   private final ObservationRegistry registry;
   private final String member;
@@ -56,16 +68,37 @@ public final class ReplistoreObservations implements AutoCloseable {
               .lowCardinalityKeyValues(KeyValues.of("member", member, "operation", name))
               .start());
     }
+
+    @Override
+    public TimingListener onAcquisitionBegun(AcquisitionKind kind, String name) {
+      String recipe = TimingMeters.lower(kind);
+      return new Request(
+          Observation.createNotStarted(ACQUISITION_NAME, registry)
+              .contextualName("replistore acquire " + recipe)
+              .lowCardinalityKeyValues(KeyValues.of("member", member, "recipe", recipe))
+              .highCardinalityKeyValue("name", MessageText.line(name))
+              .start());
+    }
   }
 
-  /** A request in progress. It may complete on any thread. */
+  /** A request or an acquisition in progress. It may complete on any thread. */
   private record Request(Observation observation) implements TimingListener {
     @Override
     public void onRequest(Operation operation, @Nullable Throwable failure, long nanos) {
+      stop(TimingMeters.outcome(failure), failure);
+    }
+
+    @Override
+    public void onAcquisition(
+        AcquisitionKind kind, boolean acquired, @Nullable Throwable failure, long nanos) {
+      stop(TimingMeters.acquisitionOutcome(acquired, failure), failure);
+    }
+
+    private void stop(String outcome, @Nullable Throwable failure) {
       if (failure != null) {
         observation.error(failure);
       }
-      observation.lowCardinalityKeyValue("outcome", TimingMeters.outcome(failure)).stop();
+      observation.lowCardinalityKeyValue("outcome", outcome).stop();
     }
   }
 }

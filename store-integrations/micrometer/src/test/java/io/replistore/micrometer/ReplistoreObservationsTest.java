@@ -116,14 +116,30 @@ class ReplistoreObservationsTest {
           caller.scoped(call);
         }
 
-        await().until(() -> ended.size() >= calls.size());
+        callers.addAll(List.copyOf(callers.subList(5, 7))); // the spans of the two acquisitions
+        await().until(() -> ended.size() >= callers.size());
         assertThat(ended)
             .<Object>extracting(Observation.Context::getParentObservation)
             .containsExactlyInAnyOrderElementsOf(callers);
         assertThat(ended)
             .extracting(Observation.Context::getContextualName)
-            .containsOnly("replistore txn");
+            .containsOnly(
+                "replistore txn", "replistore acquire lock", "replistore acquire semaphore");
       }
     }
+  }
+
+  @Test
+  void acquisition_hasItsNameOnlyAsAHighCardinalityAttribute() {
+    try (ReplistoreObservations traces = new ReplistoreObservations(store, observations)) {
+      assertThat(store.coordination().lock("order/42").tryLock()).isPresent();
+    }
+
+    Observation.Context span = ended.get(ended.size() - 1);
+    assertThat(span.getName()).isEqualTo("replistore.acquisition");
+    assertThat(span.getHighCardinalityKeyValue("name").getValue()).isEqualTo("order/42");
+    assertThat(span.getLowCardinalityKeyValues())
+        .extracting(tag -> tag.getKey() + "=" + tag.getValue())
+        .containsExactlyInAnyOrder("member=local", "recipe=lock", "outcome=success");
   }
 }

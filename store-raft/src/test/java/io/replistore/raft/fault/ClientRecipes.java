@@ -73,7 +73,7 @@ final class ClientRecipes {
       case "MemoryBudget" -> MemoryBudget.onHeap();
       case "LongSupplier" -> (LongSupplier) () -> 0;
       case "Duration" -> Duration.ofSeconds(5);
-      case "AsyncCalls", "BlockedRecipes" -> create(type, listeners, ticker);
+      case "AsyncCalls", "BlockedRecipes", "RecipeEvents" -> create(type, listeners, ticker);
       case "Runnable" -> (Runnable) () -> {};
       case "boolean" -> false;
       case "RequestTimings" -> new LatencyRecorder(ticker);

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.threads.ListenerCall;
+import io.replistore.core.time.AcquisitionTimer;
 import io.replistore.core.time.RequestTimings;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
@@ -88,6 +89,25 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
     }
   }
 
+  @Override
+  public AcquisitionTimer beginAcquisition(AcquisitionKind kind, String name) {
+    if (listeners.isEmpty()) {
+      return AcquisitionTimer.NONE;
+    }
+    List<TimingListener> reported = new ArrayList<>(listeners);
+    reported.replaceAll(listener -> listener.onAcquisitionBegun(kind, name));
+    long began = ticker.nanos();
+    return (acquired, failure) -> {
+      long nanos = ticker.nanos() - began;
+      reported.forEach(listener -> listener.onAcquisition(kind, acquired, failure, nanos));
+    };
+  }
+
+  @Override
+  public void onRecipeEvent(RecipeEvent event) {
+    listeners.forEach(listener -> listener.onRecipeEvent(event));
+  }
+
   private boolean isOff() {
     return listeners.isEmpty() || suspended.get() != null;
   }
@@ -143,8 +163,17 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
 
     @Override
     public TimingListener onRequestBegun(Operation operation) {
+      return begun(() -> listener.onRequestBegun(operation));
+    }
+
+    @Override
+    public TimingListener onAcquisitionBegun(AcquisitionKind kind, String name) {
+      return begun(() -> listener.onAcquisitionBegun(kind, name));
+    }
+
+    private TimingListener begun(Supplier<TimingListener> call) {
       try {
-        TimingListener reported = listener.onRequestBegun(operation);
+        TimingListener reported = call.get();
         return reported == listener ? this : new Added(reported);
       } catch (Throwable e) { // errors too, as for every listener call
         log.warn("{} failed", NAME, e);
@@ -160,6 +189,17 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
     @Override
     public void onLogStep(LogStep step, long nanos) {
       ListenerCall.run(NAME, () -> listener.onLogStep(step, nanos));
+    }
+
+    @Override
+    public void onAcquisition(
+        AcquisitionKind kind, boolean acquired, @Nullable Throwable failure, long nanos) {
+      ListenerCall.run(NAME, () -> listener.onAcquisition(kind, acquired, failure, nanos));
+    }
+
+    @Override
+    public void onRecipeEvent(RecipeEvent event) {
+      ListenerCall.run(NAME, () -> listener.onRecipeEvent(event));
     }
 
     @Override

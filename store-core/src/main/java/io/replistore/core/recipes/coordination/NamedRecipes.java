@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.coordination;
 
+import io.replistore.api.cluster.TimingListener.AcquisitionKind;
 import io.replistore.api.coordination.DoubleBarrier;
 import io.replistore.api.coordination.Election;
 import io.replistore.api.coordination.FencedLock;
@@ -37,7 +38,8 @@ abstract class NamedRecipes implements SessionRecipes {
   @Override
   public FencedLock lock(String name) {
     RecipeKeys keys = RecipeKind.LOCK.keys(name);
-    return new QueueLock(name, sessions, keys, new Predecessors.All(keys.all()));
+    return new QueueLock(
+        AcquisitionKind.LOCK, name, sessions, keys, new Predecessors.All(keys.all()));
   }
 
   @Override
@@ -46,8 +48,14 @@ abstract class NamedRecipes implements SessionRecipes {
     RecipeKeys writers = all.inner("write");
     return new QueueReadWriteLock(
         name,
-        new QueueLock(name, sessions, all.inner("read"), new Predecessors.All(writers.all())),
-        new QueueLock(name, sessions, writers, new Predecessors.All(all.all())));
+        new QueueLock(
+            AcquisitionKind.READ_LOCK,
+            name,
+            sessions,
+            all.inner("read"),
+            new Predecessors.All(writers.all())),
+        new QueueLock(
+            AcquisitionKind.WRITE_LOCK, name, sessions, writers, new Predecessors.All(all.all())));
   }
 
   @Override

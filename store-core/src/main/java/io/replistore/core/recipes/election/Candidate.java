@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.election;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.ElectionOptions;
@@ -19,6 +20,7 @@ import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeLoop;
+import io.replistore.core.recipes.session.RecipeName;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.threads.NeverBlocks;
@@ -31,6 +33,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A candidate in an election. It takes a place in the queue, and a new one whenever it loses the
@@ -39,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the {@link #loop} changes its state.
  */
 final class Candidate implements Candidacy, RecipeLoop.Recipe {
+  private static final Logger log = LoggerFactory.getLogger(Candidate.class);
+
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
   private final String name;
@@ -154,6 +160,15 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     place = null;
     onWorking();
     QueueLeadership won = new QueueLeadership(name, held, this);
+    context
+        .events()
+        .report(
+            RecipeEvent.LEADERSHIP_GAINED,
+            () ->
+                log.info(
+                    "gained a leadership recipe={} token={}",
+                    RecipeName.of(held.key()),
+                    won.token()));
     leadership = won;
     call(
         () -> {

@@ -46,6 +46,7 @@ final class Reconciler implements RecipeLoop.Recipe {
   private final Bytes key;
   private final RegistrationOptions options;
   private final RecipeLoop loop;
+  private final RegistrationEvents events;
   private final Set<LeaseId> ownLeases = new LinkedHashSet<>();
   private final OwnerProbe probe = new OwnerProbe();
   private @Nullable Session session;
@@ -72,7 +73,9 @@ final class Reconciler implements RecipeLoop.Recipe {
       ReplicatedStore store,
       EphemeralContext context,
       StoreEphemeralKey owner,
-      RegistrationOptions options) {
+      RegistrationOptions options,
+      RegistrationEvents events) {
+    this.events = events;
     this.store = store;
     this.context = context;
     this.owner = owner;
@@ -205,6 +208,7 @@ final class Reconciler implements RecipeLoop.Recipe {
     if (reason == LossReason.STORE_CLOSED) {
       owner.end(State.CLOSED);
     } else if (lost == session) {
+      events.onLost(reason);
       lose();
     }
   }
@@ -214,6 +218,9 @@ final class Reconciler implements RecipeLoop.Recipe {
       return; // another client may have the key by now
     }
     KeyValue entry = found.orElse(null);
+    if (entry == null && session != null) {
+      events.onLost(session.lossReason().orElse(LossReason.DELETED));
+    }
     boolean overwrites = options.replaces() && !wasEverPut;
     if (entry != null && !ownLeases.contains(entry.lease()) && !overwrites) {
       onForeign(entry.lease());
@@ -272,6 +279,7 @@ final class Reconciler implements RecipeLoop.Recipe {
   private void confirm(Content content, Revision revision) {
     stored = isLostSinceRead ? null : content;
     storedAt = revision;
+    events.onStored();
     wasEverPut = true;
   }
 
@@ -291,6 +299,7 @@ final class Reconciler implements RecipeLoop.Recipe {
   /** The lease no longer exists, although its session has not noticed. The first time, at once. */
   private void replaceSession() {
     if (session != null) {
+      events.onLost(session.lossReason().orElse(LossReason.EXPIRED));
       context.callLater(session::close);
       session = null;
     }

@@ -25,15 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The application's handle on a key that a {@link Reconciler} keeps, and the key's watcher. */
 final class StoreEphemeralKey implements EphemeralKey {
-  private static final Logger log = LoggerFactory.getLogger(StoreEphemeralKey.class);
 
   private final EphemeralContext context;
   private final Bytes key;
+  private final RegistrationEvents events;
   private final Reconciler reconciler;
   private final ListWatch listWatch;
   private final List<StateNotifier> listeners = new CopyOnWriteArrayList<>();
@@ -62,7 +60,8 @@ final class StoreEphemeralKey implements EphemeralKey {
     this.key = key;
     this.value = value;
     this.session = session;
-    this.reconciler = new Reconciler(store, context, this, options);
+    this.events = new RegistrationEvents(context.recipes().events(), key);
+    this.reconciler = new Reconciler(store, context, this, options, events);
     this.watchStatus = context.recipes().blocked().add("the watcher of ephemeral key", key);
     this.listWatch =
         new ListWatch(store::watch, KeyRange.single(key), context.ticker(), new OwnKeyWatch());
@@ -110,7 +109,7 @@ final class StoreEphemeralKey implements EphemeralKey {
   /** Another client owns the key. */
   void onTaken() {
     if (end(State.REPLACED)) {
-      log.info("an ephemeral key was taken over by another client key={}", key);
+      events.onTaken();
       context.callLater(this::closeSession);
     }
   }

@@ -81,6 +81,9 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   /** Whether it no longer needs to wait for any predecessor. */
   private volatile boolean isFirst;
 
+  /** Only the call that has ended the hold uses this. */
+  private volatile boolean isLossReported;
+
   /** Written before the state is WAITING. */
   private volatile Revision token = Revision.ZERO;
 
@@ -349,13 +352,36 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   /** Releases it. Returns true if it was held; the caller then has to delete its key. */
   boolean release() {
     loss.forget();
-    return end() == State.HELD && !session.sessionLease().retainsKeys();
+    if (end() != State.HELD) {
+      return false;
+    }
+    LossReason ofSession = session.sessionLease().loss().reason();
+    if (ofSession != null) { // the session has not notified its dependents yet
+      reportLoss(ofSession);
+    }
+    return !session.sessionLease().retainsKeys();
+  }
+
+  /** The delete after {@link #release} has removed {@code deleted} keys. */
+  void onReleased(long deleted) {
+    releaseTicket();
+    if (deleted == 0) { // it was lost earlier, and nothing had checked
+      reportLoss(session.lossReason().orElse(LossReason.DELETED));
+    }
+  }
+
+  private void reportLoss(LossReason reason) {
+    if (!isLossReported) {
+      isLossReported = true;
+      LostHolds.report(this, reason);
+    }
   }
 
   void lose(LossReason reason) {
     State before = end();
     if (before == State.HELD) {
       loss.lose(reason);
+      reportLoss(reason);
       loss.report();
     } else {
       outcome.completeExceptionally(BoundSession.failure(reason));

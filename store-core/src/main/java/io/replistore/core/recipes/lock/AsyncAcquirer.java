@@ -7,11 +7,13 @@ import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.AcquisitionTimer;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,11 +38,29 @@ final class AsyncAcquirer<T> {
   /**
    * @param what its name in error messages. Calls with the same name keep their order
    */
-  AsyncAcquirer(SessionSource sessions, String what, Function<BoundSession, Acquisition> newPlace) {
+  AsyncAcquirer(
+      SessionSource sessions,
+      String what,
+      AcquisitionTimer timer,
+      Function<BoundSession, Acquisition> newPlace) {
     this.sessions = sessions;
     this.what = what;
     this.newPlace = newPlace;
     this.result = new RequestFuture<>(sessions.context().ticker());
+    if (timer != AcquisitionTimer.NONE) {
+      result.onOutcome((value, failure) -> endTimer(timer, value, failure));
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // any other value is the application's own
+  private void endTimer(AcquisitionTimer timer, @Nullable T value, @Nullable Throwable failure) {
+    if (failure != null) {
+      timer.end(false, Futures.cause(failure));
+    } else if (value == null || value != offered) {
+      timer.end(false, new CancellationException("the application has completed the future"));
+    } else {
+      timer.end(!(value instanceof Optional<?> tried) || tried.isPresent(), null);
+    }
   }
 
   /**

@@ -9,7 +9,9 @@ import io.replistore.api.coordination.HeldPermits;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -57,7 +59,7 @@ public abstract class LockHandle implements Fenced {
 
   @Override
   public String toString() {
-    return name + " with token " + token();
+    return MessageText.line(name) + " with token " + token();
   }
 
   @Override
@@ -121,11 +123,13 @@ public abstract class LockHandle implements Fenced {
     }
     BoundSession session = acquisition.session();
     try {
-      session
-          .part()
-          .kv()
-          .delete(KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));
-      acquisition.releaseTicket();
+      DeleteResult result =
+          session
+              .part()
+              .kv()
+              .delete(
+                  KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));
+      acquisition.onReleased(result.deleted());
     } catch (StoreException e) {
       retryRelease();
     }
@@ -143,7 +147,7 @@ public abstract class LockHandle implements Fenced {
         o -> o.timeout(session.gracePeriod().next()),
         (deleted, failure) -> {
           if (deleted != null) {
-            acquisition.releaseTicket();
+            acquisition.onReleased(((DeleteResult) deleted.results().get(0)).deleted());
           } else {
             retryRelease();
           }

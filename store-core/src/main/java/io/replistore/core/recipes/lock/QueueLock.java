@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.lock;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.cluster.TimingListener.AcquisitionKind;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
@@ -8,6 +9,7 @@ import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.AcquisitionTimer;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,17 +18,26 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A lock as a queue of keys, in which the oldest key holds the lock.
  *
+ * @param kind how its acquisitions are reported
  * @param name the lock's name
  * @param sessions supplies the session that keys are attached to
  * @param keys the directory for its own keys
  * @param predecessors the keys that they wait for
  */
 public record QueueLock(
-    String name, SessionSource sessions, RecipeKeys keys, Predecessors predecessors)
+    AcquisitionKind kind,
+    String name,
+    SessionSource sessions,
+    RecipeKeys keys,
+    Predecessors predecessors)
     implements FencedLock {
   @Override
   public HeldLock lock(Duration timeout) {
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
+    return startTimer().measure(() -> lockUntil(deadline));
+  }
+
+  private HeldLock lockUntil(Deadline deadline) {
     sessions.checkPermitted("lock");
     Acquisition acquisition = newPlace(sessions.now(deadline), Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "lock " + name);
@@ -35,6 +46,10 @@ public record QueueLock(
 
   @Override
   public Optional<HeldLock> tryLock() {
+    return startTimer().measureTry(this::lockIfFree);
+  }
+
+  private Optional<HeldLock> lockIfFree() {
     sessions.checkPermitted("tryLock");
     Acquisition acquisition = newPlace(sessions.now(), Mode.IF_EMPTY);
     return Acquirer.tryAcquire(acquisition)
@@ -46,7 +61,7 @@ public record QueueLock(
   public CompletableFuture<HeldLock> lockAsync(Duration timeout) {
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
     return new AsyncAcquirer<HeldLock>(
-            sessions, "lock " + name, session -> newPlace(session, Mode.WAIT))
+            sessions, "lock " + name, startTimer(), session -> newPlace(session, Mode.WAIT))
         .acquire(
             share(), () -> permitted("lock"), deadline, place -> new LockHandle.Lock(name, place));
   }
@@ -54,7 +69,7 @@ public record QueueLock(
   @Override
   public CompletableFuture<Optional<HeldLock>> tryLockAsync() {
     return new AsyncAcquirer<Optional<HeldLock>>(
-            sessions, "lock " + name, session -> newPlace(session, Mode.IF_EMPTY))
+            sessions, "lock " + name, startTimer(), session -> newPlace(session, Mode.IF_EMPTY))
         .tryAcquire(
             () -> permitted("tryLock"),
             held -> held.map(place -> new LockHandle.Lock(name, place)));
@@ -74,5 +89,9 @@ public record QueueLock(
     Bytes key = keys.ticket(session.sessionLease());
     Bytes member = Bytes.utf8(session.part().cluster().self().name());
     return new Acquisition(new QueuedKey(session, key, member, predecessors), mode);
+  }
+
+  private AcquisitionTimer startTimer() {
+    return sessions.context().async().timings().beginAcquisition(kind, name);
   }
 }

@@ -3,6 +3,7 @@ package io.replistore.core.recipes.lock;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
+import io.replistore.api.cluster.TimingListener.AcquisitionKind;
 import io.replistore.api.coordination.FencedSemaphore;
 import io.replistore.api.coordination.HeldPermits;
 import io.replistore.api.error.InvalidArgumentException;
@@ -18,6 +19,7 @@ import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.AcquisitionTimer;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +55,12 @@ public final class QueueSemaphore implements FencedSemaphore {
   @Override
   public HeldPermits acquire(int wanted, Duration timeout) {
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
-    prepare("acquire", wanted, RequestTimeouts.until(deadline, sessions.part()));
+    checkWanted(wanted);
+    return startTimer().measure(() -> acquireUntil(wanted, deadline));
+  }
+
+  private HeldPermits acquireUntil(int wanted, Deadline deadline) {
+    prepare("acquire", RequestTimeouts.until(deadline, sessions.part()));
     Acquisition acquisition = newPlace(sessions.now(deadline), wanted, Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "semaphore " + name);
     return new LockHandle.Permits(name, acquisition, wanted);
@@ -61,7 +68,12 @@ public final class QueueSemaphore implements FencedSemaphore {
 
   @Override
   public Optional<HeldPermits> tryAcquire(int wanted) {
-    prepare("tryAcquire", wanted, RequestTimeouts.DEFAULT);
+    checkWanted(wanted);
+    return startTimer().measureTry(() -> acquireIfFree(wanted));
+  }
+
+  private Optional<HeldPermits> acquireIfFree(int wanted) {
+    prepare("tryAcquire", RequestTimeouts.DEFAULT);
     if (isTaken(
         wanted, sessions.part().kv().stream(holders.all(), o -> o.limit(permits)).toList())) {
       return Optional.empty();
@@ -77,7 +89,10 @@ public final class QueueSemaphore implements FencedSemaphore {
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
     checkWanted(wanted);
     return new AsyncAcquirer<HeldPermits>(
-            sessions, "semaphore " + name, session -> newPlace(session, wanted, Mode.WAIT))
+            sessions,
+            "semaphore " + name,
+            startTimer(),
+            session -> newPlace(session, wanted, Mode.WAIT))
         .acquire(
             CallOrder.WHOLE * wanted / permits,
             () -> prepareAsync("acquire", RequestTimeouts.until(deadline, sessions.part())),
@@ -89,7 +104,10 @@ public final class QueueSemaphore implements FencedSemaphore {
   public CompletableFuture<Optional<HeldPermits>> tryAcquireAsync(int wanted) {
     checkWanted(wanted);
     return new AsyncAcquirer<Optional<HeldPermits>>(
-            sessions, "semaphore " + name, session -> newPlace(session, wanted, Mode.IMMEDIATE))
+            sessions,
+            "semaphore " + name,
+            startTimer(),
+            session -> newPlace(session, wanted, Mode.IMMEDIATE))
         .tryAcquire(
             () ->
                 prepareAsync("tryAcquire", RequestTimeouts.DEFAULT)
@@ -116,8 +134,7 @@ public final class QueueSemaphore implements FencedSemaphore {
    * Older releases store the number in a key of its own. The serializable read is cheap, but may be
    * stale, so a mismatch is confirmed.
    */
-  private void prepare(String operation, int wanted, RequestTimeouts timing) {
-    checkWanted(wanted);
+  private void prepare(String operation, RequestTimeouts timing) {
     sessions.checkPermitted(operation);
     KeyValueStore kv = sessions.part().kv();
     if (mismatch(kv.get(legacyPermits, o -> timed(o, timing).serializable())).isPresent()) {
@@ -177,5 +194,9 @@ public final class QueueSemaphore implements FencedSemaphore {
     Bytes key = predecessors.directory().ticket(session.sessionLease());
     Bytes value = Bytes.utf8(Integer.toString(wanted));
     return new Acquisition(new QueuedKey(session, key, value, predecessors), mode);
+  }
+
+  private AcquisitionTimer startTimer() {
+    return sessions.context().async().timings().beginAcquisition(AcquisitionKind.SEMAPHORE, name);
   }
 }

@@ -2,16 +2,19 @@ package io.replistore.core.recipes.partition;
 
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.PartitionListener;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
+import io.replistore.core.recipes.session.RecipeEvents;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -114,9 +117,9 @@ final class Ownership implements HeldPartition {
     if (!isEnded()) {
       log.warn(
           "a hand-over has timed out; releasing the partition group={} partition={} handOverTimeout={}",
-          name(),
+          MessageText.quoted(name()),
           number,
-          context.handOverTimeout());
+          MessageText.duration(context.handOverTimeout()));
       end(LossReason.CLOSED);
     }
   }
@@ -144,7 +147,7 @@ final class Ownership implements HeldPartition {
                 if (failure != null) {
                   log.warn(
                       "a hand-over has failed; releasing the partition group={} partition={}",
-                      name(),
+                      MessageText.quoted(name()),
                       number,
                       failure);
                 }
@@ -162,6 +165,7 @@ final class Ownership implements HeldPartition {
     if (before != State.ENDED) {
       Optional.ofNullable(timeout).ifPresent(Ticker.Timer::cancel);
       if (reason != null && loss.lose(reason)) {
+        reportLoss(reason);
         loss.report();
       } else {
         loss.forget();
@@ -169,6 +173,21 @@ final class Ownership implements HeldPartition {
       context.wake().run();
     }
     return before;
+  }
+
+  private void reportLoss(LossReason reason) {
+    RecipeEvents events = session.context().events();
+    events.reportLoss(
+        RecipeEvent.PARTITION_LOST,
+        reason,
+        () ->
+            log.warn(
+                "lost a partition group={} partition={} token={} lease={} reason={}",
+                MessageText.quoted(name()),
+                number,
+                token(),
+                session.lease(),
+                reason));
   }
 
   /** Whether the participant means to keep it. */
@@ -233,6 +252,6 @@ final class Ownership implements HeldPartition {
 
   @Override
   public String toString() {
-    return "partition " + number + " of " + name() + " with token " + token;
+    return "partition " + number + " of " + MessageText.line(name()) + " with token " + token;
   }
 }

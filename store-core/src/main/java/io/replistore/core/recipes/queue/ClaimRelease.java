@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
@@ -115,13 +116,17 @@ final class ClaimRelease {
 
   private void onResponse(TxnResult result, Runnable onEnd) {
     if (result.succeeded() && isDeadLetter) {
-      log.warn(
-          "queue '{}': moved the item added at revision {} to the dead-letter queue; deliveriesMax: {}",
-          storage.name(),
-          taken.added().value(),
-          storage.deliveriesMax());
+      storage.sessions().context().events().report(RecipeEvent.DEAD_LETTER, this::logDeadLetter);
     }
     onEnd.run();
+  }
+
+  private void logDeadLetter() {
+    log.warn(
+        "queue '{}': moved the item added at revision {} to the dead-letter queue; deliveriesMax: {}",
+        storage.printableName(),
+        taken.added().value(),
+        storage.deliveriesMax());
   }
 
   /** Unlike an outage, a rejection may last, and the item stays claimed meanwhile. */
@@ -129,7 +134,7 @@ final class ClaimRelease {
     if (!isFallingBack(cause) && !RequestFailures.isUnreached(cause) && warnings.isDue()) {
       log.warn(
           "queue '{}': cannot release the item added at revision {}; it stays claimed, retrying: {}",
-          storage.name(),
+          storage.printableName(),
           taken.added().value(),
           cause.getMessage());
     }

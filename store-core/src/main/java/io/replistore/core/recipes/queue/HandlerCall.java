@@ -106,7 +106,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
     claim.close(backoff(), error);
     log.warn(
         "queue '{}': delivery {} of the item added at revision {} failed: {}",
-        storage.name(),
+        storage.printableName(),
         claim.deliveries(),
         claim.added().value(),
         logged,
@@ -158,7 +158,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
     cancel(grace);
     log.warn(
         "queue '{}': abandoned the handler of the item added at revision {}, which ignores its interrupt; thread: {}; {}",
-        storage.name(),
+        storage.printableName(),
         claim.added().value(),
         thread.getName(),
         error);

@@ -10,6 +10,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
@@ -19,6 +20,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.request.RequestTimeouts;
+import io.replistore.core.recipes.session.RecipeName;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
@@ -163,6 +165,16 @@ public final class QueueStorage {
 
   String name() {
     return name;
+  }
+
+  /** The name for log lines and threads. */
+  String printableName() {
+    return MessageText.line(name);
+  }
+
+  /** Such as {@code delay queue "mails"}. */
+  String recipe() {
+    return RecipeName.of(keys.items().start());
   }
 
   QueueKeys keys() {

@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.coordination.FencingToken;
@@ -21,6 +22,7 @@ import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
+import io.replistore.core.recipes.session.RecipeEvents;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.time.LogThrottle;
 import java.time.Duration;
@@ -289,7 +291,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
                 if (!RequestFailures.isUnreached(failure) && warnings.isDue()) {
                   log.warn(
                       "queue '{}': cannot complete the item added at revision {}; it stays claimed, retrying: {}",
-                      storage.name(),
+                      storage.printableName(),
                       added().value(),
                       failure.getMessage());
                 }
@@ -390,8 +392,24 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     if (before.isHeld() || before == State.GONE) {
       loss.lose(reason);
       untrack();
+      reportLoss(reason);
       loss.report();
     }
+  }
+
+  private void reportLoss(LossReason reason) {
+    RecipeEvents events = session.context().events();
+    events.reportLoss(
+        RecipeEvent.CLAIM_LOST,
+        reason,
+        () ->
+            log.warn(
+                "lost a claim recipe={} added={} token={} lease={} reason={}",
+                storage.recipe(),
+                added().value(),
+                token(),
+                session.lease(),
+                reason));
   }
 
   @Override

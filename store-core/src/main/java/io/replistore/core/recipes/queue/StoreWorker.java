@@ -66,7 +66,8 @@ final class StoreWorker implements QueueWorker {
     this.consumer = new StoreConsumer(storage);
     this.health = new WorkerHealth(storage.sessions().registry().blocked(), storage.name(), slots);
     this.threads =
-        new DaemonPool("replistore-worker-" + storage.name(), 2 * slots, 2 * slots, () -> {});
+        new DaemonPool(
+            "replistore-worker-" + storage.printableName(), 2 * slots, 2 * slots, () -> {});
   }
 
   static QueueWorker start(QueueStorage storage, QueueHandler handler, WorkerOptions options) {
@@ -212,7 +213,7 @@ final class StoreWorker implements QueueWorker {
         if (stop() && !(failure instanceof StoreClosedException)) {
           log.warn(
               "queue '{}': the worker has stopped: {}",
-              storage.name(),
+              storage.printableName(),
               StoreException.describe(failure));
         }
         previous = null;

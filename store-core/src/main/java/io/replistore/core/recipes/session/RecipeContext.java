@@ -27,6 +27,7 @@ import java.util.function.Supplier;
  * @param epoch increases when a repair begins; revisions of different epochs are not comparable
  * @param stall how long this member has been unable to apply writes; zero if it can
  * @param blocked where long-lived recipes report that they cannot work
+ * @param events where recipes report losses and other events
  */
 public record RecipeContext(
     Executor listeners,
@@ -40,7 +41,38 @@ public record RecipeContext(
     LongSupplier revision,
     LongSupplier epoch,
     Supplier<Duration> stall,
-    BlockedRecipes blocked) {
+    BlockedRecipes blocked,
+    RecipeEvents events) {
+
+  /** A context that reports its events to the timings of {@code async}. */
+  public RecipeContext(
+      Executor listeners,
+      Executor own,
+      AsyncCalls async,
+      Ticker ticker,
+      Duration requestTimeout,
+      StoreLimits limits,
+      Ages ages,
+      MemoryBudget memory,
+      LongSupplier revision,
+      LongSupplier epoch,
+      Supplier<Duration> stall,
+      BlockedRecipes blocked) {
+    this(
+        listeners,
+        own,
+        async,
+        ticker,
+        requestTimeout,
+        limits,
+        ages,
+        memory,
+        revision,
+        epoch,
+        stall,
+        blocked,
+        new RecipeEvents(async.timings(), ticker));
+  }
 
   /**
    * Runs a task that blocks, on the listener or the callback threads, whichever is free first.

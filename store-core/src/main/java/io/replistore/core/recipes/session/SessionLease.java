@@ -4,10 +4,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.request.RequestFailures;
@@ -28,6 +30,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A lease that renews itself, until it is ended or lost.
@@ -47,6 +51,8 @@ import org.jspecify.annotations.Nullable;
  * <p>No lock is held while anything else is called.
  */
 public final class SessionLease {
+  private static final Logger log = LoggerFactory.getLogger(SessionLease.class);
+
   private static final int RENEWALS_PER_TTL = 3;
 
   /** After a failed renewal, the next one follows within the TTL divided by this. */
@@ -70,6 +76,7 @@ public final class SessionLease {
   private final Semaphore revocations;
   private final Consumer<SessionLease> onEnd;
   private final LossSignal loss;
+  private final RecipeEvents events;
   private final Set<Dependent> dependents = ConcurrentHashMap.newKeySet();
   private final Tickets tickets = new Tickets();
   private final Map<ReplicatedStore, Revision> gates = new ConcurrentHashMap<>();
@@ -120,6 +127,7 @@ public final class SessionLease {
     this.grantSentNanos = sentNanos;
     this.revocations = revocations;
     this.onEnd = onEnd;
+    this.events = context.events();
     this.loss = new LossSignal(context);
     this.deadlineNanos = Nanos.plus(sentNanos, Nanos.of(validity));
   }
@@ -293,6 +301,12 @@ public final class SessionLease {
   private void afterEnd(LossReason why) {
     cancelTimers();
     onEnd.accept(this);
+    events.reportLoss(
+        RecipeEvent.SESSION_LOST,
+        why,
+        () ->
+            log.warn(
+                "lost a session lease={} reason={} ttl={}", id, why, MessageText.duration(ttl)));
     for (Dependent dependent : List.copyOf(dependents)) {
       if (dependents.remove(dependent)) {
         dependent.onLeaseEnd(why);

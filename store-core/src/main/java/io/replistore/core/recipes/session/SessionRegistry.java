@@ -225,6 +225,7 @@ public final class SessionRegistry implements AutoCloseable {
             .filter(lease -> lease.end(LossReason.STORE_CLOSED))
             .map(SessionLease::revoke)
             .toList();
+    context.events().flush();
     var all = CompletableFuture.allOf(revoked.toArray(CompletableFuture<?>[]::new));
     if (!revoked.isEmpty() && !GracePeriod.await(all, gracePeriod.next())) {
       log.info("closed sessions without revoking their leases; the leases will expire");
