@@ -43,6 +43,7 @@
     <module>store-tools/bench</module>
     <module>store-examples/basic</module>
     <module>store-examples/spring</module>
+    <module>store-examples/orders</module>
     <module>store-examples/kubernetes</module>
     <module>build/it</module>
   </modules>

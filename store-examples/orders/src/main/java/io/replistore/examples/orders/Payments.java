@@ -1,0 +1,34 @@
+package io.replistore.examples.orders;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Claim;
+import io.replistore.api.kv.Op;
+import org.springframework.stereotype.Component;
+
+/** Moves orders from the queue to the outbox. A declined one is retried, and then a dead letter. */
+@Component
+class Payments {
+  private final ReplicatedStore store;
+  private final OrderFlags flags;
+  private final Shipments shipments;
+
+  Payments(ReplicatedStore store, OrderFlags flags, Shipments shipments) {
+    this.store = store;
+    this.flags = flags;
+    this.shipments = shipments;
+  }
+
+  void charge(Claim claim) {
+    Order order = Order.decode(claim.utf8());
+    if (order.amount() > flags.amountMax()) {
+      throw new IllegalStateException(
+          "order " + order.id() + " is declined: its amount is above the flag amount-max");
+    }
+    store
+        .txn()
+        .when(claim.guard())
+        .then(shipments.addition(order, claim.added()))
+        .then(claim.completion().toArray(Op[]::new))
+        .commit();
+  }
+}

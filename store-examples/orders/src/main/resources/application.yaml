@@ -1,0 +1,12 @@
+# Per-instance properties come from the command line or the environment; see README.md.
+spring:
+  application.name: orders
+  # One thread per job: a job that waits for the store must not delay the other.
+  task.scheduling.pool.size: 2
+management:
+  endpoints.web.exposure.include: health,prometheus,replistore
+  endpoint.health:
+    show-details: always
+    group:
+      liveness.include: livenessState,replistoreLiveness
+      readiness.include: readinessState,replistoreReadiness
