@@ -11,8 +11,10 @@ import java.util.Optional;
  * @param scope the name of its election or partition group
  * @param isPartitioned whether {@code scope} is a partition group
  * @param lastRun of several partitions, the one with the worst outcome
- * @param lastFailure the latest run that did not succeed, until it is repeated successfully
- * @param lastSuccess of several partitions, the oldest
+ * @param lastFailure the latest run that did not succeed, until it is repeated successfully; then
+ *     the one before it. Each partition keeps its last 8 series of equally spaced failures, and up
+ *     to 1,000 ticks of one outage
+ * @param lastSuccess of several partitions, the oldest; empty until each has succeeded
  * @param nextRun in the past if the job is overdue
  * @since 0.5.0
  */
@@ -31,7 +33,7 @@ public record JobSummary(
    * @param due its due time
    * @param partition 0 for a job that is not partitioned
    * @param instance the one that ran it, or that found it missed
-   * @param start empty if it was missed
+   * @param start empty if it was missed, or its start is no longer known
    * @param end empty if it is running, or its end is unknown
    * @param outcome its result
    */

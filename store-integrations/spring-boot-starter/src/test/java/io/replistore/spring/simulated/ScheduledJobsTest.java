@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.JobSummary;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
@@ -42,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -534,6 +536,133 @@ class ScheduledJobsTest {
     start("b", Partitioned.class, MINUTELY);
 
     assertThat(calls).hasSize(3 * 4).doesNotHaveDuplicates();
+  }
+
+  private JobSummary summary() {
+    return part.coordination().admin().jobs(o -> o).items().get(0);
+  }
+
+  private Instant lastFailure() {
+    return summary().lastFailure().orElseThrow().due();
+  }
+
+  private boolean rerun(Instant due) {
+    return part.coordination().admin().rerun(summary().id(), due);
+  }
+
+  private void failIf(Predicate<Call> condition) {
+    work =
+        call -> {
+          if (condition.test(call)) {
+            throw new IllegalStateException("no database");
+          }
+        };
+  }
+
+  private void assertRepaired() {
+    assertThat(summary().lastFailure()).isEmpty();
+    assertThat(part.kv().stream(KeyRange.prefix("/coordination/job/")))
+        .noneMatch(key -> key.key().utf8().contains("/rerun/"));
+  }
+
+  @Test
+  void rerun_afterAnOutage_repairsEachTickOnce() {
+    start("a", Leading.class, MINUTELY).close();
+    sleep(12 * 60);
+    var context = start("b", Leading.class, MINUTELY);
+    sleep(60);
+    assertThat(status(context))
+        .containsEntry("id", summary().id())
+        .extractingByKey("lastFailure", MAP)
+        .containsEntry("outcome", "MISSED");
+
+    for (int i = 0; i < 12; i++) {
+      assertThat(rerun(lastFailure())).isTrue();
+      sleep(10);
+    }
+    sleep(10);
+
+    assertThat(calls).hasSize(12 + 3).doesNotHaveDuplicates();
+    assertRepaired();
+  }
+
+  @Test
+  void rerun_requestedWithoutAnOwner_nextOwnersRunTheFailedPartitionsOncePerRequest() {
+    failIf(call -> call.partition() > 0);
+    var first = start("a", Partitioned.class, MINUTELY);
+    sleep(50);
+    first.close();
+    Instant due = lastFailure();
+    calls.clear();
+    failIf(call -> call.partition() > 1);
+
+    assertThat(rerun(due)).isTrue();
+    assertThat(rerun(due)).isFalse();
+    start("b", Partitioned.class, MINUTELY);
+    start("c", Partitioned.class, MINUTELY);
+    sleep(15);
+    failIf(call -> false);
+    assertThat(rerun(due)).isTrue();
+    sleep(15);
+
+    assertThat(calls).extracting(Call::partition).containsExactlyInAnyOrder(1, 2, 3, 2, 3);
+    assertThat(calls).extracting(Call::due).containsOnly(due);
+    assertThat(summary().lastRun().orElseThrow().outcome()).isEqualTo(JobSummary.Outcome.SUCCEEDED);
+    assertThat(rerun(due)).isFalse();
+    assertRepaired();
+  }
+
+  @Test
+  void rerun_outlastsTicksWithAThreadPerRun_neitherOverlapsNorLosesThem() {
+    failIf(call -> true);
+    start("a", Leading.class, MINUTELY, "threads=virtual");
+    sleep(50);
+    Instant due = lastFailure();
+    work = call -> sleep(call.due().equals(due) ? 140 : 0);
+
+    rerun(due);
+    sleep(130);
+    assertThat(calls).hasSize(2);
+    assertThat(rerun(due)).isFalse();
+    sleep(30);
+
+    assertThat(calls)
+        .extracting(Call::due)
+        .containsExactly(due, due, due.plusSeconds(60), due.plusSeconds(120));
+    assertRepaired();
+  }
+
+  @Test
+  void rerun_jobIsAlwaysDue_getsItsTurn() {
+    failIf(
+        call -> {
+          sleep(1);
+          return calls.size() == 1;
+        });
+    start("a", Leading.class, "delay=1ns");
+    sleep(15);
+
+    rerun(lastFailure());
+    sleep(15);
+
+    assertThat(calls).filteredOn(calls.get(0)::equals).hasSize(2);
+    assertRepaired();
+  }
+
+  @Test
+  void rerun_fixedDelay_keepsTheScheduleAcrossAHandOver() {
+    failIf(call -> calls.size() == 1);
+    var first = start("a", Leading.class, "delay=100s");
+    start("b", Leading.class, "delay=100s");
+    var next = summary().nextRun();
+
+    rerun(lastFailure());
+    sleep(15);
+    first.close();
+    sleep(5);
+
+    assertThat(summary().nextRun()).isEqualTo(next);
+    assertRepaired();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.jobs.ownership;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.core.util.LogText;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ final class DeferredEvents implements ApplicationEventPublisher {
       try {
         target.publishEvent(event);
       } catch (RuntimeException e) {
-        log.warn("a leadership listener failed event={}", event, e);
+        log.warn("a leadership listener failed event={}", LogText.of(event.toString(), 1_000), e);
       }
     }
   }

@@ -17,7 +17,7 @@ public enum JobKind {
     return annotation;
   }
 
-  /** What its name refers to, in messages and in the keys of job records. */
+  /** What its name refers to, in messages and in the endpoint. */
   public String noun() {
     return noun;
   }

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.jobs.ownership;
 
+import io.replistore.core.util.LogText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +120,7 @@ public final class JobRegistry implements SmartLifecycle, DisposableBean {
             log.warn(
                 "a job or a leadership listener has not returned, and may overlap with the next"
                     + " owner once the store closes names={} waited={}",
-                byName.keySet(),
+                LogText.of(byName.keySet().toString(), 1_000),
                 timeout));
   }
 

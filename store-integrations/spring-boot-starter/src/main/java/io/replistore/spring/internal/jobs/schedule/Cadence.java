@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.core.recipes.job.Times;
 import java.time.Duration;
 import java.time.Instant;
 

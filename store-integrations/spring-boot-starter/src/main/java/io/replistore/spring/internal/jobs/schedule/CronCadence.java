@@ -1,9 +1,16 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
+import io.replistore.core.recipes.job.Times;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +28,9 @@ final class CronCadence extends Cadence {
   /** Counting means iterating, and an outage can span millions of ticks. */
   private static final int COUNTED_MAX = 100;
 
+  /** How many ticks of one outage an operator can rerun. */
+  private static final int LISTED_MAX = 1_000;
+
   private static final int PERIOD_SAMPLES = 16;
 
   private final Trigger trigger;
@@ -28,6 +38,9 @@ final class CronCadence extends Cadence {
 
   /** The mean time between ticks. */
   private final Duration period;
+
+  /** The last result of {@link #ticks}, because all partitions usually miss the same ones. */
+  private volatile Map<List<Instant>, List<Instant>> listed = Map.of();
 
   CronCadence(Trigger trigger, Clock clock, Duration catchUp) {
     super(catchUp);
@@ -173,7 +186,23 @@ final class CronCadence extends Cadence {
 
   private Plan.@Nullable Missed between(Instant first, Instant end) {
     long count = Stream.iterate(first, end::isAfter, this::after).limit(COUNTED_MAX).count();
-    return count == 0 ? null : new Plan.Missed((int) count, latest(first, end.minusMillis(1)));
+    return count == 0 ? null : new Plan.Missed((int) count, ticks(first, end));
+  }
+
+  private List<Instant> ticks(Instant first, Instant end) {
+    List<Instant> ticks = listed.get(List.of(first, end));
+    if (ticks == null) {
+      Deque<Instant> found = new ArrayDeque<>();
+      Instant tick = end;
+      while (tick.isAfter(first) && found.size() < LISTED_MAX) {
+        Instant near = Times.max(first, after(tick.minus(period.multipliedBy(2))));
+        tick = latest(near.isBefore(tick) ? near : first, tick.minusMillis(1));
+        found.addFirst(tick);
+      }
+      ticks = List.copyOf(found);
+      listed = Map.of(List.of(first, end), ticks);
+    }
+    return ticks;
   }
 
   @Override

@@ -1,13 +1,14 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.api.admin.JobSummary.Outcome;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.spring.internal.jobs.ownership.FencedRun;
 import io.replistore.spring.internal.jobs.ownership.JobBody;
 import io.replistore.spring.internal.jobs.ownership.RunFailures;
-import io.replistore.spring.internal.jobs.schedule.LastRun.Outcome;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -38,14 +39,17 @@ public final class DueRun {
   }
 
   private final ScheduledJob job;
+  private final RunListener listener;
   private final Map<Slot, Plan> calls;
   private final Set<Slot> started = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isClaimed = new AtomicBoolean();
   private final AtomicLong storeNanos = new AtomicLong();
   private volatile @Nullable Thread schedulerThread;
+  private volatile boolean isWithdrawn;
 
-  DueRun(ScheduledJob job, Map<Slot, Plan> calls) {
+  DueRun(ScheduledJob job, RunListener listener, Map<Slot, Plan> calls) {
     this.job = job;
+    this.listener = listener;
     this.calls = calls;
   }
 
@@ -65,7 +69,9 @@ public final class DueRun {
   }
 
   void run() {
-    if (calls.entrySet().stream().noneMatch(call -> job.mayStart(call.getKey(), call.getValue()))) {
+    if (isWithdrawn
+        || calls.entrySet().stream()
+            .noneMatch(call -> job.mayStart(call.getKey(), call.getValue()))) {
       discard();
       return;
     }
@@ -87,17 +93,27 @@ public final class DueRun {
     }
   }
 
+  /** As {@link #discard}, for a run that an executor may still have in its queue. */
+  void withdraw() {
+    if (!isClaimed.get()) {
+      isWithdrawn = true;
+      discard();
+    }
+  }
+
   /** Ends it, unless it is being executed. */
   private void discard() {
     if (!isClaimed.getAndSet(true)) {
-      job.onOver(calls, started);
+      listener.onOver(calls, started);
     }
   }
 
   /** Makes the calls on this thread, and throws the first failure. */
   public void execute(Duration timeout, JobBody body) throws Throwable {
     if (isClaimed.getAndSet(true)) {
-      job.ownership().call(null, timeout, body); // Outer advice retries the call.
+      if (!isWithdrawn) {
+        job.ownership().call(null, timeout, body); // Outer advice retries the call.
+      }
       return;
     }
     RunFailures failures = new RunFailures(job.ownership(), timeout);
@@ -109,7 +125,7 @@ public final class DueRun {
             }
           });
     } finally {
-      job.onOver(calls, started);
+      listener.onOver(calls, started);
     }
     failures.throwFirst();
     if (started.isEmpty() && schedulerThread == Thread.currentThread()) {
@@ -119,13 +135,23 @@ public final class DueRun {
 
   private void call(Slot slot, Instant due, FencedRun run, JobBody body) throws Throwable {
     if (!awaitStart(slot, due)) {
-      job.onEnd(slot, due, Outcome.INTERRUPTED, false);
+      listener.onEnd(slot, due, Outcome.INTERRUPTED, false);
       return;
     }
     started.add(slot);
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    CompletableFuture<?> unused = outcome.thenAccept(how -> job.onEnd(slot, due, how, true));
-    run.bind(due, () -> outcome.complete(outcomeOf(run, Outcome.INTERRUPTED)));
+    CompletableFuture<?> unused =
+        outcome.thenAccept(
+            how -> {
+              job.status()
+                  .events()
+                  .add(how == Outcome.SUCCEEDED ? JobEvents.Count.RAN : JobEvents.Count.FAILED);
+              listener.onEnd(slot, due, how, true);
+            });
+    // As in the record, so that a repeated run sees the same due time.
+    run.bind(
+        due.truncatedTo(ChronoUnit.MILLIS),
+        () -> outcome.complete(outcomeOf(run, Outcome.INTERRUPTED)));
     try {
       body.run(run);
       outcome.complete(outcomeOf(run, Outcome.SUCCEEDED));
@@ -139,7 +165,8 @@ public final class DueRun {
   private boolean awaitStart(Slot slot, Instant due) {
     long begun = System.nanoTime();
     try {
-      return job.onStart(slot, due)
+      return listener
+          .onStart(slot, due)
           .get(2 * RecordWriter.RETRY_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,8 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
+import io.replistore.core.recipes.job.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -75,7 +78,7 @@ final class IntervalCadence extends Cadence {
     }
     Instant interrupted = Times.min(Objects.requireNonNull(record.last()).due(), now);
     if (!catchesUp(interrupted, now)) {
-      return regular.givingUp(new Plan.Missed(1, interrupted));
+      return regular.givingUp(new Plan.Missed(interrupted));
     }
     Plan again = Plan.catchingUp(interrupted, catchUp);
     return first(now).isBefore(again.deadline()) ? again.notBefore(first(now)) : again;

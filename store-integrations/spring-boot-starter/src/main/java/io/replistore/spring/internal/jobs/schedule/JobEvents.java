@@ -38,7 +38,7 @@ public final class JobEvents {
   private volatile @Nullable String problem;
 
   JobEvents(String name, JobScope scope) {
-    this.job = "job=" + name + " " + scope;
+    this.job = "job=" + LogText.of(name, 300) + " " + scope;
   }
 
   public long count(Count what) {
@@ -74,7 +74,7 @@ public final class JobEvents {
     unlogged =
         unlogged == null
             ? missed
-            : new Plan.Missed(unlogged.count() + missed.count(), missed.latest());
+            : new Plan.Missed(unlogged.count() + missed.count(), missed.dueTimes());
     missedReason = reason;
   }
 
@@ -93,6 +93,10 @@ public final class JobEvents {
 
   void onCatchingUp(int runs) {
     log.info("catching up on a missed or interrupted run {} runs={}", job, runs);
+  }
+
+  void onRerun(Instant due, int calls) {
+    log.info("repeated a run on request {} due={} calls={}", job, due, calls);
   }
 
   void onRecordFromFuture(Instant updated) {

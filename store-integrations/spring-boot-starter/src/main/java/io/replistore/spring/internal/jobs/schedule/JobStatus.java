@@ -1,8 +1,11 @@
 package io.replistore.spring.internal.jobs.schedule;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
+import io.replistore.api.admin.JobSummary;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.StoredJob;
+import io.replistore.core.recipes.job.Times;
 import io.replistore.core.util.Futures;
 import io.replistore.spring.internal.jobs.ownership.JobKind;
 import io.replistore.spring.internal.jobs.ownership.JobScope;
@@ -10,17 +13,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,7 @@ public final class JobStatus {
   private final Slots slots;
   private final JobEvents events;
   private final Instant started;
-  private volatile Map<Bytes, Bytes> stored = Map.of();
+  private volatile List<KeyValue> stored = List.of();
 
   JobStatus(JobSetup setup, Cadence cadence, Clock clock, Slots slots, JobEvents events) {
     this.setup = setup;
@@ -57,7 +55,7 @@ public final class JobStatus {
 
   /** The age of the oldest partition's last success, or of its record if it has had none. */
   public Duration successAge() {
-    Map<Integer, JobRecord> records = records(() -> {});
+    Map<Integer, JobRecord> records = read(() -> {}).records();
     Instant now = clock.instant();
     Instant oldest =
         records.values().stream()
@@ -69,51 +67,36 @@ public final class JobStatus {
   /** For the endpoint. Of several partitions, it shows the run that most needs attention. */
   public Map<String, Object> describe() {
     Map<String, Object> job = new LinkedHashMap<>();
+    job.put("id", setup.id());
     job.put(scope().kind().noun(), scope().name());
     job.put("schedule", cadence.toString());
-    Map<Integer, JobRecord> records = records(() -> job.put("stale", true));
-    Map<Integer, LastRun> runs = new TreeMap<>();
-    records.forEach(
-        (number, record) ->
-            Optional.ofNullable(record.last()).ifPresent(run -> runs.put(number, run)));
-    runs.entrySet().stream()
-        .min(
-            Map.Entry.comparingByValue(
-                Comparator.comparing(LastRun::outcome).thenComparing(LastRun::due)))
-        .ifPresent(worst -> job.put("lastRun", describe(worst.getKey(), worst.getValue())));
-    if (scope().kind() == JobKind.PARTITIONS) {
-      job.put("outcomes", outcomes(runs.values()));
+    StoredJob known = read(() -> job.put("stale", true));
+    JobSummary summary = known.summary(setup.id()).orElseThrow();
+    summary.lastRun().ifPresent(run -> job.put("lastRun", describe(run)));
+    summary.lastFailure().ifPresent(run -> job.put("lastFailure", describe(run)));
+    if (summary.isPartitioned()) {
+      job.put("outcomes", outcomes(known.lastRuns().toList()));
     }
-    List<Instant> successes =
-        records.values().stream().map(JobRecord::lastSuccess).filter(Objects::nonNull).toList();
-    if (successes.size() == scope().count()) {
-      putTime(job, "lastSuccess", Collections.min(successes));
-    }
-    putTime(
-        job,
-        "nextRun",
-        records.values().stream()
-            .map(JobRecord::next)
-            .reduce(Times::min)
-            .orElseGet(() -> cadence.after(clock.instant())));
+    putTime(job, "lastSuccess", summary.lastSuccess().orElse(null));
+    putTime(job, "nextRun", summary.nextRun().orElseGet(() -> cadence.after(clock.instant())));
     events.problem().ifPresent(problem -> job.put("problem", problem));
     return job;
   }
 
-  private Map<String, Object> describe(int partition, LastRun last) {
+  private Map<String, Object> describe(JobSummary.Run last) {
     Map<String, Object> run = new LinkedHashMap<>();
     if (scope().kind() == JobKind.PARTITIONS) {
-      run.put("partition", partition);
+      run.put("partition", last.partition());
     }
     putTime(run, "due", last.due());
     run.put("instance", last.instance());
-    putTime(run, "start", last.start());
-    putTime(run, "end", last.end());
+    putTime(run, "start", last.start().orElse(null));
+    putTime(run, "end", last.end().orElse(null));
     run.put("outcome", last.outcome().name());
     return run;
   }
 
-  private Map<String, Integer> outcomes(Collection<LastRun> runs) {
+  private Map<String, Integer> outcomes(List<JobSummary.Run> runs) {
     Map<String, Integer> outcomes = new TreeMap<>();
     runs.forEach(run -> outcomes.merge(run.outcome().name(), 1, Integer::sum));
     if (runs.size() < scope().count()) {
@@ -132,7 +115,7 @@ public final class JobStatus {
     return setup.ownership().scope();
   }
 
-  private Map<Integer, JobRecord> records(Runnable ifStale) {
+  private StoredJob read(Runnable ifStale) {
     CompletableFuture<?> read =
         Futures.of(
                 () ->
@@ -142,23 +125,11 @@ public final class JobStatus {
                         .async()
                         .kv()
                         .range(slots.keys().all(), RangeOptions::serializable))
-            .thenAccept(
-                range ->
-                    stored =
-                        range.keyValues().stream()
-                            .collect(Collectors.toMap(KeyValue::key, KeyValue::value)));
+            .thenAccept(range -> stored = range.keyValues());
     setup.store().awaitRead(read, ifStale);
-    Map<Integer, JobRecord> records = new TreeMap<>();
+    Map<Integer, JobRecord> records = new TreeMap<>(StoredJob.of(stored.stream()).records());
     IntStream.range(0, scope().count())
-        .forEach(
-            number ->
-                slots
-                    .own(number)
-                    .or(
-                        () ->
-                            Optional.ofNullable(stored.get(JobStore.key(slots.keys(), number)))
-                                .flatMap(JobRecord::decode))
-                    .ifPresent(record -> records.put(number, record)));
-    return records;
+        .forEach(number -> slots.own(number).ifPresent(own -> records.put(number, own)));
+    return new StoredJob(scope().count(), records, List.of());
   }
 }

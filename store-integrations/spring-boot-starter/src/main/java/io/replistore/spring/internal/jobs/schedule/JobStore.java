@@ -1,23 +1,32 @@
 package io.replistore.spring.internal.jobs.schedule;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
+import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.recipes.coordination.InternalAccess;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.RerunRequest;
+import io.replistore.core.recipes.job.StoredJob;
+import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.util.Futures;
 import io.replistore.core.util.LogText;
 import io.replistore.spring.internal.jobs.ownership.JobHost;
+import io.replistore.spring.internal.jobs.ownership.JobKind;
 import io.replistore.spring.internal.jobs.ownership.JobScope;
 import io.replistore.spring.internal.jobs.ownership.JobShutdown;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,12 +42,11 @@ import org.slf4j.LoggerFactory;
  * The keys of the scheduled jobs in one store. Thread-safe.
  *
  * <pre>
- * /coordination/job/election:NAME:Class.method/00000   a {@link JobRecord}; also group:NAME:...
- * /coordination/job-instance/NAME/state                running|stopped EPOCH_MILLIS
+ * /coordination/job-instance/NAME/state   running|stopped EPOCH_MILLIS
  * </pre>
  *
- * <p>The second key distinguishes an owner that has died before it wrote a record from one of
- * release 0.4.0, which runs jobs without writing any.
+ * <p>Besides the {@link JobKeys}, this key distinguishes an owner that has died before it wrote a
+ * record from one of release 0.4.0, which runs jobs without writing any.
  */
 public final class JobStore {
   private static final Logger log = LoggerFactory.getLogger(JobStore.class);
@@ -74,7 +82,7 @@ public final class JobStore {
   }
 
   public static String idOf(JobScope scope, String name) {
-    return scope.kind().noun() + ":" + scope.name() + ":" + name;
+    return JobKeys.id(scope.kind() == JobKind.PARTITIONS, scope.name(), name);
   }
 
   /** The directory of a job's records, which this instance then never sweeps. */
@@ -83,8 +91,22 @@ public final class JobStore {
     return RecipeKind.JOB.keys(id);
   }
 
-  static Bytes key(RecipeKeys job, int partition) {
-    return job.key(String.format(Locale.ROOT, "%05d", partition));
+  /** The requests that a partition has yet to finish, oldest first. Deletes the others. Blocks. */
+  List<RerunRequest> pendingReruns(RecipeKeys keys) {
+    KeyRange requests = JobKeys.requests(keys).all();
+    if (store().kv().range(requests, o -> o.serializable().limit(1)).keyValues().isEmpty()) {
+      return List.of();
+    }
+    StoredJob job = StoredJob.of(store().kv().stream(keys.all()));
+    List<RerunRequest> pending = new ArrayList<>();
+    for (RerunRequest request : job.requests()) {
+      if (job.isPending(request)) {
+        pending.add(request);
+      } else {
+        delete(request.key(), request.revision());
+      }
+    }
+    return pending;
   }
 
   /** Waits briefly for a read of the status. While one is overdue, further jobs do not wait. */
@@ -172,6 +194,12 @@ public final class JobStore {
         id ->
             log.info(
                 "deleted the records of a job that no longer runs job={}", LogText.of(id, 300)));
+    // No owner deletes the rerun requests of a removed job.
+    store().kv().stream(RecipeKind.JOB.all(), RangeOptions::keysOnly)
+        .map(key -> RecipeKind.JOB.nameOf(key.key()))
+        .filter(id -> !id.isEmpty())
+        .distinct()
+        .forEach(id -> pendingReruns(RecipeKind.JOB.keys(id)));
     store().kv().stream(RecipeKind.JOB_INSTANCE.all())
         .filter(key -> isGone(key, now))
         .forEach(this::delete);
@@ -180,7 +208,8 @@ public final class JobStore {
   private boolean isAbandoned(KeyValue stored, Instant now) {
     String id = RecipeKind.JOB.nameOf(stored.key());
     Integer count = declared.get(id);
-    if (count != null && stored.key().compareTo(key(RecipeKind.JOB.keys(id), count)) < 0) {
+    if (count != null
+        && stored.key().compareTo(JobKeys.record(RecipeKind.JOB.keys(id), count)) < 0) {
       return false;
     }
     return JobRecord.decode(stored.value())
@@ -201,10 +230,14 @@ public final class JobStore {
   }
 
   private boolean delete(KeyValue key) {
+    return delete(key.key(), key.modRevision().value());
+  }
+
+  private boolean delete(Bytes key, long revision) {
     return store()
         .txn()
-        .when(Compare.modRevision(key.key()).isEqualTo(key.modRevision()))
-        .then(Op.delete(key.key()))
+        .when(Compare.modRevision(key).isEqualTo(revision))
+        .then(Op.delete(key))
         .commit()
         .succeeded();
   }

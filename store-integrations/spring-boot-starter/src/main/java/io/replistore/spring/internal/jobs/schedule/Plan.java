@@ -1,7 +1,9 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.core.recipes.job.Times;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +20,16 @@ record Plan(
     Instant deadline,
     boolean isBacklog,
     Plan.@Nullable Missed missed) {
-  /** A number of runs, and the due time of the latest. */
-  record Missed(int count, Instant latest) {}
+  /** A number of runs, and the due times of the latest ones, in ascending order. */
+  record Missed(int count, List<Instant> dueTimes) {
+    Missed(Instant due) {
+      this(1, List.of(due));
+    }
+
+    Instant latest() {
+      return dueTimes.get(dueTimes.size() - 1);
+    }
+  }
 
   static Plan at(Instant due) {
     return new Plan(due, due, Times.NEVER, false, null);

@@ -2,6 +2,9 @@ package io.replistore.spring.internal.jobs.schedule;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.spring.internal.jobs.ownership.Hold;
 import io.replistore.spring.internal.jobs.ownership.OtherOwners;
@@ -46,7 +49,7 @@ final class Predecessors {
   }
 
   private Optional<KeyValue> stored(Hold hold) {
-    return Optional.ofNullable(records.get(JobStore.key(keys, hold.number())));
+    return Optional.ofNullable(records.get(JobKeys.record(keys, hold.number())));
   }
 
   /**

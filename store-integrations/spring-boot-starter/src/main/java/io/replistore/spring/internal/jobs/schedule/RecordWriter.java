@@ -7,6 +7,8 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.util.Futures;
@@ -72,7 +74,7 @@ final class RecordWriter {
 
   private void send(Slot slot, Write write) {
     JobRecord record = slot.record;
-    Bytes key = JobStore.key(keys, slot.hold.number());
+    Bytes key = JobKeys.record(keys, slot.hold.number());
     Bytes value = record.encode();
     // Writes can overtake each other, and one that has timed out can still be applied.
     TxnRequest unlessSuperseded =
@@ -115,7 +117,7 @@ final class RecordWriter {
     }
     commit(
         slot,
-        Op.delete(JobStore.key(keys, slot.hold.number())),
+        Op.delete(JobKeys.record(keys, slot.hold.number())),
         (result, failure) -> finish(write, failure != null || result.succeeded()));
   }
 

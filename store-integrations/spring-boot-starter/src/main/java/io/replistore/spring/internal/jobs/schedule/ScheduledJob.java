@@ -1,12 +1,14 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.api.admin.JobSummary.Outcome;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.core.recipes.job.RerunRequest;
+import io.replistore.core.recipes.job.Times;
 import io.replistore.spring.internal.jobs.ownership.Hold;
 import io.replistore.spring.internal.jobs.ownership.HoldListener;
 import io.replistore.spring.internal.jobs.ownership.JobHost;
 import io.replistore.spring.internal.jobs.ownership.Ownership;
 import io.replistore.spring.internal.jobs.schedule.JobEvents.Count;
-import io.replistore.spring.internal.jobs.schedule.LastRun.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +36,7 @@ import org.springframework.scheduling.Trigger;
  *
  * <p>The state belongs to the host's loop, to which the methods that are not private post.
  */
-public final class ScheduledJob implements HoldListener {
+public final class ScheduledJob implements HoldListener, RunListener {
 
   /** The wall clock is compared with the monotonic one at least this often. */
   private static final Duration SLEEP_MAX = Duration.ofSeconds(5);
@@ -45,6 +47,9 @@ public final class ScheduledJob implements HoldListener {
   /** A wait for the store of up to a failover does not count as the run's own time. */
   private static final Duration FAILOVER = Duration.ofSeconds(5);
 
+  /** An executor can discard a rerun silently, and regular runs must not wait for it forever. */
+  private static final Duration RERUN_QUEUED_MAX = Duration.ofMinutes(1);
+
   private final JobTask task;
   private final Ownership ownership;
   private final JobHost host;
@@ -53,12 +58,16 @@ public final class ScheduledJob implements HoldListener {
   private final Slots slots;
   private final JobEvents events;
   private final JobStatus status;
+  private final RerunRequests reruns;
 
   private final AtomicBoolean isStepPosted = new AtomicBoolean();
 
   private Subscription timer = () -> {};
   private boolean isWithScheduler;
   private int openRuns;
+
+  /** Reruns and regular runs take turns, so that neither starves the other. */
+  private boolean wasRerunLast;
 
   /**
    * A scheduler that starts a thread per run lets runs overlap, but a backlog must not cause that.
@@ -82,6 +91,7 @@ public final class ScheduledJob implements HoldListener {
     this.events = new JobEvents(setup.name(), ownership.scope());
     this.slots = new Slots(setup, cadence, clock, events, this::onChange);
     this.status = new JobStatus(setup, cadence, clock, slots, events);
+    this.reruns = new RerunRequests(host, setup.store(), slots.keys(), this::onChange);
     this.nextHere = cadence.after(clock.instant());
     this.ownTick = nextHere;
   }
@@ -187,9 +197,14 @@ public final class ScheduledJob implements HoldListener {
     }
     ownTick = cadence.after(now);
     nextHere = active.stream().map(slot -> slot.plan.startAt()).reduce(Times::min).orElse(ownTick);
+    reruns.poll(active);
     if (!isWithScheduler && !ownership.isPaused()) {
       List<Slot> due = active.stream().filter(slot -> !startOf(slot, now).isAfter(now)).toList();
-      if (due.isEmpty()) {
+      Map<Slot, RerunRequest> requested =
+          wasRerunLast && !due.isEmpty() ? Map.of() : reruns.ready(active);
+      if (!requested.isEmpty()) {
+        dispatchRerun(new Rerun(host, slots, cadence, events, requested), active);
+      } else if (due.isEmpty()) {
         wake =
             Times.min(
                 wake,
@@ -203,7 +218,7 @@ public final class ScheduledJob implements HoldListener {
   }
 
   private Instant startOf(Slot slot, Instant now) {
-    Instant planned = slot.plan.startAt();
+    Instant planned = slot.isRerunning ? Times.NEVER : slot.plan.startAt();
     return slot.openRuns == 0
         ? planned
         : Times.max(planned, now.plusNanos(overlapFromNanos - System.nanoTime()));
@@ -212,17 +227,12 @@ public final class ScheduledJob implements HoldListener {
   private boolean dispatch(List<Slot> due, Instant now) {
     Map<Slot, Plan> calls = new LinkedHashMap<>();
     due.forEach(slot -> calls.put(slot, cadence.onDue(slot.plan, now)));
-    DueRun run = new DueRun(this, calls);
+    DueRun run = new DueRun(this, this, calls);
     long begun = System.nanoTime();
-    try {
-      submitted =
-          task.submit(
-              run::run, cadence.isFixedDelay(), () -> host.post(() -> planNext(due, run, begun)));
-    } catch (RejectedExecutionException e) {
-      events.onRejected();
+    if (!submit(run, () -> planNext(due, run, begun))) {
       return false;
     }
-    events.onAccepted();
+    wasRerunLast = false;
     calls.forEach(
         (slot, plan) -> {
           slots.plan(slot, plan, "this instance was paused or busy, or its clock was set");
@@ -234,6 +244,50 @@ public final class ScheduledJob implements HoldListener {
     Duration period = Times.bounded(Duration.between(first, cadence.following(first, first)));
     // Slightly less, or the timer's lateness would add up over runs that always overlap.
     overlapFromNanos = begun + period.minus(period.dividedBy(10)).toNanos();
+    return true;
+  }
+
+  private void dispatchRerun(Rerun rerun, List<Slot> active) {
+    Map<Slot, Plan> calls = rerun.calls();
+    DueRun run = new DueRun(this, rerun, calls);
+    wasRerunLast = true;
+    if (!submit(run, this::onSchedulerReady)) {
+      return;
+    }
+    calls.keySet().forEach(slot -> slot.isRerunning = true);
+    Subscription expiry = host.after(RERUN_QUEUED_MAX, run::withdraw);
+    CompletableFuture<?> unused =
+        rerun
+            .over()
+            .thenAccept(
+                isComplete -> {
+                  expiry.close();
+                  calls.keySet().forEach(slot -> slot.isRerunning = false);
+                  afterRerun(active, isComplete);
+                });
+  }
+
+  /** The ticks that have fallen due meanwhile run late, as after a hand-over. */
+  private void afterRerun(List<Slot> delayed, boolean isComplete) {
+    Instant now = slots.now();
+    delayed.stream()
+        .filter(slot -> !slot.plan.due().isAfter(now))
+        .forEach(slot -> slot.plan = slot.plan.asBacklog(true));
+    if (!isComplete) {
+      reruns.postpone();
+    }
+    openRuns--;
+    onChange();
+  }
+
+  private boolean submit(DueRun run, Runnable onReady) {
+    try {
+      submitted = task.submit(run::run, cadence.isFixedDelay(), () -> host.post(onReady));
+    } catch (RejectedExecutionException e) {
+      events.onRejected();
+      return false;
+    }
+    events.onAccepted();
     isWithScheduler = true;
     openRuns++;
     return true;
@@ -252,6 +306,10 @@ public final class ScheduledJob implements HoldListener {
       }
       slot.isDispatched = false;
     }
+    onSchedulerReady();
+  }
+
+  private void onSchedulerReady() {
     isWithScheduler = false;
     step();
   }
@@ -260,16 +318,15 @@ public final class ScheduledJob implements HoldListener {
     return !isCancelled && ownership.admits(slot.hold) && !clock.instant().isAfter(plan.deadline());
   }
 
-  /** Completes with whether the call may begin. */
-  CompletableFuture<Boolean> onStart(Slot slot, Instant due) {
+  @Override
+  public CompletableFuture<Boolean> onStart(Slot slot, Instant due) {
     CompletableFuture<Boolean> recorded = onLoop(() -> slots.start(slot, due));
     return slots.isSampled() ? CompletableFuture.completedFuture(true) : recorded;
   }
 
-  void onEnd(Slot slot, Instant due, Outcome outcome, boolean wasCalled) {
-    if (wasCalled) {
-      events.add(outcome == Outcome.SUCCEEDED ? Count.RAN : Count.FAILED);
-    }
+  @Override
+  public void onEnd(Slot slot, Instant due, Outcome outcome, boolean wasCalled) {
+
     host.post(
         () -> {
           slots.end(slot, due, outcome);
@@ -283,8 +340,8 @@ public final class ScheduledJob implements HoldListener {
         });
   }
 
-  /** The run has returned, or will never be executed. */
-  void onOver(Map<Slot, Plan> calls, Set<Slot> started) {
+  @Override
+  public void onOver(Map<Slot, Plan> calls, Set<Slot> started) {
 
     host.post(
         () -> {

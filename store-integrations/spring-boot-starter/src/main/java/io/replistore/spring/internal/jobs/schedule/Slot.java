@@ -1,5 +1,8 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
+import io.replistore.core.recipes.job.Times;
 import io.replistore.spring.internal.jobs.ownership.Hold;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,9 @@ final class Slot {
 
   /** The dispatched runs that have not returned. Asynchronous methods can have several. */
   int openRuns;
+
+  /** Whether a rerun is dispatched or running, which regular runs wait for. */
+  boolean isRerunning;
 
   Instant lastDispatched = Times.NEVER;
 

@@ -1,11 +1,14 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.api.admin.JobSummary.Outcome;
 import io.replistore.api.error.CompactedException;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
+import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.spring.internal.jobs.ownership.Hold;
 import io.replistore.spring.internal.jobs.ownership.JobHost;
 import io.replistore.spring.internal.jobs.ownership.Ownership;
-import io.replistore.spring.internal.jobs.schedule.LastRun.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -195,7 +198,10 @@ final class Slots {
   }
 
   private Slot adopt(Hold hold, long revision, JobRecord before, Plan plan, Instant now) {
-    JobRecord record = before.adopted(hold.fenced().token().value(), now).withNext(plan.due(), now);
+    JobRecord record =
+        before
+            .adopted(hold.fenced().token().value(), ownership.scope().count(), now)
+            .withNext(plan.due(), now);
     if (plan.missed() != null) {
       record = record.withMissed(plan.missed().latest(), host.name());
     }
@@ -214,16 +220,22 @@ final class Slots {
   /** Sets the plan, and reports the runs that it gives up. */
   void plan(Slot slot, Plan plan, String reason) {
     if (plan.missed() != null) {
-      events.onMissed(plan.missed(), reason);
+      giveUp(slot, plan.missed(), reason);
     }
     slot.plan = plan.givingUp(null);
+  }
+
+  private void giveUp(Slot slot, Plan.Missed missed, String reason) {
+    events.onMissed(missed, reason);
+    slot.record =
+        slot.record.withFailures(slot.record.failures().withMissed(missed.dueTimes(), host.name()));
+    slot.isDirty = true;
   }
 
   /** Sets the plan that follows a run. */
   void advance(Slot slot, Plan next) {
     if (next.missed() != null) {
       slot.record = slot.record.withNext(next.due(), now());
-      slot.isDirty = true;
     }
     plan(slot, next, "the previous run, or its wait for the scheduler, outlasted the period");
   }
@@ -240,18 +252,20 @@ final class Slots {
   void end(Slot slot, Instant due, Outcome outcome) {
     Instant now = now();
     JobRecord record = outcome == Outcome.SUCCEEDED ? slot.record.withSuccess(now) : slot.record;
+    LastRun run = new LastRun(due, null, now, outcome, host.name());
     if (record.isLastDueAt(due)) { // Otherwise a later run overlaps this one.
+      run = Objects.requireNonNull(record.last()).ended(now, outcome);
       record =
           record
-              .withLast(Objects.requireNonNull(record.last()).ended(now, outcome))
+              .withLast(run)
               .withNext(outcome == Outcome.INTERRUPTED ? due : cadence.following(due, now), now);
     }
-    CompletableFuture<?> unused = save(slot, record);
+    CompletableFuture<?> unused = save(slot, record.withFailures(record.failures().after(run)));
   }
 
   void miss(Slot slot, Instant due) {
     Instant now = now();
-    events.onMissed(new Plan.Missed(1, due), "the scheduler did not start it in time");
+    giveUp(slot, new Plan.Missed(due), "the scheduler did not start it in time");
     if (!slot.record.next().isAfter(due)) {
       CompletableFuture<?> unused =
           save(
@@ -264,6 +278,12 @@ final class Slots {
     slot.record = record;
     slot.isDirty = true;
     return isSampled() ? CompletableFuture.completedFuture(true) : writer.write(slot);
+  }
+
+  /** Writes at once, also for a frequent job. */
+  CompletableFuture<Boolean> write(Slot slot, JobRecord record) {
+    slot.record = record;
+    return writer.write(slot);
   }
 
   CompletableFuture<Boolean> release(Hold hold) {

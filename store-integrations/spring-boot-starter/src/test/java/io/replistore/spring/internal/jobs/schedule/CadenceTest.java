@@ -3,12 +3,16 @@ package io.replistore.spring.internal.jobs.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
-import io.replistore.spring.internal.jobs.schedule.LastRun.Outcome;
+import io.replistore.api.admin.JobSummary.Outcome;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
 import io.replistore.spring.internal.jobs.schedule.Takeover.From;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,7 +92,8 @@ class CadenceTest {
 
     assertThat(plan.due()).isEqualTo(at(due));
     assertThat(missed(plan)).isEqualTo(missed);
-    JobRecord passedOn = record.adopted(2, at(now)).withNext(plan.due(), at(now)).released(at(now));
+    JobRecord passedOn =
+        record.adopted(2, 1, at(now)).withNext(plan.due(), at(now)).released(at(now));
     Plan again = resume(cadence, passedOn, From.RECORDING, now);
     assertThat(again.due()).as("after a further hand-over").isEqualTo(at(due));
     assertThat(again.missed()).isNull();
@@ -139,7 +144,9 @@ class CadenceTest {
 
     assertThat(minutely.onDue(plan.asBacklog(true), at("01:03")).due()).isEqualTo(at("01:00"));
     assertThat(minutely.onDue(plan, at("01:03")))
-        .isEqualTo(Plan.at(at("01:03")).givingUp(new Plan.Missed(3, at("01:02"))));
+        .isEqualTo(
+            Plan.at(at("01:03"))
+                .givingUp(new Plan.Missed(3, List.of(at("01:00"), at("01:01"), at("01:02")))));
     assertThat(minutely.afterRun(at("01:00"), Duration.ofSeconds(59), at("01:03")))
         .isEqualTo(Plan.at(at("01:01")).asBacklog(true));
     assertThat(missed(minutely.afterRun(at("01:00"), Duration.ofMinutes(3), at("01:03"))))
@@ -186,11 +193,23 @@ class CadenceTest {
   }
 
   @Test
+  void cron_longOutageOfAnIrregularSchedule_listsTheLatestTicks() {
+    Cadence cadence = cron("0 0 9-17 * * MON-FRI", "UTC", NONE);
+
+    Plan plan = resume(cadence, ran(Outcome.SUCCEEDED), From.RECORDING, "12-24T09:20");
+
+    List<Instant> ticks = plan.missed().dueTimes();
+    assertThat(ticks)
+        .endsWith(at("12-24T09:00"))
+        .isEqualTo(Stream.iterate(ticks.get(0), cadence::after).limit(1_000).toList());
+  }
+
+  @Test
   void record_keepsItsStoredLayout() {
-    JobRecord record = ran(Outcome.FAILED).adopted(7, at("01:10")).released(at("01:10"));
+    JobRecord record = ran(Outcome.FAILED).adopted(7, 1, at("01:10")).released(at("01:10"));
     Bytes stored =
         Bytes.utf8(
-            "1 0000000000000004 7 released 1772327400000 1772330400000 1772325000000 -"
+            "1 0000000000000004 7 released 1772327400000 1772330400000 1772325000000 - 1 0;idle"
                 + " 1772326800000 1772326800000 1772327400000 FAILED a b");
 
     assertThat(record.encode().utf8()).isEqualTo(stored.utf8());

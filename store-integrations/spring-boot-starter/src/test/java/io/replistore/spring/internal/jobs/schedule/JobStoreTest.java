@@ -9,6 +9,8 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.spring.internal.jobs.ownership.Hold;
@@ -34,7 +36,7 @@ class JobStoreTest {
   }
 
   private Bytes put(RecipeKeys job, int partition, int dueInDays) {
-    Bytes key = JobStore.key(job, partition);
+    Bytes key = JobKeys.record(job, partition);
     store
         .kv()
         .put(
@@ -47,8 +49,9 @@ class JobStoreTest {
     Bytes declared = put(own, 0, 0);
     put(own, 1, 0);
     put(RecipeKind.JOB.keys("removed"), 0, 0);
+    store.kv().put(JobKeys.requests(RecipeKind.JOB.keys("removed")).key("1"), Bytes.empty());
     Bytes monthly = put(RecipeKind.JOB.keys("monthly"), 0, 30);
-    Bytes laterLayout = JobStore.key(RecipeKind.JOB.keys("later"), 0);
+    Bytes laterLayout = JobKeys.record(RecipeKind.JOB.keys("later"), 0);
     store.kv().put(laterLayout, Bytes.utf8("2 x"));
     jobs.announce();
     await().until(() -> jobs.recordingUntil("local") > 0);
@@ -72,7 +75,7 @@ class JobStoreTest {
     held.close();
     assertThat(write(slot, later.withSuccess(now))).isFalse();
 
-    assertThat(store.kv().get(JobStore.key(own, 0)).value()).isEqualTo(later.encode());
+    assertThat(store.kv().get(JobKeys.record(own, 0)).value()).isEqualTo(later.encode());
   }
 
   private boolean write(Slot slot, JobRecord record) {

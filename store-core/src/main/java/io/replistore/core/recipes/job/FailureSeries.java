@@ -1,0 +1,92 @@
+package io.replistore.core.recipes.job;
+
+import static io.replistore.core.recipes.job.Times.text;
+import static io.replistore.core.recipes.job.Times.time;
+import static io.replistore.core.recipes.job.Times.timeOrNull;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.replistore.api.admin.JobSummary.Outcome;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Unsuccessful runs at equal distances, so that a long outage needs no more space than one run.
+ * Stored as {@code FIRST,STEP,DUE,START,END,OUTCOME,INSTANCE}.
+ *
+ * @param first the earliest due time, in epoch milliseconds
+ * @param step the milliseconds between due times; positive
+ * @param latest the others share its outcome and instance
+ */
+record FailureSeries(long first, long step, LastRun latest) {
+  static FailureSeries of(LastRun run) {
+    return new FailureSeries(run.due().toEpochMilli(), 1, run);
+  }
+
+  long last() {
+    return latest.due().toEpochMilli();
+  }
+
+  boolean contains(long due) {
+    return first <= due && due <= last() && (due - first) % step == 0;
+  }
+
+  /** Empty if {@code run} does not continue this series. */
+  Optional<FailureSeries> extended(LastRun run) {
+    long distance = run.due().toEpochMilli() - last();
+    boolean continues =
+        distance > 0
+            && (first == last() || distance == step)
+            && run.outcome() == latest.outcome()
+            && run.instance().equals(latest.instance());
+    return continues ? Optional.of(new FailureSeries(first, distance, run)) : Optional.empty();
+  }
+
+  List<FailureSeries> without(long due) {
+    if (!contains(due)) {
+      return List.of(this);
+    }
+    List<FailureSeries> rest = new ArrayList<>();
+    if (first < due) {
+      Instant before = Instant.ofEpochMilli(due - step);
+      rest.add(
+          new FailureSeries(
+              first, step, new LastRun(before, null, null, latest.outcome(), latest.instance())));
+    }
+    if (due < last()) {
+      rest.add(new FailureSeries(due + step, step, latest));
+    }
+    return rest;
+  }
+
+  String encode() {
+    return String.join(
+        ",",
+        Long.toString(first),
+        Long.toString(step),
+        text(latest.due()),
+        text(latest.start()),
+        text(latest.end()),
+        latest.outcome().name(),
+        URLEncoder.encode(latest.instance(), UTF_8));
+  }
+
+  static FailureSeries decode(String text) {
+    String[] field = text.split(",", -1);
+    if (field.length != 7 || Long.parseLong(field[1]) < 1) {
+      throw new IllegalArgumentException("not a series of failures");
+    }
+    return new FailureSeries(
+        time(field[0]).toEpochMilli(),
+        Long.parseLong(field[1]),
+        new LastRun(
+            time(field[2]),
+            timeOrNull(field[3]),
+            timeOrNull(field[4]),
+            Outcome.valueOf(field[5]),
+            URLDecoder.decode(field[6], UTF_8)));
+  }
+}

@@ -1,0 +1,98 @@
+package io.replistore.core.recipes.job;
+
+import io.replistore.api.admin.JobSummary.Outcome;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/**
+ * The runs of one partition that have not succeeded, and the progress of their repair. Stored as
+ * {@code RERUN;running|idle[;SERIES]...}.
+ *
+ * @param series ordered by their latest due time; the oldest beyond {@link #SERIES_MAX} are dropped
+ * @param rerun the revision of the latest {@link RerunRequest} that was started
+ * @param isRerunning whether that run has yet to end
+ */
+public record Failures(List<FailureSeries> series, long rerun, boolean isRerunning) {
+  public static final Failures NONE = new Failures(List.of(), 0, false);
+
+  /** Each takes about 80 bytes of a record that is written twice per run. */
+  static final int SERIES_MAX = 8;
+
+  public Failures {
+    series =
+        series.stream()
+            .sorted(Comparator.comparingLong(FailureSeries::last))
+            .skip(Math.max(0, series.size() - SERIES_MAX))
+            .toList();
+  }
+
+  Optional<LastRun> latest() {
+    return series.isEmpty()
+        ? Optional.empty()
+        : Optional.of(series.get(series.size() - 1).latest());
+  }
+
+  boolean contains(Instant due) {
+    return series.stream().anyMatch(one -> one.contains(due.toEpochMilli()));
+  }
+
+  /** Whether this partition has yet to start the run for {@code request}. */
+  public boolean awaits(RerunRequest request) {
+    return request.revision() > rerun && contains(request.due());
+  }
+
+  boolean isRunning(RerunRequest request) {
+    return isRerunning && request.revision() == rerun;
+  }
+
+  public Failures withRerun(long revision, boolean running) {
+    return new Failures(series, revision, running);
+  }
+
+  /** Replaces what is known about the due time of a run that has ended. */
+  public Failures after(LastRun run) {
+    List<FailureSeries> rest = new ArrayList<>();
+    series.forEach(one -> rest.addAll(one.without(run.due().toEpochMilli())));
+    if (run.outcome() != Outcome.SUCCEEDED) {
+      append(rest, run);
+    }
+    return new Failures(rest, rerun, isRerunning);
+  }
+
+  /** Adds due times, in ascending order. An interrupted run among them keeps its details. */
+  public Failures withMissed(List<Instant> dueTimes, String instance) {
+    List<FailureSeries> all = new ArrayList<>(series);
+    for (Instant due : dueTimes) {
+      if (!contains(due)) {
+        append(all, new LastRun(due, null, null, Outcome.MISSED, instance));
+      }
+    }
+    return new Failures(all, rerun, isRerunning);
+  }
+
+  private static void append(List<FailureSeries> all, LastRun run) {
+    int last = all.size() - 1;
+    Optional<FailureSeries> longer = last < 0 ? Optional.empty() : all.get(last).extended(run);
+    longer.ifPresentOrElse(one -> all.set(last, one), () -> all.add(FailureSeries.of(run)));
+  }
+
+  String encode() {
+    StringJoiner text = new StringJoiner(";");
+    text.add(Long.toString(rerun)).add(isRerunning ? "running" : "idle");
+    series.forEach(one -> text.add(one.encode()));
+    return text.toString();
+  }
+
+  static Failures decode(String text) {
+    String[] field = text.split(";", -1);
+    return new Failures(
+        Stream.of(field).skip(2).map(FailureSeries::decode).toList(),
+        Long.parseLong(field[0]),
+        field.length > 1 && field[1].equals("running"));
+  }
+}

@@ -1,0 +1,111 @@
+package io.replistore.core.recipes.job;
+
+import io.replistore.api.KeyValue;
+import io.replistore.api.admin.JobSummary;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+
+/**
+ * The keys of one job, decoded.
+ *
+ * @param count its number of partitions
+ * @param records by partition; those left from a larger count are omitted
+ * @param requests oldest first
+ */
+public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRequest> requests) {
+  public StoredJob {
+    records = Collections.unmodifiableMap(new TreeMap<>(records).headMap(count));
+  }
+
+  /** Ignores unknown keys and values. The newest owner determines the count. */
+  public static StoredJob of(Stream<KeyValue> keys) {
+    Map<Integer, JobRecord> records = new TreeMap<>();
+    List<RerunRequest> requests = new ArrayList<>();
+    for (KeyValue stored : keys.toList()) {
+      Matcher key = JobKeys.KEY.matcher(stored.key().utf8());
+      if (!key.matches()) {
+        continue;
+      }
+      if (key.group("due") != null) {
+        requests.add(
+            new RerunRequest(
+                stored.key(), Times.time(key.group("due")), stored.modRevision().value()));
+      } else {
+        JobRecord.decode(stored.value())
+            .ifPresent(record -> records.put(Integer.parseInt(key.group("partition")), record));
+      }
+    }
+    requests.sort(Comparator.comparingLong(RerunRequest::revision));
+    int count =
+        records.values().stream()
+            .max(Comparator.comparingLong(JobRecord::token))
+            .map(JobRecord::partitions)
+            .orElse(0);
+    return new StoredJob(count, records, requests);
+  }
+
+  /** Whether a partition has yet to start or to finish its run for {@code request}. */
+  public boolean isPending(RerunRequest request) {
+    return records.values().stream()
+        .map(JobRecord::failures)
+        .anyMatch(failures -> failures.awaits(request) || failures.isRunning(request));
+  }
+
+  boolean hasFailed(Instant due) {
+    return !due.isBefore(Instant.EPOCH)
+        && due.isBefore(Times.NEVER)
+        && records.values().stream().anyMatch(record -> record.failures().contains(due));
+  }
+
+  /** Empty if {@code id} is not that of a job. */
+  public Optional<JobSummary> summary(String id) {
+    Matcher parts = JobKeys.ID.matcher(id);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    Comparator<JobSummary.Run> byOutcome = Comparator.comparing(JobSummary.Run::outcome);
+    Comparator<JobSummary.Run> byDue = Comparator.comparing(JobSummary.Run::due);
+    return Optional.of(
+        new JobSummary(
+            id,
+            parts.group("name"),
+            parts.group("scope"),
+            parts.group("group") != null,
+            lastRuns().min(byOutcome.thenComparing(byDue)),
+            runs(record -> record.failures().latest())
+                .min(byDue.reversed().thenComparing(byOutcome)),
+            lastSuccess(),
+            records.values().stream()
+                .map(JobRecord::next)
+                .filter(Times.NEVER::isAfter)
+                .reduce(Times::min)));
+  }
+
+  /** The last run of each partition that has had one. */
+  public Stream<JobSummary.Run> lastRuns() {
+    return runs(record -> Optional.ofNullable(record.last()));
+  }
+
+  private Stream<JobSummary.Run> runs(Function<JobRecord, Optional<LastRun>> select) {
+    return records.entrySet().stream()
+        .flatMap(
+            entry ->
+                select.apply(entry.getValue()).map(run -> run.summary(entry.getKey())).stream());
+  }
+
+  private Optional<Instant> lastSuccess() {
+    List<Instant> successes =
+        records.values().stream().map(JobRecord::lastSuccess).filter(Objects::nonNull).toList();
+    return successes.size() < count ? Optional.empty() : successes.stream().reduce(Times::min);
+  }
+}

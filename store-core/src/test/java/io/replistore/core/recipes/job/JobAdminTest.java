@@ -1,0 +1,125 @@
+package io.replistore.core.recipes.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.JobSummary;
+import io.replistore.api.admin.JobSummary.Outcome;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class JobAdminTest {
+  private static final String ID = JobKeys.id(true, "a:b/\n", "Billing.settle");
+  private static final RecipeKeys KEYS = RecipeKind.JOB.keys(ID);
+
+  private final ReplicatedStore store = InMemoryStore.create();
+  private final Admin admin = store.coordination().admin();
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private static Instant at(long second) {
+    return Instant.ofEpochSecond(second);
+  }
+
+  private static Failures missed(long... seconds) {
+    return Failures.NONE.withMissed(
+        LongStream.of(seconds).mapToObj(JobAdminTest::at).toList(), "a ,;");
+  }
+
+  private void put(int partition, long token, int count, Failures failures) {
+    store
+        .kv()
+        .put(
+            JobKeys.record(KEYS, partition),
+            JobRecord.first(at(99))
+                .adopted(token, count, at(99))
+                .withSuccess(at(partition))
+                .withFailures(failures)
+                .encode());
+  }
+
+  @Test
+  void jobs_ignoresRemovedPartitionsAndForeignKeys() {
+    put(0, 2, 2, missed(10));
+    put(1, 2, 2, missed(10, 20));
+    put(2, 1, 3, missed(30));
+    store.kv().put("/coordination/job/election:e:A.b/00000", "1 0 0 held 0 0 0 - 1 0;idle;x");
+    store.kv().put(KEYS.key("rerun/x"), Bytes.empty());
+
+    var failure =
+        new JobSummary.Run(at(20), 1, "a ,;", Optional.empty(), Optional.empty(), Outcome.MISSED);
+    assertThat(admin.jobs(o -> o).items())
+        .containsExactly(
+            new JobSummary(
+                ID,
+                "Billing.settle",
+                "a:b/\n",
+                true,
+                Optional.empty(),
+                Optional.of(failure),
+                Optional.of(at(0)),
+                Optional.of(at(99))));
+  }
+
+  @Test
+  void jobs_partitionHasNoRecord_showsNoSuccess() {
+    put(0, 1, 2, Failures.NONE);
+
+    assertThat(admin.jobs(o -> o).items().get(0).lastSuccess()).isEmpty();
+  }
+
+  @Test
+  void rerun_acceptsEachFailedDueTimeOnce() {
+    put(0, 1, 1, missed(10, 20, 30));
+
+    assertThat(List.of(at(0), at(15), at(40), Instant.MIN, Instant.MAX))
+        .noneMatch(due -> admin.rerun(ID, due));
+    assertThat(admin.rerun("unknown", at(20))).isFalse();
+    assertThat(admin.rerun(ID, at(20))).isTrue();
+    assertThat(admin.rerun(ID, at(20))).isFalse();
+    assertThat(admin.rerun(ID, at(10))).isTrue();
+  }
+
+  @Test
+  void withoutAccess_hidesTheJobAndRejectsARerun() {
+    put(0, 1, 1, missed(10));
+
+    assertThat(store.coordination().admin(o -> o.readable(keys -> false)).jobs(o -> o).items())
+        .isEmpty();
+    assertThatThrownBy(
+            () -> store.coordination().admin(o -> o.writable(keys -> false)).rerun(ID, at(10)))
+        .isInstanceOf(NotPermittedException.class);
+  }
+
+  @Test
+  void failures_successWithinASeries_splitsItAndKeepsTheStoredLayout() {
+    Failures rest =
+        missed(1, 2, 3, 4).after(new LastRun(at(3), null, null, Outcome.SUCCEEDED, "b"));
+
+    assertThat(rest.encode())
+        .isEqualTo("0;idle;1000,1000,2000,-,-,MISSED,a+%2C%3B;4000,1000,4000,-,-,MISSED,a+%2C%3B");
+    assertThat(Failures.decode(rest.encode())).isEqualTo(rest);
+  }
+
+  @Test
+  void failures_irregular_keepsOnlyTheLatest() {
+    Failures many = missed(LongStream.rangeClosed(1, 100).map(i -> i * i).toArray());
+
+    assertThat(many.series()).hasSize(Failures.SERIES_MAX);
+    assertThat(many.latest().orElseThrow().due()).isEqualTo(at(10_000));
+  }
+}

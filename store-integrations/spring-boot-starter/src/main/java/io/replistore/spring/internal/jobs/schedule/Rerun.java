@@ -1,0 +1,104 @@
+package io.replistore.spring.internal.jobs.schedule;
+
+import io.replistore.api.admin.JobSummary.Outcome;
+import io.replistore.core.recipes.job.Failures;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
+import io.replistore.core.recipes.job.RerunRequest;
+import io.replistore.spring.internal.jobs.ownership.JobHost;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Records a run that an operator has requested, and leaves the schedule unchanged. The start
+ * consumes the request, so a run that crashes its process does not crash the next owner too.
+ */
+final class Rerun implements RunListener {
+  private final JobHost host;
+  private final Slots slots;
+  private final Cadence cadence;
+  private final JobEvents events;
+  private final Map<Slot, RerunRequest> requests;
+  private final Map<Slot, Instant> starts = new HashMap<>();
+  private final CompletableFuture<Boolean> over = new CompletableFuture<>();
+
+  Rerun(
+      JobHost host,
+      Slots slots,
+      Cadence cadence,
+      JobEvents events,
+      Map<Slot, RerunRequest> requests) {
+    this.host = host;
+    this.slots = slots;
+    this.cadence = cadence;
+    this.events = events;
+    this.requests = requests;
+  }
+
+  Map<Slot, Plan> calls() {
+    Map<Slot, Plan> calls = new LinkedHashMap<>();
+    requests.forEach((slot, request) -> calls.put(slot, Plan.at(request.due())));
+    return calls;
+  }
+
+  /** Completes on the loop, with whether all calls were made. */
+  CompletableFuture<Boolean> over() {
+    return over;
+  }
+
+  @Override
+  public CompletableFuture<Boolean> onStart(Slot slot, Instant due) {
+    return CompletableFuture.completedFuture(slot).thenComposeAsync(this::start, host::post);
+  }
+
+  private CompletableFuture<Boolean> start(Slot slot) {
+    starts.put(slot, slots.now());
+    long revision = Objects.requireNonNull(requests.get(slot)).revision();
+    return slots.write(
+        slot, slot.record.withFailures(slot.record.failures().withRerun(revision, true)));
+  }
+
+  @Override
+  public void onEnd(Slot slot, Instant due, Outcome outcome, boolean wasCalled) {
+    host.post(
+        () -> {
+          LastRun run = new LastRun(due, starts.get(slot), slots.now(), outcome, host.name());
+          CompletableFuture<?> unused =
+              slots.write(slot, wasCalled ? ended(slot.record, run) : pendingAgain(slot.record));
+        });
+  }
+
+  private static JobRecord pendingAgain(JobRecord record) {
+    return record.withFailures(record.failures().withRerun(record.failures().rerun() - 1, false));
+  }
+
+  private JobRecord ended(JobRecord before, LastRun run) {
+    Failures failures = before.failures().after(run);
+    JobRecord record = before.withFailures(failures.withRerun(failures.rerun(), false));
+    if (run.outcome() != Outcome.SUCCEEDED) {
+      return record;
+    }
+    LastRun last = record.last();
+    if (last != null && last.due().toEpochMilli() == run.due().toEpochMilli()) {
+      // The next owner counts a fixed delay from the times of the regular run.
+      record =
+          record.withLast(cadence.isFixedDelay() ? last.ended(last.end(), run.outcome()) : run);
+    }
+    return record.withSuccess(Objects.requireNonNull(run.end()));
+  }
+
+  @Override
+  public void onOver(Map<Slot, Plan> calls, Set<Slot> started) {
+    Map<Instant, Integer> counts = new TreeMap<>();
+    started.forEach(
+        slot -> counts.merge(Objects.requireNonNull(calls.get(slot)).due(), 1, Integer::sum));
+    counts.forEach(events::onRerun);
+    host.post(() -> over.complete(started.size() == calls.size()));
+  }
+}
