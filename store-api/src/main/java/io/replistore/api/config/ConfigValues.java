@@ -17,6 +17,9 @@ import java.util.function.Function;
  * cannot be converted to the type that is asked for, these methods throw {@link
  * InvalidArgumentException} with its name; if the reader lets that exception through, the
  * configuration is invalid.
+ *
+ * <p>A value that cannot be parsed with its trailing LF or CRLF, as {@code echo} writes it, is
+ * parsed without it. Text and the input of a codec are never changed.
  */
 public interface ConfigValues {
   /** The names of all values, in the order of their UTF-8 encodings. */
@@ -45,9 +48,23 @@ public interface ConfigValues {
       return otherwise;
     }
     try {
-      return parser.apply(Codec.utf8().decode(found.get()));
+      return parseLine(Codec.utf8().decode(found.get()), parser);
     } catch (RuntimeException e) {
       throw new InvalidArgumentException(name, found.get().toString(), "cannot be read");
+    }
+  }
+
+  private static <V> V parseLine(String text, Function<? super String, ? extends V> parser) {
+    if (!text.endsWith("\n")) {
+      return parser.apply(text);
+    }
+    String line = text.substring(0, text.length() - (text.endsWith("\r\n") ? 2 : 1));
+    try {
+      V value = parser.apply(text);
+      // Boolean.parseBoolean rejects nothing.
+      return value instanceof Boolean ? parser.apply(line) : value;
+    } catch (RuntimeException e) {
+      return parser.apply(line);
     }
   }
 

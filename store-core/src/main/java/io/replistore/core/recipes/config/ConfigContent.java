@@ -20,6 +20,8 @@ import java.util.TreeMap;
  * @param values by name; never modified. The entry with the empty name is not a value
  */
 record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues {
+  static final ConfigContent EMPTY = new ConfigContent(new TreeMap<>());
+
   /** The values in {@code entries}. The key that equals the prefix is not a value. */
   static ConfigContent of(Bytes prefix, List<KeyValue> entries) {
     TreeMap<Bytes, Bytes> values = new TreeMap<>();
@@ -33,7 +35,7 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues 
         snapshot.asMap(prefix::concat, key -> name(prefix, key), KeyValue::value));
   }
 
-  private static Bytes name(Bytes prefix, Bytes key) {
+  static Bytes name(Bytes prefix, Bytes key) {
     return key.slice(prefix.length(), key.length());
   }
 

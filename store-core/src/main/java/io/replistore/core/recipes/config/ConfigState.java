@@ -4,6 +4,8 @@ import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The state of a configuration view.
@@ -12,14 +14,16 @@ import java.util.Optional;
  * @param revision the revision of the newest content that was accepted or rejected
  * @param valid the last valid configuration
  * @param rejected why the newest content is invalid; empty if it is valid
+ * @param unread the names that the reader has ignored; none if it has rejected the content
  */
 record ConfigState<T>(
     long number,
     Revision revision,
     Optional<ValidContent<T>> valid,
-    Optional<ConfigRejection> rejected) {
+    Optional<ConfigRejection> rejected,
+    Supplier<Set<String>> unread) {
   static <T> ConfigState<T> nothing() {
-    return new ConfigState<>(0, Revision.ZERO, Optional.empty(), Optional.empty());
+    return new ConfigState<>(0, Revision.ZERO, Optional.empty(), Optional.empty(), Set::of);
   }
 
   Optional<ConfigVersion<T>> current() {
@@ -28,7 +32,7 @@ record ConfigState<T>(
 
   /** This state, but with the configuration object of {@code before} if the two are equal. */
   ConfigState<T> reusing(ConfigState<T> before) {
-    return new ConfigState<>(number, revision, valid.map(before::reuse), rejected);
+    return new ConfigState<>(number, revision, valid.map(before::reuse), rejected, unread);
   }
 
   private ValidContent<T> reuse(ValidContent<T> next) {

@@ -44,7 +44,8 @@ record ConfigUpdater<T>(
     Bytes prefix,
     ConfigReader<T> reader,
     LiveView view,
-    StoreLimits limits) {
+    StoreLimits limits,
+    Optional<HistoryRecorder> recorder) {
   /** How often the edit may run. Attempts that only repeat the validation do not count. */
   private static final int EDITS_MAX = 20;
 
@@ -67,8 +68,11 @@ record ConfigUpdater<T>(
       ReadSet used = new ReadSet(limits.txnOpsMax());
       used.addAll(edit.used);
       T value = checked(used.recording(stored.content(), new TreeMap<>(edit.edits)));
+      // The view's listener may lag, and would then merge this change with the previous one.
+      recorder.ifPresent(one -> one.observe(stored));
       Optional<Revision> made = commit(edit, unchanged(used, stored, edit.guards.size()));
       if (made.isPresent()) {
+        recorder.ifPresent(one -> one.attribute(made.get(), store.cluster().self().toString(), ""));
         return new ConfigVersion<>(value, made.get());
       }
     }
@@ -114,7 +118,7 @@ record ConfigUpdater<T>(
         store
             .txn()
             .when(conditions.toArray(Compare[]::new))
-            .then(edit.ops(prefix).toArray(Op[]::new))
+            .then(ops(prefix, edit.edits).toArray(Op[]::new))
             .orElse(Op.nested(TxnRequest.when(guards)))
             .commit();
     if (result.succeeded()) {
@@ -170,20 +174,19 @@ record ConfigUpdater<T>(
       }
       return this;
     }
+  }
 
-    /**
-     * The operations of the change below {@code prefix}, including the put of the key that equals
-     * it.
-     */
-    List<Op> ops(Bytes prefix) {
-      List<Op> ops = new ArrayList<>();
-      edits.forEach(
-          (name, value) -> {
-            Bytes key = prefix.concat(name);
-            ops.add(value.isPresent() ? Op.put(key, value.get()) : Op.delete(key));
-          });
-      ops.add(Op.put(prefix, Bytes.empty()));
-      return ops;
-    }
+  /**
+   * The operations of a change below {@code prefix}, including the put of the key that equals it.
+   */
+  static List<Op> ops(Bytes prefix, Map<Bytes, Optional<Bytes>> edits) {
+    List<Op> ops = new ArrayList<>();
+    edits.forEach(
+        (name, value) -> {
+          Bytes key = prefix.concat(name);
+          ops.add(value.isPresent() ? Op.put(key, value.get()) : Op.delete(key));
+        });
+    ops.add(Op.put(prefix, Bytes.empty()));
+    return ops;
   }
 }

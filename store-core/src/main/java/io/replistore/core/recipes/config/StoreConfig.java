@@ -12,6 +12,7 @@ import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
+import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreException;
@@ -23,10 +24,11 @@ import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.recipes.session.SessionSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,13 +53,16 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final RejectedConfigs monitored;
   private final ConfigListeners<T> listeners;
   private final LiveView view;
+  private final ConfigHistories histories;
+  private final Optional<HistoryRecorder> recorder;
+  private final UnreadKeys unread;
   private final Object lock = new Object();
 
   /** Written with the lock held. The reader is called without the lock. */
   private volatile ConfigState<T> known = ConfigState.nothing();
 
   /** What {@link #known} has accepted or rejected. */
-  private volatile ConfigContent knownContent = new ConfigContent(new TreeMap<>());
+  private volatile ConfigContent knownContent = ConfigContent.EMPTY;
 
   /** Whether {@link #known} comes from the live view, and not from the local data at startup. */
   private volatile boolean isLive;
@@ -74,33 +79,42 @@ public final class StoreConfig<T> implements ConfigView<T> {
    * @throws InvalidArgumentException if {@code prefix} is empty
    */
   public StoreConfig(
-      ReplicatedStore store,
-      Bytes prefix,
-      ConfigReader<T> reader,
-      RecipeContext context,
-      RejectedConfigs monitored) {
-    if (prefix.isEmpty()) {
-      throw new InvalidArgumentException("prefix", "", "must have at least 1 byte");
-    }
+      ReplicatedStore store, Bytes prefix, ConfigReader<T> reader, SessionSource sessions) {
+    checkPrefix(prefix);
+    RecipeContext context = sessions.context();
     this.prefix = prefix;
     this.reader = Objects.requireNonNull(reader, "reader");
     this.fallbacks =
         new Fallbacks(store, prefix, context.ticker(), reader instanceof RequiredConfigReader);
     this.lastValid = new LastValid<>(store.kv(), prefix, reader, fallbacks);
-    this.monitored = monitored;
+    this.monitored = RejectedConfigs.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
-    readLocal(store, range);
+    StoredValues local = readLocal(store, range);
     logRejection(known);
     this.listeners = new ConfigListeners<>(context.listeners());
     listeners.begin(known);
     this.view = store.watch().view(range, o -> o.entriesMax(ENTRIES_MAX).bytesMax(BYTES_MAX));
-    this.updater = new ConfigUpdater<>(store, prefix, reader, view, context.limits());
-    monitored.add(this);
+    this.histories = ConfigHistories.of(sessions);
+    this.recorder = histories.open(sessions, prefix, local);
+    this.updater = new ConfigUpdater<>(store, prefix, reader, view, context.limits(), recorder);
+    this.unread =
+        new UnreadKeys(
+            prefix,
+            context,
+            () -> known.unread().get(),
+            () -> monitored.viewsIn(store).stream().map(StoreConfig::unread).toList());
+    monitored.add(this, store);
     view.addListener(new Following());
   }
 
+  static void checkPrefix(Bytes prefix) {
+    if (prefix.isEmpty()) {
+      throw new InvalidArgumentException("prefix", "", "must have at least 1 byte");
+    }
+  }
+
   /** Evaluates this member's data. During a repair it has none, like a new member. */
-  private void readLocal(ReplicatedStore store, KeyRange range) {
+  private StoredValues readLocal(ReplicatedStore store, KeyRange range) {
     List<KeyValue> entries = List.of();
     Revision revision = Revision.ZERO;
     try {
@@ -112,17 +126,24 @@ public final class StoreConfig<T> implements ConfigView<T> {
         throw e;
       }
     }
-    knownContent = ConfigContent.of(prefix, entries);
+    StoredValues stored = StoredValues.of(prefix, revision, entries);
+    knownContent = stored.content();
     known = evaluate(knownContent, revision, known, false);
+    return stored;
   }
 
   private ConfigState<T> evaluate(
       ConfigContent content, Revision revision, ConfigState<T> before, boolean wasLive) {
     long number = before.number() + 1;
     try {
-      ConfigVersion<T> version = new ConfigVersion<>(content.readBy(reader), revision);
+      TrackedValues values = new TrackedValues(content);
+      ConfigVersion<T> version = new ConfigVersion<>(ConfigContent.read(values, reader), revision);
       return new ConfigState<>(
-          number, revision, Optional.of(new ValidContent<>(version, content)), Optional.empty());
+          number,
+          revision,
+          Optional.of(new ValidContent<>(version, content)),
+          Optional.empty(),
+          values.unread());
     } catch (RuntimeException e) {
       boolean isReread =
           before.valid().isPresent()
@@ -134,7 +155,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
           isReread || !fallbacks.appliesTo(content)
               ? before.valid()
               : lastValid.before(revision, before, wasLive),
-          Optional.of(new ConfigRejection(revision, e)));
+          Optional.of(new ConfigRejection(revision, e)),
+          Set::of);
     }
   }
 
@@ -164,6 +186,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
         }
         CompletableFuture<?> unused =
             fallbacks.update(next, content).whenComplete((none, never) -> saving.complete(null));
+        recorder.ifPresent(one -> one.observe(StoredValues.of(prefix, snapshot)));
+        unread.checkLater();
         return;
       }
     }
@@ -262,9 +286,38 @@ public final class StoreConfig<T> implements ConfigView<T> {
       if (failure instanceof LimitExceededException) {
         tooLarge = new ConfigRejection(known.revision(), failure);
       }
-      fallbacks.close();
+      stopBackgroundWork();
       listeners.close(failure);
     }
+  }
+
+  private void stopBackgroundWork() {
+    fallbacks.close();
+    unread.close();
+    recorder.ifPresent(histories::close);
+  }
+
+  /**
+   * Throws if the reader rejects {@code content}. The message omits values, because it is logged.
+   */
+  void validate(ConfigContent content) {
+    try {
+      content.readBy(reader);
+    } catch (RuntimeException e) {
+      throw new ConfigRejectedException(new IllegalArgumentException(RejectionText.of(e), e));
+    }
+  }
+
+  Optional<ValidContent<T>> valid() {
+    return known.valid();
+  }
+
+  Optional<HistoryRecorder> recorder() {
+    return recorder;
+  }
+
+  UnreadKeys unread() {
+    return unread;
   }
 
   @Override
@@ -316,7 +369,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   @Override
   public void close() {
     monitored.remove(this);
-    fallbacks.close();
+    stopBackgroundWork();
     view.close();
   }
 }

@@ -9,27 +9,34 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.core.recipes.request.BlockingWaits;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The result of a linearizable read of a configuration.
+ * A configuration as it was stored at one revision.
  *
  * @param entries by key
  */
 record StoredValues(Revision revision, ConfigContent content, Map<Bytes, KeyValue> entries) {
+  static final StoredValues NONE = new StoredValues(Revision.ZERO, ConfigContent.EMPTY, Map.of());
+
   /** The wait is bounded because the caller may occupy a thread that the view needs. */
   private static final long VIEW_WAIT_MILLIS = 200;
 
-  /** Uses the snapshot of {@code view} once it is current, and reads all keys if it lags. */
+  /**
+   * A linearizable read. Uses the snapshot of {@code view} once it is current, and reads all keys
+   * if it lags.
+   */
   static StoredValues read(ReplicatedStore store, Bytes prefix, LiveView view) {
     Revision newest = store.kv().get(prefix).revision();
     try {
       ViewSnapshot now = view.await(newest).get(VIEW_WAIT_MILLIS, TimeUnit.MILLISECONDS);
-      return new StoredValues(now.revision(), ConfigContent.of(prefix, now), now.asMap());
+      return of(prefix, now);
     } catch (ExecutionException | TimeoutException endedOrLagging) {
       return readAll(store, prefix);
     } catch (InterruptedException e) {
@@ -37,11 +44,28 @@ record StoredValues(Revision revision, ConfigContent content, Map<Bytes, KeyValu
     }
   }
 
-  private static StoredValues readAll(ReplicatedStore store, Bytes prefix) {
+  static StoredValues readAll(ReplicatedStore store, Bytes prefix) {
     RangeResult all = store.kv().range(KeyRange.prefix(prefix));
+    return of(prefix, all.revision(), all.keyValues());
+  }
+
+  static StoredValues of(Bytes prefix, ViewSnapshot snapshot) {
+    return new StoredValues(
+        snapshot.revision(), ConfigContent.of(prefix, snapshot), snapshot.asMap());
+  }
+
+  static StoredValues of(Bytes prefix, Revision revision, List<KeyValue> all) {
     Map<Bytes, KeyValue> entries = new HashMap<>();
-    all.keyValues().forEach(entry -> entries.put(entry.key(), entry));
-    return new StoredValues(all.revision(), ConfigContent.of(prefix, all.keyValues()), entries);
+    all.forEach(entry -> entries.put(entry.key(), entry));
+    return new StoredValues(revision, ConfigContent.of(prefix, all), entries);
+  }
+
+  /** Zero if there are no keys. */
+  Revision newestPut() {
+    return entries.values().stream()
+        .map(KeyValue::modRevision)
+        .max(Comparator.naturalOrder())
+        .orElse(Revision.ZERO);
   }
 
   /** Zero if {@code key} does not exist. */

@@ -28,7 +28,6 @@ import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicOptions;
 import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.barrier.StoreBarrier;
-import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.config.StoreConfig;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.ephemeral.AttemptQueue;
@@ -103,9 +102,7 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
 
   @Override
   public <T> ConfigView<T> config(Bytes prefix, ConfigReader<T> reader) {
-    RejectedConfigs monitored =
-        sessions.registry().common(RejectedConfigs.class, RejectedConfigs::new);
-    return new StoreConfig<>(part, prefix, reader, context, monitored);
+    return new StoreConfig<>(part, prefix, reader, sessions);
   }
 
   @Override

@@ -35,6 +35,7 @@ public enum RecipeKind {
   SEQUENCE("sequence", /* isHeld= */ false),
   TOPIC("topic", /* isHeld= */ false),
   CONFIG("config", /* isHeld= */ false),
+  CONFIG_HISTORY("config/%history", /* isHeld= */ false),
   JOB("job", /* isHeld= */ false),
   JOB_INSTANCE("job-instance", /* isHeld= */ false);
 

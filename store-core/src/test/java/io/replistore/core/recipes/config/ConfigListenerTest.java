@@ -21,7 +21,9 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.view.RangeView;
 import io.replistore.core.recipes.view.ViewContext;
 import io.replistore.core.time.ManualTicker;
@@ -169,8 +171,9 @@ class ConfigListenerTest implements ConfigListener<Limits> {
             withView(view),
             Bytes.utf8("/config/"),
             Limits::read,
-            TestContexts.of(Runnable::run, ticker),
-            new RejectedConfigs());
+            new Recipes.SharedSession(
+                store,
+                new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, ticker)))));
     CompletableFuture<Void> served = config.ready().thenRun(() -> reported.add("serves"));
 
     background.forEach(Runnable::run);

@@ -16,6 +16,8 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.Recipes;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +56,7 @@ class LastValidTest {
   }
 
   private List<KeyValue> copies() {
-    return store.kv().range(KeyRange.prefix("/coordination/")).keyValues();
+    return store.kv().range(KeyRange.prefix("/coordination/config/%2F")).keyValues();
   }
 
   @Test
@@ -193,8 +195,8 @@ class LastValidTest {
         joining,
         Bytes.utf8("/config/"),
         Limits::read,
-        TestContexts.of(Runnable::run, clock),
-        new RejectedConfigs());
+        new Recipes.SharedSession(
+            store, new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, clock)))));
   }
 
   @Test

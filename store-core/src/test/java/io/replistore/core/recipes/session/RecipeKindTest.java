@@ -30,6 +30,7 @@ class RecipeKindTest {
       case SEQUENCE -> new Layout("sequence", false);
       case TOPIC -> new Layout("topic", false);
       case CONFIG -> new Layout("config", false);
+      case CONFIG_HISTORY -> new Layout("config/%history", false);
       case JOB -> new Layout("job", false);
       case JOB_INSTANCE -> new Layout("job-instance", false);
     };

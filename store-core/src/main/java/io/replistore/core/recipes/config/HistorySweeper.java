@@ -1,0 +1,74 @@
+package io.replistore.core.recipes.config;
+
+import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
+import io.replistore.api.admin.Page;
+import io.replistore.api.admin.PageOptions;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.core.recipes.admin.AdminScope;
+import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.session.RecipeKind;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes the histories of deleted configurations, also if no view has seen the deletion. */
+record HistorySweeper(AdminScope scope) {
+  private static final Logger log = LoggerFactory.getLogger(HistorySweeper.class);
+
+  /** How long the deletion of all values can be undone. */
+  static final Duration RETENTION = Duration.ofDays(1);
+
+  /** Visits all histories of the namespace. Blocks. */
+  void sweep() {
+    try {
+      Optional<String> after = Optional.of("");
+      while (after.isPresent()) {
+        Page<HistoryKeys> page =
+            scope.page(
+                RecipeKind.CONFIG_HISTORY,
+                PageOptions.DEFAULT.after(after.get()),
+                name -> Optional.of(HistoryKeys.named(name)));
+        page.items().forEach(this::visit);
+        after = page.next();
+      }
+    } catch (StoreException e) {
+      log.debug("cannot delete obsolete configuration histories until the next sweep", e);
+    }
+  }
+
+  private void visit(HistoryKeys keys) {
+    try {
+      if (scope.firstKeys(keys.values(), 2).stream()
+          .allMatch(one -> one.key().equals(keys.prefix()))) {
+        expire(keys);
+      }
+    } catch (NotPermittedException e) {
+      // It belongs to another application, whose instances sweep it.
+    }
+  }
+
+  private void expire(HistoryKeys keys) {
+    Optional<KeyValue> stored = scope.store().kv().get(keys.head(), o -> o.serializable()).find();
+    HistoryHead head = stored.flatMap(HistoryHead::decode).orElse(null);
+    long now = scope.sessions().context().ticker().epochMillis();
+    Op step;
+    if (head != null && head.emptySince() == Authorship.NO_TIME) {
+      step = Op.put(keys.head(), head.withEmptySince(now).encode(), o -> o.keepLease());
+    } else if (head == null || now - head.emptySince() >= RETENTION.toMillis()) {
+      step = Op.delete(keys.all());
+    } else {
+      return;
+    }
+    Revision read = stored.map(KeyValue::modRevision).orElse(Revision.ZERO);
+    ReserveAccess.of(scope.store())
+        .txn()
+        .when(Compare.modRevision(keys.head()).isEqualTo(read))
+        .then(step)
+        .commit();
+  }
+}
