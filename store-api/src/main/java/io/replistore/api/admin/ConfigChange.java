@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param time when it was written, or first seen by a view; empty if unknown
  * @param instance the member or client that wrote it; empty if unknown, as for a direct put
  * @param user the {@link AdminOptions#user} who wrote it; empty if unknown
- * @param edits how it differs from the previous version
+ * @param edits how it differs from the previous version; empty if that is not known, as for the
+ *     first one
  * @since 0.5.0
  */
 public record ConfigChange(

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param inEffect the change that this instance uses; empty if it has no open view, or no valid
  *     values
  * @param rejection why this instance rejects the stored values
- * @param unread the stored names that no view on this instance reads, such as misspelt ones
+ * @param unread the stored names that no view on this instance reads, such as misspelt ones; at
+ *     most 100, and none where that cannot be known
  * @since 0.5.0
  */
 public record ConfigStatus(

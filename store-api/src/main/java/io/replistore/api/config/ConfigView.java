@@ -39,6 +39,11 @@ import java.util.function.Consumer;
  * can also be put directly, but that is not validated: invalid content is then rejected by every
  * view that reads it.
  *
+ * <p><b>History.</b> Views record the last 20 versions, including direct writes, under {@code
+ * /coordination/config/}; see {@link io.replistore.api.admin.Admin#history}. They do so in the
+ * background, and work without it if they may not write there. They also log keys that no view on
+ * this instance reads.
+ *
  * <p><b>Threads.</b> Thread-safe; {@link #current} takes no lock. A view is not garbage collected
  * while it is open: end it with {@link #close}, or by closing the store.
  *

@@ -304,7 +304,12 @@ public final class StoreConfig<T> implements ConfigView<T> {
     try {
       content.readBy(reader);
     } catch (RuntimeException e) {
-      throw new ConfigRejectedException(new IllegalArgumentException(RejectionText.of(e), e));
+      String reason =
+          "a view of "
+              + prefix
+              + " rejects that version; nothing was changed; choose another one: "
+              + RejectionText.of(e);
+      throw new ConfigRejectedException(new IllegalArgumentException(reason, e));
     }
   }
 

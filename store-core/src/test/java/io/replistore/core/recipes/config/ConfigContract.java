@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.admin.Admin;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
@@ -20,6 +21,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
+import io.replistore.core.recipes.RecipeContract;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,6 +198,22 @@ public abstract class ConfigContract {
         .hasCauseInstanceOf(NoSuchElementException.class); // thrown by the reader
     config.await(put("/config/name", "a")).join();
     assertThat(config.value()).isEqualTo("a");
+  }
+
+  @Test
+  void revert_undoesTheFirstChange_afterACompaction() {
+    ConfigView<Limits> config = on(store);
+    Admin admin = store.coordination().admin();
+    Revision made = config.change(edit -> edit.put("rate", "7")).revision();
+    RecipeContract.eventually(
+        () -> admin.history(config.prefix()).stream().anyMatch(one -> !one.instance().isEmpty()));
+    store.kv().compact(made);
+
+    config
+        .await(admin.revert(config.prefix(), admin.history(config.prefix()).get(1).revision()))
+        .join();
+
+    assertThat(config.value().rate()).isEqualTo(100);
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.replistore.core.recipes.config.RequiredConfigReader;
 import io.replistore.spring.internal.config.ConfigStartup.CorrectableException;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -27,7 +28,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.PropertySources;
 
@@ -72,10 +72,13 @@ public final class LiveViews {
         values -> {
           StoredProperties stored = new StoredProperties(prefix, values, ROOT + ".");
           hasPlaceholders.compareAndSet(false, stored.hasPlaceholders());
-          PropertySource<?> source = new MapPropertySource(prefix, stored.asMap());
+          Set<String> read = new HashSet<>();
+          PropertySource<?> source = stored.recording(read);
           BoundValues bound = new BoundValues(environment);
           try {
-            return creator.apply(with.binding().binder(List.of(source), bound));
+            T value = creator.apply(with.binding().binder(List.of(source), bound));
+            stored.reportUnread(values, property -> !read.contains(property));
+            return value;
           } catch (BindException e) {
             RuntimeException rejection = StoredProperties.rejection(stored.explain(e, bound));
             // The property source cannot check its values against views that open after it.

@@ -51,6 +51,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   private final List<ClassTrial> classes = new ArrayList<>();
   private final Map<ClassTrial, Map<String, Object>> acceptedInputs = new ConcurrentHashMap<>();
   private final Set<Trial> passed = ConcurrentHashMap.newKeySet();
+  private final Misspellings misspellings = new Misspellings();
   private volatile Tolerance tolerance = Tolerance.NONE;
 
   /** Which problems of a trial are ignored, if that trial also fails without the store. */
@@ -101,6 +102,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     if (bound == null) {
       return;
     }
+    misspellings.declare(bound.prefix(), type);
     boolean isValidated =
         AnnotatedElementUtils.hasAnnotation(type, Validated.class)
             || (factory != null && AnnotatedElementUtils.hasAnnotation(factory, Validated.class));
@@ -142,8 +144,9 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     boolean isCreatedAtStartup =
         !definition.isLazyInit()
             && (definition.isSingleton() || "refresh".equals(definition.getScope()));
-    if (isCreatedAtStartup) {
-      for (InjectedValue value : InjectedValue.of(type, definition.getResolvedFactoryMethod())) {
+    for (InjectedValue value : InjectedValue.of(type, definition.getResolvedFactoryMethod())) {
+      misspellings.declarePlaceholders(value.expression());
+      if (isCreatedAtStartup) {
         trials.add(
             (stored, sources) ->
                 value.problems(new BoundValues(sources), beans.getTypeConverter()));
@@ -186,6 +189,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     if (!problems.isEmpty()) {
       throw StoredProperties.rejection(problems);
     }
+    stored.reportUnread(values, misspellings.given(inputs.textsWithPlaceholders()));
     return stored.asMap();
   }
 

@@ -78,6 +78,11 @@ final class StoredInputs {
     return values.referencedNames().stream().map(StoredInputs::relaxed).toList();
   }
 
+  /** The values in the environment that have placeholders. */
+  List<String> textsWithPlaceholders() {
+    return withPlaceholders.stream().map(one -> one.getValue().toString()).toList();
+  }
+
   private List<String> textsWithPlaceholders(String prefix) {
     ConfigurationPropertyName parent = relaxed(prefix);
     // The environment variable MY_SHOP_URL sets my-shop.url, but is listed as my.shop.url.

@@ -3,6 +3,7 @@ package io.replistore.spring.internal.config;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.config.RejectionText;
+import io.replistore.core.recipes.config.TrackedValues;
 import io.replistore.spring.internal.properties.PropertyFormats;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,12 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.util.StringUtils;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
@@ -57,6 +64,26 @@ final class StoredProperties {
 
   Map<String, Object> asMap() {
     return Collections.unmodifiableMap(properties);
+  }
+
+  /** Reports the keys among {@code values} whose property {@code isUnread}. */
+  void reportUnread(ConfigValues values, Predicate<String> isUnread) {
+    TrackedValues.reportUnread(
+        values,
+        values.names().stream()
+            .filter(name -> isUnread.test(root + dotted(name)))
+            .collect(Collectors.toSet()));
+  }
+
+  /** A source of these properties that adds the names that are looked up to {@code read}. */
+  PropertySource<?> recording(Set<String> read) {
+    return new MapPropertySource(prefix, asMap()) {
+      @Override
+      public @Nullable Object getProperty(String property) {
+        read.add(property);
+        return super.getProperty(property);
+      }
+    };
   }
 
   /** Whether there is a property at or below {@code name}. */
