@@ -6,8 +6,10 @@ import io.micrometer.observation.ObservationRegistry;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.micrometer.ReplistoreMetrics;
 import io.replistore.micrometer.ReplistoreObservations;
+import io.replistore.spring.internal.actuator.AdminAccess;
 import io.replistore.spring.internal.actuator.ApplicationState;
 import io.replistore.spring.internal.actuator.ClientEndpoint;
+import io.replistore.spring.internal.actuator.ClientExtension;
 import io.replistore.spring.internal.actuator.JobMeters;
 import io.replistore.spring.internal.actuator.MembershipOperations;
 import io.replistore.spring.internal.actuator.PartitionMeters;
@@ -17,6 +19,7 @@ import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.jobs.ownership.JobRegistry;
 import io.replistore.spring.internal.properties.PropertyConditions;
 import io.replistore.spring.internal.store.StoreFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,6 +29,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /**
  * Configures metrics, tracing, health and the endpoint, each if its dependencies are present.
@@ -104,16 +108,24 @@ public class ReplistoreActuatorAutoConfiguration {
     @Conditional(PropertyConditions.MembershipAccess.class)
     @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
     MembershipOperations replistoreMembershipOperations(
-        ReplistoreEndpoint endpoint, ReplicatedStore store) {
-      return new MembershipOperations(endpoint, store.cluster());
+        ReplistoreEndpoint endpoint,
+        ReplicatedStore store,
+        Environment environment,
+        ObjectProvider<SanitizingFunction> functions) {
+      return new MembershipOperations(
+          endpoint, new AdminAccess(store, environment, functions), store.cluster());
     }
 
     /** Must be declared after the membership operations, which include these. */
     @Bean
     @Conditional(WebOperations.NoOtherExtension.class)
     @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
-    WebOperations replistoreWebOperations(ReplistoreEndpoint endpoint) {
-      return new WebOperations(endpoint);
+    WebOperations replistoreWebOperations(
+        ReplistoreEndpoint endpoint,
+        ReplicatedStore store,
+        Environment environment,
+        ObjectProvider<SanitizingFunction> functions) {
+      return new WebOperations(endpoint, new AdminAccess(store, environment, functions));
     }
   }
 
@@ -127,6 +139,16 @@ public class ReplistoreActuatorAutoConfiguration {
     ClientEndpoint replistoreClientEndpoint(ReplicatedStore store, Jobs jobs) {
       return new ClientEndpoint(
           new ReplistoreEndpoint(store.cluster(), new ApplicationState(store, jobs)::describe));
+    }
+
+    @Bean
+    @ConditionalOnBean(ClientEndpoint.class)
+    @Conditional(WebOperations.NoOtherExtension.class)
+    ClientExtension replistoreClientExtension(
+        ReplicatedStore store,
+        Environment environment,
+        ObjectProvider<SanitizingFunction> functions) {
+      return new ClientExtension(new AdminAccess(store, environment, functions));
     }
 
     /** For {@code env} and {@code configprops}, which can be configured to show all values. */

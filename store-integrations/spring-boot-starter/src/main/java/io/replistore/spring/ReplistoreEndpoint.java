@@ -18,8 +18,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
  * The members, their health and their leader, and the application's jobs, elections, partitions,
- * locks and rejected configurations, at {@code /actuator/replistore}. Like other endpoints it is
- * available over HTTP only if the application exposes it.
+ * locks, queues, rejected configurations and what needs attention, at {@code /actuator/replistore}.
+ * Like other endpoints it is available over HTTP only if the application exposes it.
  *
  * @since 0.2.0
  */

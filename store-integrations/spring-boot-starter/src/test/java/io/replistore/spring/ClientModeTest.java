@@ -20,16 +20,16 @@ import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import io.replistore.micrometer.ReplistoreMetrics;
 import io.replistore.raft.TlsConfig;
 import io.replistore.spring.internal.actuator.ClientEndpoint;
+import io.replistore.spring.internal.actuator.WebOperations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
-import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.Show;
-import org.springframework.boot.actuate.endpoint.web.WebOperation;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -107,20 +107,29 @@ class ClientModeTest {
   }
 
   @Test
-  void endpoint_withUnrestrictedAccess_onlyReads() {
+  void endpoint_withUnrestrictedAccess_repairsRecipesButNotTheCluster() {
     client()
         .withPropertyValues(
             "replistore.member=worker-1",
+            AdminEndpointTest.OPERATIONS,
             "management.endpoints.web.exposure.include=replistore",
             "management.endpoint.replistore.access=UNRESTRICTED")
         .run(
             context -> {
               awaitReady(context);
-              assertThat(ReplistoreEndpointTest.routes(context))
-                  .extracting(WebOperation::getType)
-                  .containsExactly(OperationType.READ);
+              assertThat(context).doesNotHaveBean(WebOperations.class);
+              AdminEndpointTest.post(context, 404, "upgrade/finalize", Map.of());
+              long token =
+                  server.coordination().lock("a/b").lock(Duration.ofMinutes(1)).token().value();
+              assertThat(
+                      AdminEndpointTest.get(context, 200, "locks", Map.of())
+                          .findValuesAsText("name"))
+                  .containsExactly("a/b");
+              AdminEndpointTest.post(
+                  context, 200, "locks/release", Map.of("name", "a/b", "token", token));
               assertThat(context.getBean(ClientEndpoint.class).health())
                   .containsEntry("self", "worker-1")
+                  .containsEntry("attention", List.of())
                   .containsKey("locks");
             });
   }

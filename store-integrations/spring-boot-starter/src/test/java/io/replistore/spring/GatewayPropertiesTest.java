@@ -14,6 +14,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.mock.env.MockEnvironment;
@@ -67,10 +69,11 @@ class GatewayPropertiesTest {
         });
   }
 
-  @Test
-  void console_isServed() {
+  @ParameterizedTest
+  @ValueSource(strings = {"console", "console-operations"})
+  void console_isServed(String property) {
     LISTENING
-        .withPropertyValues("replistore.gateway.console=true")
+        .withPropertyValues("replistore.gateway." + property + "=true")
         .run(
             context ->
                 assertThat(

@@ -111,6 +111,10 @@ class ReplistoreEndpointTest {
         routes(context).stream()
             .filter(route -> route.getType() == OperationType.WRITE)
             .filter(route -> route.getRequestPredicate().getPath().equals(path))
+            .filter(
+                route ->
+                    route.getRequestPredicate().getConsumes().isEmpty()
+                        == arguments.containsKey("action"))
             .toList();
     assertThat(matching).hasSize(1);
     return (WebEndpointResponse<?>)
@@ -249,6 +253,7 @@ class ReplistoreEndpointTest {
                           .getStatus())
                   .isEqualTo(200);
               assertThat(endpoint.health()).doesNotContainKey("rollbackWindow");
+              AdminEndpointTest.post(context, 200, "upgrade/finalize", Map.of());
             });
   }
 }

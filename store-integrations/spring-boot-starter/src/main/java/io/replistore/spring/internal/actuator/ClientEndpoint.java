@@ -5,7 +5,10 @@ import java.util.Map;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** {@link ReplistoreEndpoint} without its write operation, because a client cannot administer. */
+/**
+ * {@link ReplistoreEndpoint} without its write operation, because a client cannot administer the
+ * cluster.
+ */
 @Endpoint(id = "replistore")
 public final class ClientEndpoint {
   private final ReplistoreEndpoint full;

@@ -7,6 +7,7 @@ import io.replistore.spring.ReplistoreEndpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -27,8 +28,8 @@ public final class MembershipOperations extends WebOperations {
 
   private final Cluster cluster;
 
-  public MembershipOperations(ReplistoreEndpoint endpoint, Cluster cluster) {
-    super(endpoint);
+  public MembershipOperations(ReplistoreEndpoint endpoint, AdminAccess access, Cluster cluster) {
+    super(endpoint, access);
     this.cluster = cluster;
   }
 
@@ -47,12 +48,11 @@ public final class MembershipOperations extends WebOperations {
     return change(() -> cluster.membership().remove(MemberId.of(member)));
   }
 
-  /** The path has two segments, because any single one may be the name of a member. */
-  @WriteOperation
-  public WebEndpointResponse<Map<String, Object>> finalizeUpgrade(
-      @Selector String subject, @Selector String action) {
-    if (!subject.equals("upgrade") || !action.equals("finalize")) {
-      return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+  @Override
+  WebEndpointResponse<Map<String, Object>> post(
+      String path, Function<Route, Map<String, Object>> operation) {
+    if (!path.equals("upgrade/finalize")) {
+      return super.post(path, operation);
     }
     return respond(
         () -> {

@@ -1,12 +1,8 @@
 package io.replistore.spring.internal.actuator;
 
-import io.replistore.api.error.QuorumAtRiskException;
-import io.replistore.api.error.RequestException;
-import io.replistore.api.error.StoreException;
 import io.replistore.spring.ReplistoreEndpoint;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
@@ -18,18 +14,13 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.lang.Nullable;
 
-/**
- * The endpoint's write operations over HTTP, where a failure is returned as {@code {"error":
- * reason}}. Spring Boot omits the reason from its own error responses, so required parameters are
- * declared nullable and checked here. Spring Boot 3.5 only recognizes Spring's {@link Nullable}.
- */
+/** The routes of a member, which can also transfer the Raft leadership. */
 @EndpointWebExtension(endpoint = ReplistoreEndpoint.class)
-public class WebOperations {
-  private static final int STATUS_CONFLICT = 409;
-
+public class WebOperations extends AdminExtension {
   private final ReplistoreEndpoint endpoint;
 
-  public WebOperations(ReplistoreEndpoint endpoint) {
+  public WebOperations(ReplistoreEndpoint endpoint, AdminAccess access) {
+    super(access);
     this.endpoint = endpoint;
   }
 
@@ -46,29 +37,6 @@ public class WebOperations {
     return value;
   }
 
-  static WebEndpointResponse<Map<String, Object>> respond(Supplier<Map<String, Object>> operation) {
-    try {
-      return new WebEndpointResponse<>(operation.get());
-    } catch (InvalidEndpointRequestException e) {
-      return error(e.getReason(), WebEndpointResponse.STATUS_BAD_REQUEST);
-    } catch (StoreException e) {
-      return error(StoreException.describe(e), statusOf(e));
-    }
-  }
-
-  private static WebEndpointResponse<Map<String, Object>> error(String reason, int status) {
-    return new WebEndpointResponse<>(Map.of("error", reason), status);
-  }
-
-  private static int statusOf(StoreException failure) {
-    if (failure instanceof RequestException) {
-      return WebEndpointResponse.STATUS_BAD_REQUEST;
-    }
-    return failure instanceof QuorumAtRiskException
-        ? STATUS_CONFLICT
-        : WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
-  }
-
   /** Spring Boot allows one web extension per endpoint, and the application may have its own. */
   public static final class NoOtherExtension implements Condition {
     @Override
@@ -76,7 +44,11 @@ public class WebOperations {
       ListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
       return Stream.of(beans.getBeanNamesForType(Object.class, true, false))
           .map(name -> beans.findAnnotationOnBean(name, EndpointWebExtension.class, false))
-          .noneMatch(found -> found != null && found.endpoint() == ReplistoreEndpoint.class);
+          .noneMatch(
+              found ->
+                  found != null
+                      && (found.endpoint() == ReplistoreEndpoint.class
+                          || found.endpoint() == ClientEndpoint.class));
     }
   }
 }

@@ -48,13 +48,15 @@ public final class PropertyConditions {
       String enabled = "replistore.gateway.enabled";
       String listen = "replistore.gateway.listen";
       String console = "replistore.gateway.console";
+      String operations = "replistore.gateway.console-operations";
       Optional<Boolean> explicit = flag(environment, enabled);
       if (explicit.isPresent()) {
         return explicit.filter(isOn -> isOn).map(isOn -> enabled);
       }
       return PropertyReader.text(environment, listen)
           .map(address -> listen)
-          .or(() -> flag(environment, console).filter(isOn -> isOn).map(isOn -> console));
+          .or(() -> flag(environment, console).filter(isOn -> isOn).map(isOn -> console))
+          .or(() -> flag(environment, operations).filter(isOn -> isOn).map(isOn -> operations));
     }
 
     @Override

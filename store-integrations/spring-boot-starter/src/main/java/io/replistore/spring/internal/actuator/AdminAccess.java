@@ -1,0 +1,58 @@
+package io.replistore.spring.internal.actuator;
+
+import io.replistore.api.ReplicatedStore;
+import java.security.Principal;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.Show;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** What the endpoint's properties allow a principal to see and to do. */
+public final class AdminAccess {
+  static final String SHOW_VALUES = "management.endpoint.replistore.show-values";
+  private static final String ROLES = "management.endpoint.replistore.roles";
+  private static final String OPERATIONS = "management.endpoint.replistore.admin-operations";
+
+  private final ReplicatedStore store;
+  private final Sanitizer sanitizer;
+  private final Show showValues;
+  private final Set<String> roles;
+  private final boolean hasOperations;
+
+  public AdminAccess(
+      ReplicatedStore store,
+      Environment environment,
+      ObjectProvider<SanitizingFunction> functions) {
+    Binder binder = Binder.get(environment);
+    this.store = store;
+    this.sanitizer = new Sanitizer(functions.orderedStream().toList());
+    this.showValues = binder.bind(SHOW_VALUES, Show.class).orElse(Show.NEVER);
+    this.roles = binder.bind(ROLES, Bindable.setOf(String.class)).orElse(Set.of());
+    this.hasOperations = binder.bind(OPERATIONS, Boolean.class).orElse(false);
+  }
+
+  Caller caller(SecurityContext security) {
+    String user = Optional.ofNullable(security.getPrincipal()).map(Principal::getName).orElse("");
+    return new Caller(
+        store.kv(),
+        store.coordination().admin(o -> o.user(user)),
+        new ValueMask(sanitizer, showValues.isShown(security, roles)));
+  }
+
+  void checkEnabled(Route operation) {
+    if (!hasOperations) {
+      throw new Rejection(
+          Rejection.FORBIDDEN,
+          operation.path()
+              + " is disabled; restrict the endpoint to operators, and set "
+              + OPERATIONS
+              + "=true");
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.replistore.spring.internal.actuator;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.admin.ConfigStatus;
+import io.replistore.api.admin.DeadItem;
+import io.replistore.api.admin.LockKind;
+import io.replistore.api.admin.LockStatus;
+import io.replistore.api.admin.Page;
+import io.replistore.api.admin.QueueKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The views of {@link Admin}. */
+final class AdminViews {
+  static final List<LockKind> LOCKS =
+      List.of(LockKind.LOCK, LockKind.READ_WRITE_LOCK, LockKind.SEMAPHORE);
+  static final List<LockKind> ELECTIONS = List.of(LockKind.ELECTION);
+
+  private static final String PAGED = "prefix, after, limit";
+  private static final String NAMED = "name, kind, " + PAGED;
+
+  static final List<Route> ROUTES =
+      List.of(
+          new Route(
+              "locks", NAMED, "?name=invoices", (caller, request) -> locks(caller, request, LOCKS)),
+          new Route(
+              "elections",
+              NAMED,
+              "?name=billing",
+              (caller, request) -> locks(caller, request, ELECTIONS)),
+          new Route("jobs", PAGED, "?limit=10", AdminViews::jobs),
+          new Route("partitions", PAGED, "?prefix=outbox", AdminViews::partitions),
+          new Route("queues", "kind, " + PAGED, "?prefix=mail", AdminViews::queues),
+          new Route("claims", NAMED, "?name=mail", AdminViews::claims),
+          new Route("dead-letters", NAMED, "?name=mail", AdminViews::deadLetters),
+          new Route("configurations", PAGED, "?prefix=/flags/", AdminViews::configurations),
+          new Route("history", "prefix", "?prefix=/flags/", AdminViews::history),
+          new Route("usage", "prefix", "?prefix=/orders/", AdminViews::usage));
+
+  private AdminViews() {}
+
+  private static Map<String, Object> locks(Caller caller, Parameters request, List<LockKind> all) {
+    List<LockKind> kinds = request.kinds(all);
+    Page<LockStatus> page =
+        request.optional("name").isPresent()
+            ? new Page<>(named(caller.admin(), kinds, request.text("name")), Optional.empty())
+            : Pages.read(request, kinds, caller.admin()::locks);
+    return json(page, RecipeJson::lock);
+  }
+
+  static List<LockStatus> named(Admin admin, List<LockKind> kinds, String name) {
+    return kinds.stream().flatMap(kind -> admin.lock(kind, name).stream()).toList();
+  }
+
+  private static Map<String, Object> jobs(Caller caller, Parameters request) {
+    return json(Pages.read(request, caller.admin()::jobs), RecipeJson::job);
+  }
+
+  private static Map<String, Object> partitions(Caller caller, Parameters request) {
+    return json(Pages.read(request, caller.admin()::partitionGroups), RecipeJson::group);
+  }
+
+  private static Map<String, Object> queues(Caller caller, Parameters request) {
+    List<QueueKind> kinds = request.kinds(List.of(QueueKind.values()));
+    return json(Pages.read(request, kinds, caller.admin()::queues), RecipeJson::queue);
+  }
+
+  private static Map<String, Object> claims(Caller caller, Parameters request) {
+    String name = request.text("name");
+    QueueKind kind = request.queueKind(caller.admin());
+    return json(Pages.read(request, o -> caller.admin().claims(kind, name, o)), RecipeJson::claim);
+  }
+
+  private static Map<String, Object> deadLetters(Caller caller, Parameters request) {
+    String name = request.text("name");
+    QueueKind kind = request.queueKind(caller.admin());
+    Page<DeadItem> page = Pages.read(request, o -> caller.admin().deadLetters(kind, name, o));
+    return withValues(caller, page, item -> RecipeJson.deadLetter(item, name, caller.mask()));
+  }
+
+  private static Map<String, Object> configurations(Caller caller, Parameters request) {
+    Page<ConfigStatus> page = Pages.read(request, caller.admin()::configurations);
+    return withValues(caller, page, status -> RecipeJson.configuration(status, caller));
+  }
+
+  private static Map<String, Object> history(Caller caller, Parameters request) {
+    Bytes prefix = Bytes.utf8(request.text("prefix"));
+    Page<ConfigChange> page = new Page<>(caller.admin().history(prefix), Optional.empty());
+    if (page.items().isEmpty()) {
+      throw new Rejection(
+          Rejection.NOT_FOUND,
+          "'" + prefix.utf8() + "' has no history; GET configurations lists the exact prefixes");
+    }
+    return withValues(caller, page, change -> RecipeJson.change(change, prefix, caller.mask()));
+  }
+
+  private static Map<String, Object> usage(Caller caller, Parameters request) {
+    return RecipeJson.usage(
+        caller.admin().usage(Bytes.utf8(request.optional("prefix").orElse(""))));
+  }
+
+  private static <T> Map<String, Object> withValues(
+      Caller caller, Page<T> page, Function<T, Map<String, Object>> item) {
+    Map<String, Object> response = json(page, item);
+    if (!caller.mask().isShown()) {
+      response.put("maskedBy", AdminAccess.SHOW_VALUES);
+    }
+    return response;
+  }
+
+  private static <T> Map<String, Object> json(Page<T> page, Function<T, Map<String, Object>> item) {
+    return new Fields()
+        .put("items", page.items().stream().map(item).toList())
+        .put("next", page.next())
+        .toMap();
+  }
+}

@@ -1,0 +1,300 @@
+package io.replistore.spring;
+
+import static io.replistore.spring.ReplistoreAutoConfigurationTest.MEMORY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.config.ConfigView;
+import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.SharedQueue;
+import java.security.Principal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.endpoint.InvocationContext;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.WebOperation;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+
+/** The routes as Spring Boot discovers them. The example service tests them over HTTP. */
+class AdminEndpointTest {
+  static final String OPERATIONS = "management.endpoint.replistore.admin-operations=true";
+  private static final String SHOW = "management.endpoint.replistore.show-values=";
+  private static final String NAME = "eu/a b%&é";
+  private static final Duration WAIT = Duration.ofMinutes(1);
+  private static final Map<String, Object> LIMITS = Map.of("prefix", "/limits/");
+  private static final ApplicationContextRunner EXPOSED =
+      MEMORY.withPropertyValues("management.endpoints.web.exposure.include=replistore");
+  private static final ApplicationContextRunner ENABLED = EXPOSED.withPropertyValues(OPERATIONS);
+
+  record Limits(int rate) {}
+
+  record Alice() implements SecurityContext {
+    @Override
+    public Principal getPrincipal() {
+      return () -> "alice";
+    }
+
+    @Override
+    public boolean isUserInRole(String role) {
+      return role.equals("OPS");
+    }
+  }
+
+  static JsonNode get(ApplicationContext context, int status, String view, Map<String, ?> query) {
+    Map<String, Object> arguments = new HashMap<>(query);
+    arguments.put("view", view);
+    return call(context, status, "replistore/{view}", arguments);
+  }
+
+  static JsonNode post(ApplicationContext context, int status, String path, Map<String, ?> body) {
+    Map<String, Object> arguments = new HashMap<>(body);
+    arguments.put("subject", path.split("/", 2)[0]);
+    arguments.put("action", path.split("/", 2)[1]);
+    return call(context, status, "replistore/{subject}/{action}", arguments);
+  }
+
+  private static JsonNode call(
+      ApplicationContext context, int status, String path, Map<String, Object> arguments) {
+    WebOperation route =
+        ReplistoreEndpointTest.routes(context).stream()
+            .filter(one -> one.getRequestPredicate().getPath().equals(path))
+            .max(Comparator.comparingInt(one -> one.getRequestPredicate().getConsumes().size()))
+            .orElseThrow();
+    var response =
+        (WebEndpointResponse<?>) route.invoke(new InvocationContext(new Alice(), arguments));
+    JsonNode body = new ObjectMapper().valueToTree(response.getBody());
+    assertThat(response.getStatus()).as("%s", body).isEqualTo(status);
+    return body;
+  }
+
+  private static String attention(ApplicationContext context) {
+    return context.getBean(ReplistoreEndpoint.class).health().get("attention").toString();
+  }
+
+  private static void plantDeadLetters(ApplicationContext context, int count) {
+    SharedQueue queue = context.getBean(Coordination.class).queue(NAME, o -> o.deliveriesMax(1));
+    try (QueueConsumer consumer = queue.consumer()) {
+      for (int i = 0; i < count; i++) {
+        queue.add("hunter2");
+        consumer.take(WAIT).orElseThrow().release(Duration.ZERO, "cannot send hunter2");
+      }
+    }
+  }
+
+  private static ConfigView<Limits> plantLimits(ApplicationContext context) {
+    context.getBean(ReplicatedStore.class).kv().put("/limits/rate", "1");
+    ConfigView<Limits> view =
+        context.getBean(LiveConfigurations.class).view("/limits/", Limits.class);
+    Admin admin = context.getBean(Coordination.class).admin();
+    await().until(() -> !admin.history(view.prefix()).isEmpty());
+    return view;
+  }
+
+  @Test
+  void operations_unrestrictedAccessAlone_nameTheProperty() {
+    EXPOSED
+        .withPropertyValues("management.endpoint.replistore.access=UNRESTRICTED")
+        .run(
+            context -> {
+              for (String path :
+                  List.of(
+                      "locks/release",
+                      "elections/release",
+                      "jobs/rerun",
+                      "dead-letters/redrive",
+                      "dead-letters/discard",
+                      "configurations/revert")) {
+                assertThat(post(context, 403, path, Map.of()).toString()).contains(OPERATIONS);
+              }
+            });
+  }
+
+  @Test
+  void locks_pagesSpanAllKinds() {
+    EXPOSED.run(
+        context -> {
+          Coordination recipes = context.getBean(Coordination.class);
+          recipes.lock(NAME).lock(WAIT);
+          recipes.lock("z").lock(WAIT);
+          recipes.readWriteLock("a").readLock().lock(WAIT);
+          for (int limit = 1; limit <= 3; limit++) {
+            List<String> names = new ArrayList<>();
+            String after = "";
+            do {
+              JsonNode page = get(context, 200, "locks", Map.of("limit", limit, "after", after));
+              assertThat(page.get("items").size()).isBetween(1, limit);
+              names.addAll(page.findValuesAsText("name"));
+              after = page.path("next").asText();
+            } while (!after.isEmpty());
+            assertThat(names).containsExactly(NAME, "z", "a");
+          }
+        });
+  }
+
+  @Test
+  void release_needsTheHoldersToken() {
+    ENABLED.run(
+        context -> {
+          long token =
+              context
+                  .getBean(Coordination.class)
+                  .readWriteLock(NAME)
+                  .writeLock()
+                  .lock(WAIT)
+                  .token()
+                  .value();
+          assertThat(
+                  post(context, 409, "locks/release", Map.of("name", NAME, "token", token + 1))
+                      .toString())
+              .contains("local with token " + token);
+          post(context, 200, "locks/release", Map.of("name", NAME, "token", token));
+          post(context, 409, "locks/release", Map.of("name", NAME, "token", token));
+        });
+  }
+
+  @Test
+  void deadLetters_areRemovedByIdOrByPage() {
+    ENABLED.run(
+        context -> {
+          plantDeadLetters(context, 4);
+          assertThat(attention(context)).contains("dead-letters?name=eu%2Fa+b%25%26%C3%A9");
+          List<String> ids =
+              get(context, 200, "dead-letters", Map.of("name", NAME)).findValuesAsText("id");
+          Map<String, String> two = Map.of("name", NAME, "ids", ids.get(0) + ", " + ids.get(3));
+
+          post(context, 400, "dead-letters/discard", Map.of("name", NAME));
+          assertThat(post(context, 200, "dead-letters/discard", two).get("discarded").asInt())
+              .isEqualTo(2);
+          post(context, 409, "dead-letters/discard", two);
+          post(context, 200, "dead-letters/redrive", Map.of("name", NAME, "limit", 10));
+
+          assertThat(get(context, 200, "queues", Map.of()).at("/items/0/depth").asInt())
+              .isEqualTo(2);
+          assertThat(attention(context)).doesNotContain("dead-letters");
+        });
+  }
+
+  @Test
+  void revert_recordsThePrincipal() {
+    ENABLED.run(
+        context -> {
+          ConfigView<Limits> view = plantLimits(context);
+          long good = get(context, 200, "history", LIMITS).at("/items/0/revision").asLong();
+          Map<String, Object> request = Map.of("prefix", "/limits/", "revision", good);
+          view.change(edit -> edit.put("rate", "2"));
+
+          post(context, 200, "configurations/revert", request);
+
+          await().until(() -> view.value().rate() == 1);
+          assertThat(get(context, 200, "history", LIMITS).at("/items/0/user").asText())
+              .isEqualTo("alice");
+          post(context, 409, "configurations/revert", request);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', '', false, false",
+    "always, '', false, true",
+    "always, '', true, false",
+    "when-authorized, OPS, false, true",
+    "when-authorized, DEV, false, false"
+  })
+  void values_areMaskedAsInEnv(String show, String roles, boolean sanitizes, boolean isShown) {
+    SanitizingFunction function =
+        data ->
+            sanitizes && List.of("rate", NAME).contains(data.getKey())
+                ? data.withSanitizedValue()
+                : data;
+    EXPOSED
+        .withPropertyValues(SHOW + show, "management.endpoint.replistore.roles=" + roles)
+        .withBean(SanitizingFunction.class, () -> function)
+        .run(
+            context -> {
+              plantDeadLetters(context, 1);
+              plantLimits(context);
+              context.getBean(ReplicatedStore.class).kv().put("/limits/rate", "hunter2");
+              await().until(() -> attention(context).contains("is rejected"));
+
+              JsonNode letter = get(context, 200, "dead-letters", Map.of("name", NAME));
+              for (JsonNode value :
+                  List.of(
+                      letter.findValue("value"),
+                      letter.findValue("error"),
+                      get(context, 200, "history", LIMITS).findValue("after"),
+                      get(context, 200, "configurations", LIMITS).findValue("rejection"))) {
+                assertThat(value.asText().equals("******")).as("%s", value).isEqualTo(!isShown);
+              }
+              assertThat(attention(context)).doesNotContain("hunter2");
+            });
+  }
+
+  @Test
+  void invalidRequests_sayWhatToSend() {
+    ENABLED.run(
+        context -> {
+          assertThat(get(context, 404, "lock", Map.of()).toString()).contains("locks, elections");
+          assertThat(get(context, 400, "claims", Map.of()).toString()).contains("?name=");
+          assertThat(get(context, 400, "locks", Map.of("kind", "x")).toString())
+              .contains("semaphore");
+          get(context, 404, "claims", Map.of("name", "x"));
+          get(context, 400, "usage", Map.of("name", "x"));
+          get(context, 400, "locks", Map.of("after", "x/y"));
+          for (String limit : List.of("0", "-1", "many", "4294967297")) {
+            assertThat(get(context, 400, "jobs", Map.of("limit", limit)).toString())
+                .contains("1000");
+          }
+          post(context, 400, "jobs/rerun", Map.of("id", "x", "due", "03:00"));
+          post(context, 409, "jobs/rerun", Map.of("id", "x", "due", "2026-01-31T03:00:00Z"));
+        });
+  }
+
+  @Test
+  void fillingQuota_needsAttention() {
+    EXPOSED
+        .withPropertyValues("replistore.quota=10MB")
+        .run(
+            context -> {
+              for (int i = 0; i < 9; i++) {
+                context.getBean(ReplicatedStore.class).kv().put("/big/" + i, "x".repeat(1_000_000));
+              }
+              assertThat(attention(context)).contains("see=usage");
+              assertThat(
+                      get(context, 200, "usage", Map.of("prefix", "/big/"))
+                          .at("/total/keys")
+                          .asInt())
+                  .isEqualTo(9);
+            });
+  }
+
+  @Test
+  void meters_allHaveTheClusterTag() {
+    EXPOSED.run(
+        context -> {
+          MeterRegistry registry = new SimpleMeterRegistry();
+          context.getBeansOfType(MeterBinder.class).values().forEach(one -> one.bindTo(registry));
+          context.getBean(Coordination.class).lock(NAME).lock(WAIT).close();
+          assertThat(registry.getMeters())
+              .isNotEmpty()
+              .allMatch(meter -> meter.getId().getTag("cluster") != null);
+        });
+  }
+}
