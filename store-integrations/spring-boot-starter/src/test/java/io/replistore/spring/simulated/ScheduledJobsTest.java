@@ -10,7 +10,9 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.admin.LockKind;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
@@ -662,6 +664,66 @@ class ScheduledJobsTest {
     sleep(5);
 
     assertThat(summary().nextRun()).isEqualTo(next);
+    assertRepaired();
+  }
+
+  private void releaseLeadership() {
+    Admin admin = part.coordination().admin();
+    var leader = admin.lock(LockKind.ELECTION, "e").orElseThrow().holders().get(0);
+    assertThat(admin.release(LockKind.ELECTION, "e", leader.token())).isTrue();
+    sleep(2);
+  }
+
+  @Test
+  void release_duringARunOrARerun_interruptsItAndLeavesItToTheOperator() {
+    work = call -> untilInterrupted();
+    var first = start("a", Leading.class, MINUTELY);
+    start("b", Leading.class, MINUTELY);
+    sleep(50);
+
+    releaseLeadership();
+    assertThat(ranFailedSkippedMissed(first)).containsExactly(0, 1, 0, 0);
+    assertThat(summary().lastFailure().orElseThrow().outcome())
+        .isEqualTo(JobSummary.Outcome.INTERRUPTED);
+    assertThat(rerun(lastFailure())).isTrue();
+    sleep(10);
+    releaseLeadership();
+    sleep(10);
+    assertThat(instances()).containsExactly("a", "b");
+
+    work = call -> {};
+    assertThat(rerun(lastFailure())).isTrue();
+    sleep(15);
+    assertThat(instances()).containsExactly("a", "b", "a");
+    assertRepaired();
+  }
+
+  @Test
+  void release_withCatchUp_nextLeaderRepeatsTheRun() {
+    work = call -> untilInterrupted();
+    start("a", Leading.class, MINUTELY, "catch-up=1h");
+    start("b", Leading.class, MINUTELY, "catch-up=1h");
+    sleep(50);
+    work = call -> {};
+
+    releaseLeadership();
+
+    assertThat(calls).containsExactly(calls.get(0), new Call("b", 0, calls.get(0).due()));
+    assertRepaired();
+  }
+
+  @Test
+  void rerun_executorDiscardsIt_isSubmittedAgain() {
+    failIf(call -> calls.size() == 1);
+    var context = start("a", Asynchronous.class, MINUTELY);
+    sleep(50);
+    Instant due = lastFailure();
+    context.getBean("taskExecutor", Executor.class).execute(() -> sleep(20));
+
+    rerun(due);
+    sleep(100);
+
+    assertThat(calls).extracting(Call::due).containsExactly(due, due.plusSeconds(60), due);
     assertRepaired();
   }
 
