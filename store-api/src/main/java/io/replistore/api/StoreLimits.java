@@ -412,15 +412,15 @@ public final class StoreLimits {
 
     private void requireLeaseTimes() {
       if (leaseTtlMin.isNegative() || leaseTtlMin.isZero()) {
-        throw new InvalidConfigException("leaseTtlMin", leaseTtlMin.toString(), "must be positive");
+        throw InvalidConfigException.ofDuration("leaseTtlMin", leaseTtlMin, "must be positive");
       }
       if (leaseTtlMax.compareTo(leaseTtlMin) < 0) {
-        throw new InvalidConfigException(
-            "leaseTtlMax", leaseTtlMax.toString(), "must not be below leaseTtlMin");
+        throw InvalidConfigException.ofDuration(
+            "leaseTtlMax", leaseTtlMax, "must not be below leaseTtlMin");
       }
       if (leaseTtlMax.compareTo(LEASE_TTL_LONGEST) > 0) {
-        throw new InvalidConfigException(
-            "leaseTtlMax", leaseTtlMax.toString(), "must not be above 2500000 hours");
+        throw InvalidConfigException.ofDuration(
+            "leaseTtlMax", leaseTtlMax, "must not be above 2500000 hours");
       }
     }
 

@@ -26,8 +26,8 @@ public record ElectionOptions(Duration handOverTimeout) {
    */
   public ElectionOptions {
     if (handOverTimeout.isNegative() || handOverTimeout.compareTo(Duration.ofHours(24)) > 0) {
-      throw new InvalidArgumentException(
-          "handOverTimeout", handOverTimeout.toString(), "must be from 0 to 24 hours");
+      throw InvalidArgumentException.ofDuration(
+          "handOverTimeout", handOverTimeout, "must be from 0 to 24 hours");
     }
   }
 

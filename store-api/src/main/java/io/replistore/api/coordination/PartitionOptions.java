@@ -27,8 +27,8 @@ public record PartitionOptions(Duration handOverTimeout, @Nullable String identi
   public PartitionOptions {
     if (handOverTimeout.compareTo(Duration.ZERO) <= 0
         || handOverTimeout.compareTo(Duration.ofHours(24)) > 0) {
-      throw new InvalidArgumentException(
-          "handOverTimeout", handOverTimeout.toString(), "must be positive and at most 24 hours");
+      throw InvalidArgumentException.ofDuration(
+          "handOverTimeout", handOverTimeout, "must be positive and at most 24 hours");
     }
     if (identity != null && identity.isEmpty()) {
       throw new InvalidArgumentException("identity", "\"\"", "must not be empty");

@@ -1,6 +1,7 @@
 package io.replistore.api.coordination;
 
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.internal.MessageText;
 import java.time.Duration;
 
 /**
@@ -50,8 +51,10 @@ public record WorkerOptions(
   private static void check(String name, Duration value, Duration min) {
     Duration max = SharedDelayQueue.DELAY_MAX;
     if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
-      throw new InvalidArgumentException(
-          name, value.toString(), "must be from " + min + " to " + max.toDays() + " days");
+      throw InvalidArgumentException.ofDuration(
+          name,
+          value,
+          "must be from " + MessageText.duration(min) + " to " + max.toDays() + " days");
     }
   }
 

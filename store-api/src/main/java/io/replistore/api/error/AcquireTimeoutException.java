@@ -1,5 +1,7 @@
 package io.replistore.api.error;
 
+import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.lease.LeaseId;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,7 +21,7 @@ public final class AcquireTimeoutException extends UnavailableException {
 
   /** Reports an acquisition that did not succeed within {@code timeout}. */
   public AcquireTimeoutException(Duration timeout) {
-    super("not acquired within " + timeout);
+    super("not acquired within " + MessageText.duration(timeout));
     this.timeout = timeout;
     this.name = null;
     this.holder = null;
@@ -33,11 +35,42 @@ public final class AcquireTimeoutException extends UnavailableException {
    * @since 0.2.0
    */
   public AcquireTimeoutException(Duration timeout, String name, Optional<LeaseId> holder) {
+    this(
+        timeout,
+        name,
+        holder,
+        holder.map(lease -> "; it is held with lease " + lease).orElse("")
+            + "; retry, or raise the timeout");
+  }
+
+  /**
+   * Reports an acquisition that did not succeed within {@code timeout}, naming the oldest holder.
+   *
+   * @param instance the name of the holder's member or client; empty if it is not known
+   * @since 0.5.0
+   */
+  public AcquireTimeoutException(
+      Duration timeout, String name, LeaseId holder, String instance, FencingToken token) {
+    this(
+        timeout,
+        name,
+        Optional.of(holder),
+        "; it is held"
+            + (instance.isEmpty() ? "" : " by instance " + MessageText.quoted(instance))
+            + " with lease "
+            + holder
+            + " and token "
+            + token
+            + "; retry, raise the timeout, or free a stuck holder with Admin.release");
+  }
+
+  private AcquireTimeoutException(
+      Duration timeout, String name, Optional<LeaseId> holder, String details) {
     super(
-        name
+        MessageText.line(name)
             + " was not acquired within "
-            + timeout
-            + holder.map(lease -> "; it is held with lease " + lease).orElse(""));
+            + MessageText.duration(timeout)
+            + details);
     this.timeout = timeout;
     this.name = name;
     this.holder = holder.orElse(null);

@@ -12,8 +12,20 @@ public final class ContendedException extends UnavailableException {
 
   /** Reports that all {@code attempts} conflicted. */
   public ContendedException(int attempts) {
+    this("the key", attempts);
+  }
+
+  /**
+   * As the other constructor, naming the subject.
+   *
+   * @param subject such as {@code counter "visits"}
+   * @since 0.5.0
+   */
+  public ContendedException(String subject, int attempts) {
     super(
-        "every attempt conflicted with a concurrent write to the key; nothing was changed;"
+        "every attempt conflicted with a concurrent write to "
+            + subject
+            + "; nothing was changed;"
             + " safe to retry; attempts: "
             + attempts);
     this.attempts = attempts;

@@ -1,5 +1,6 @@
 package io.replistore.api.error;
 
+import io.replistore.api.internal.MessageText;
 import java.time.Duration;
 
 /**
@@ -14,7 +15,7 @@ public final class DeadlineExceededException extends UnavailableException {
 
   /** Reports that there was no response within {@code timeout}. */
   public DeadlineExceededException(Duration timeout) {
-    super("timed out: no response within " + timeout);
+    super("timed out: no response within " + MessageText.duration(timeout));
     this.timeout = timeout;
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.api.error;
 
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.internal.MessageText;
 
 /**
  * The lock, leadership or claim that was used is no longer held, or the session of the call has
@@ -15,7 +16,33 @@ public sealed class HoldLostException extends UnavailableException permits Sessi
 
   /** Reports a loss for the given {@code reason}. */
   public HoldLostException(LossReason reason) {
-    this("no longer held, so nothing was changed: " + reason, reason);
+    this("no longer held, so nothing was changed: " + explain(reason), reason);
+  }
+
+  /**
+   * Reports the loss of a hold, and what to do about it.
+   *
+   * @param hold what was held, such as {@code the leadership of election "reports"}
+   * @since 0.5.0
+   */
+  public HoldLostException(LossReason reason, String hold, String remedy) {
+    this(
+        hold + " is no longer held, so nothing was changed: " + explain(reason) + "; " + remedy,
+        reason);
+  }
+
+  /**
+   * Reports that this instance does not lead {@code election}, with {@link LossReason#DELETED}.
+   *
+   * @since 0.5.0
+   */
+  public static HoldLostException notLeading(String election, String remedy) {
+    return new HoldLostException(
+        "this instance does not lead election "
+            + MessageText.quoted(election)
+            + ", so nothing was changed; "
+            + remedy,
+        LossReason.DELETED);
   }
 
   HoldLostException(String message, LossReason reason) {
@@ -26,5 +53,17 @@ public sealed class HoldLostException extends UnavailableException permits Sessi
   /** The reason for the loss. */
   public LossReason reason() {
     return reason;
+  }
+
+  static String explain(LossReason reason) {
+    String cause =
+        switch (reason) {
+          case EXPIRED -> "the session's lease expired or was revoked";
+          case UNCONFIRMED -> "the session could not be renewed within its TTL";
+          case CLOSED -> "the application released it or closed the session";
+          case STORE_CLOSED -> "the store was closed";
+          case DELETED -> "its key was deleted, or its lease has ended";
+        };
+    return reason + " (" + cause + ")";
   }
 }

@@ -1,5 +1,7 @@
 package io.replistore.api.error;
 
+import io.replistore.api.internal.MessageText;
+
 /**
  * A service instance could not be registered, because its ID is in use. Nothing was changed. The ID
  * may still belong to a process that has just died; it becomes free when the lease of that process
@@ -16,9 +18,7 @@ public final class InstanceExistsException extends RequestException {
     super(
         "the instance is already registered; use another id, or wait until the existing"
             + " registration is closed or expires: "
-            + service
-            + "/"
-            + id);
+            + MessageText.line(service + "/" + id));
     this.service = service;
     this.id = id;
   }

@@ -1,8 +1,12 @@
 package io.replistore.api.error;
 
+import io.replistore.api.internal.MessageText;
+import java.time.Duration;
+
 /** An argument is invalid, independently of the limits and the state of the store. */
 public final class InvalidArgumentException extends RequestException {
   private static final long serialVersionUID = 1L;
+  private static final int MESSAGE_CHARS_MAX = 2_000;
 
   private final String name;
   private final String actual;
@@ -13,7 +17,22 @@ public final class InvalidArgumentException extends RequestException {
    * requirement}, a constant text such as "must be at least 1".
    */
   public InvalidArgumentException(String name, String actual, String requirement) {
-    super(name + " " + requirement + ": " + actual);
+    this(name, actual, actual, requirement);
+  }
+
+  /**
+   * Reports an invalid duration. {@link #actual} returns it in ISO-8601 format.
+   *
+   * @since 0.5.0
+   */
+  public static InvalidArgumentException ofDuration(
+      String name, Duration actual, String requirement) {
+    return new InvalidArgumentException(
+        name, actual.toString(), MessageText.duration(actual), requirement);
+  }
+
+  private InvalidArgumentException(String name, String actual, String shown, String requirement) {
+    super(MessageText.line(name + " " + requirement + ": " + shown, MESSAGE_CHARS_MAX));
     this.name = name;
     this.actual = actual;
     this.requirement = requirement;

@@ -1,5 +1,8 @@
 package io.replistore.api.error;
 
+import io.replistore.api.internal.MessageText;
+import java.time.Duration;
+
 /** A configuration option has an invalid value. Nothing was opened or changed. */
 public final class InvalidConfigException extends RequestException {
   private static final long serialVersionUID = 1L;
@@ -12,7 +15,21 @@ public final class InvalidConfigException extends RequestException {
    * Reports that {@code option} cannot have this {@code value}; {@code reason} is a constant text.
    */
   public InvalidConfigException(String option, String value, String reason) {
-    super(option + " " + reason + ": " + value);
+    this(option, value, value, reason);
+  }
+
+  /**
+   * Reports an invalid duration. {@link #value} returns it in ISO-8601 format.
+   *
+   * @since 0.5.0
+   */
+  public static InvalidConfigException ofDuration(String option, Duration value, String reason) {
+    return new InvalidConfigException(
+        option, value.toString(), MessageText.duration(value), reason);
+  }
+
+  private InvalidConfigException(String option, String value, String shown, String reason) {
+    super(option + " " + reason + ": " + shown);
     this.option = option;
     this.value = value;
     this.reason = reason;

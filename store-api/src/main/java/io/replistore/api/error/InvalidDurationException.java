@@ -1,5 +1,6 @@
 package io.replistore.api.error;
 
+import io.replistore.api.internal.MessageText;
 import java.time.Duration;
 
 /** A duration is not positive, or is longer than allowed. */
@@ -12,7 +13,12 @@ public final class InvalidDurationException extends RequestException {
 
   /** Reports that the duration called {@code name} is not in (0, {@code maximum}]. */
   public InvalidDurationException(String name, Duration actual, Duration maximum) {
-    super(name + " must be positive and at most " + maximum + ": " + actual);
+    super(
+        name
+            + " must be positive and at most "
+            + MessageText.duration(maximum)
+            + ": "
+            + MessageText.duration(actual));
     this.name = name;
     this.actual = actual;
     this.maximum = maximum;

@@ -10,8 +10,19 @@ public final class LimitExceededException extends RequestException {
 
   /** Reports a request of size {@code actual}, where {@code limit} allows {@code maximum}. */
   public LimitExceededException(String limit, long actual, long maximum) {
+    this("the request", limit, actual, maximum);
+  }
+
+  /**
+   * As the other constructor, naming the subject.
+   *
+   * @param subject such as {@code the value of key "/orders/42"}
+   * @since 0.5.0
+   */
+  public LimitExceededException(String subject, String limit, long actual, long maximum) {
     super(
-        "the request exceeds "
+        subject
+            + " exceeds "
             + limit
             + ": "
             + actual

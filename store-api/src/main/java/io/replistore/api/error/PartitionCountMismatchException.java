@@ -1,5 +1,7 @@
 package io.replistore.api.error;
 
+import io.replistore.api.internal.MessageText;
+
 /**
  * The partition group is in use with another number of partitions.
  *
@@ -17,9 +19,9 @@ public final class PartitionCountMismatchException extends RequestException {
    */
   public PartitionCountMismatchException(String group, int requested, int stored) {
     super(
-        "the partition group \""
-            + group
-            + "\" has "
+        "the partition group "
+            + MessageText.quoted(group)
+            + " has "
             + stored
             + " partitions, not "
             + requested

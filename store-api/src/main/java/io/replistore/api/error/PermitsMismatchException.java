@@ -1,5 +1,7 @@
 package io.replistore.api.error;
 
+import io.replistore.api.internal.MessageText;
+
 /** The semaphore is in use with another number of permits. */
 public final class PermitsMismatchException extends RequestException {
   private static final long serialVersionUID = 1L;
@@ -11,7 +13,23 @@ public final class PermitsMismatchException extends RequestException {
    * Reports that the caller specified {@code requested} permits, but the store has {@code stored}.
    */
   public PermitsMismatchException(String requested, String stored) {
-    super("the semaphore has " + stored + " permits, not " + requested);
+    this("the semaphore", requested, stored);
+  }
+
+  /**
+   * As the other constructor, naming the subject.
+   *
+   * @param subject such as {@code semaphore "exports"}
+   * @since 0.5.0
+   */
+  public PermitsMismatchException(String subject, String requested, String stored) {
+    super(
+        subject
+            + " has "
+            + MessageText.line(stored)
+            + " permits, not "
+            + requested
+            + "; use the same number everywhere");
     this.requested = requested;
     this.stored = stored;
   }

@@ -11,7 +11,20 @@ public final class QueueFullException extends UnavailableException {
 
   /** Reports that the queue has at least {@code sizeMax} items. */
   public QueueFullException(long sizeMax) {
-    super("the queue is full; nothing was added; retry later; sizeMax: " + sizeMax);
+    this("the queue", sizeMax);
+  }
+
+  /**
+   * As the other constructor, naming the subject.
+   *
+   * @param subject such as {@code queue "mails"}
+   * @since 0.5.0
+   */
+  public QueueFullException(String subject, long sizeMax) {
+    super(
+        subject
+            + " is full; nothing was added; retry later, add consumers or raise the limit; sizeMax: "
+            + sizeMax);
     this.sizeMax = sizeMax;
   }
 

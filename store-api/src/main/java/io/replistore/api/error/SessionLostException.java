@@ -14,6 +14,22 @@ public final class SessionLostException extends HoldLostException {
 
   /** Reports that the session ended for the given {@code reason}. */
   public SessionLostException(LossReason reason) {
-    super("nothing was acquired, because the session has ended: " + reason, reason);
+    super("nothing was acquired" + causeAndRemedy(reason), reason);
+  }
+
+  /**
+   * Reports that the session ended during the wait for a recipe.
+   *
+   * @param recipe such as {@code lock "orders"}
+   * @since 0.5.0
+   */
+  public SessionLostException(LossReason reason, String recipe) {
+    super(recipe + " was not acquired" + causeAndRemedy(reason), reason);
+  }
+
+  private static String causeAndRemedy(LossReason reason) {
+    return ", because the session has ended: "
+        + explain(reason)
+        + "; retry, with a new session if you opened this one";
   }
 }

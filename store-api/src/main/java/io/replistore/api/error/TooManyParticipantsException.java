@@ -11,7 +11,21 @@ public final class TooManyParticipantsException extends RequestException {
 
   /** Reports that the barrier already has all its {@code participants}. */
   public TooManyParticipantsException(int participants) {
-    super("the barrier has all its participants: " + participants);
+    this("the barrier", participants);
+  }
+
+  /**
+   * As the other constructor, naming the subject.
+   *
+   * @param subject such as {@code double barrier "import"}
+   * @since 0.5.0
+   */
+  public TooManyParticipantsException(String subject, int participants) {
+    super(
+        subject
+            + " has all its participants: "
+            + participants
+            + "; wait for the next round, or raise the number everywhere");
     this.participants = participants;
   }
 

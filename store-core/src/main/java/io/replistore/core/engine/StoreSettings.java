@@ -3,6 +3,7 @@ package io.replistore.core.engine;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.session.SafetyMargins;
 import java.time.Duration;
@@ -41,10 +42,13 @@ public record StoreSettings(
     Duration max = limits.leaseTtlMax();
     boolean fits = ttl.compareTo(min) >= 0 && ttl.compareTo(max) <= 0;
     if (!fits && !ttl.equals(SessionOptions.DEFAULT.ttl())) {
-      throw new InvalidConfigException(
+      throw InvalidConfigException.ofDuration(
           "sessionTtl",
-          ttl.toString(),
-          "must be within the store's limits for a lease TTL, from " + min + " to " + max);
+          ttl,
+          "must be within the store's limits for a lease TTL, from "
+              + MessageText.duration(min)
+              + " to "
+              + MessageText.duration(max));
     }
   }
 }

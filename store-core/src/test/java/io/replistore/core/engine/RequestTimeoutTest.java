@@ -9,6 +9,7 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.CompactOptions;
 import io.replistore.api.kv.CompactResult;
 import io.replistore.api.kv.GetOptions;
@@ -50,7 +51,7 @@ class RequestTimeoutTest {
     assertThatThrownBy(ready::join)
         .cause()
         .isInstanceOf(DeadlineExceededException.class)
-        .hasMessageContaining(TIMEOUT.toString());
+        .hasMessageContaining(MessageText.duration(TIMEOUT));
   }
 
   @Test

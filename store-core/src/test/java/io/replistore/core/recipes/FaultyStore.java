@@ -67,7 +67,7 @@ public final class FaultyStore {
                       Cluster.class,
                       store.cluster(),
                       (m, a) ->
-                          unreachable && !m.getName().equals("self")
+                          unreachable && m.getName().equals("leader")
                               ? Optional.empty()
                               : Proxies.call(store.cluster(), m, a));
               case "watch" -> {

@@ -126,7 +126,7 @@ class FailoverTest {
         served.client(o -> o.sessionSafetyMargin(Duration.ofSeconds(4))).coordination();
 
     assertThatThrownBy(() -> recipes.openSession(o -> o.ttl(Duration.ofSeconds(5))))
-        .hasMessageContainingAll("safetyMargin", "PT4S");
+        .hasMessageContainingAll("safetyMargin", "4 s");
   }
 
   @Test

@@ -142,7 +142,8 @@ class LikeAMemberTest {
 
       assertThatThrownBy(() -> request.accept(client))
           .hasSameClassAs(expected)
-          .hasMessage(expected.getMessage());
+          // The gateway's reply has the limit, but not the key.
+          .hasMessage(expected.getMessage().replace("the value of key \"k\"", "the request"));
     }
     assertThatThrownBy(() -> client.kv().put("k", "v".repeat(60_000)))
         .isInstanceOfSatisfying(

@@ -2,7 +2,6 @@ package io.replistore.spring;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Leadership;
-import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.kv.Compare;
@@ -82,7 +81,13 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   public Compare guard(String election) {
     return leadership(election)
         .map(Leadership::guard)
-        .orElseThrow(() -> new HoldLostException(LossReason.DELETED));
+        .orElseThrow(() -> HoldLostException.notLeading(election, remedy(election)));
+  }
+
+  private String remedy(String election) {
+    return registry.find(election).isPresent()
+        ? "stop the leader's work until it is elected"
+        : "it is not a candidate; check the name, or add it to replistore.elections";
   }
 
   @Override

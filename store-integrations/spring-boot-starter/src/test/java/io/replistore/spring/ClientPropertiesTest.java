@@ -68,7 +68,7 @@ class ClientPropertiesTest {
           client.pasword          | secret           | did you mean replistore.client.password
           member                  | no name          | no name
           session-ttl             | 1s               | lease TTL
-          session-safety-margin   | 8s               | at most PT7.5S
+          session-safety-margin   | 8s               | at most 7.5 s
           request-timeout         | 2d               | at most a day
           memory-bytes            | 2MB              | must be at least
           """)

@@ -218,8 +218,8 @@ class PropertiesTest {
           history          | -1h              | negative
           history          | a day            | such as 500ms
           session-ttl      | 5                | 5 milliseconds
-          session-ttl      | 1s               | from PT1.5S
-          session-safety-margin   | 8s               | at most PT7.5S
+          session-ttl      | 1s               | from 1.5 s
+          session-safety-margin   | 8s               | at most 7.5 s
           request-timeout  | 5                | 5 milliseconds
           force-new-cluster | true            | member:clusterId:lastIndex
           election-timeout | 5m               | must be from

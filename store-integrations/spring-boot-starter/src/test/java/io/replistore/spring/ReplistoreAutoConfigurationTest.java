@@ -102,7 +102,7 @@ class ReplistoreAutoConfigurationTest {
               context -> {
                 Coordination recipes = context.getBean(Coordination.class);
                 assertThatThrownBy(() -> recipes.openSession(o -> o.ttl(Duration.ofSeconds(5))))
-                    .hasMessageContainingAll("safetyMargin", "PT4S");
+                    .hasMessageContainingAll("safetyMargin", "4 s");
               });
     }
   }

@@ -8,6 +8,7 @@ import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -141,14 +142,16 @@ public final class RequestValidator {
 
   private long compareBytes(Compare compare) {
     long bytes = rangeBytes(compare.range());
-    return compare instanceof Compare.OfValue value ? bytes + valueBytes(value.operand()) : bytes;
+    return compare instanceof Compare.OfValue value
+        ? bytes + valueBytes(compare.range().start(), value.operand())
+        : bytes;
   }
 
   private long opBytes(Op op) {
     if (op instanceof Op.Put put) {
       checkKey(put.key());
       put.options().ttl().ifPresent(this::leaseTtlMillis);
-      return OP_OVERHEAD_BYTES + put.key().length() + valueBytes(put.value());
+      return OP_OVERHEAD_BYTES + put.key().length() + valueBytes(put.key(), put.value());
     }
     if (op instanceof Op.Range range) {
       return rangeBytes(range.range());
@@ -172,11 +175,17 @@ public final class RequestValidator {
     return OP_OVERHEAD_BYTES + range.start().length() + (end == null ? 0 : end.length());
   }
 
-  private long valueBytes(@Nullable Bytes value) {
+  private long valueBytes(Bytes key, @Nullable Bytes value) {
     if (value == null) {
       return 0;
     }
-    checkLimit("valueBytesMax", value.length(), limits.valueBytesMax());
+    if (value.length() > limits.valueBytesMax()) {
+      throw new LimitExceededException(
+          "the value of key " + MessageText.quoted(key.toString()),
+          "valueBytesMax",
+          value.length(),
+          limits.valueBytesMax());
+    }
     return value.length();
   }
 

@@ -24,6 +24,7 @@ import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
+import io.replistore.core.recipes.session.RecipeName;
 import io.replistore.core.time.Deadline;
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +132,7 @@ final class BarrierRounds {
    * @throws SessionLostException if the session has ended
    */
   Member join(BoundSession session, Bytes key, Deadline deadline) {
-    ConflictRetry retry = new ConflictRetry();
+    ConflictRetry retry = new ConflictRetry(this::recipe);
     Revision known = session.fenceKey().revision();
     TxnResult joined = putUnlessReady(session, known, key, deadline);
     while (!joined.succeeded()) {
@@ -146,7 +147,7 @@ final class BarrierRounds {
     }
     long present = joined.range(1).count();
     if (present > participants) {
-      throw new TooManyParticipantsException(participants);
+      throw new TooManyParticipantsException(recipe(), participants);
     }
     return new Member(session, key, joined.revision(), present == participants);
   }
@@ -171,7 +172,7 @@ final class BarrierRounds {
   private void deleteReadyOf(TxnResult rejected, Deadline deadline) {
     KeyValue left = rejected.range(2).first();
     if (rejected.range(1).count() > 0 || left == null) {
-      throw new TooManyParticipantsException(participants);
+      throw new TooManyParticipantsException(recipe(), participants);
     }
     Txns.commit(store, endIfEmpty(left.createRevision()), RequestTimeouts.until(deadline, store));
   }
@@ -297,5 +298,9 @@ final class BarrierRounds {
 
   private UnaryOperator<TxnOptions> until(Deadline deadline) {
     return o -> o.timeout(BlockingWaits.requestTimeout(deadline, store));
+  }
+
+  String recipe() {
+    return RecipeName.of(keys.directory());
   }
 }

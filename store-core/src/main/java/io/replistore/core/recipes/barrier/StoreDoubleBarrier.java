@@ -174,7 +174,10 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     }
     if (departure == Departure.GONE_BEFORE && !leaving.mayHaveLeft) {
       own = null;
-      throw BoundSession.loss(session.lossReason().orElse(LossReason.DELETED));
+      throw BoundSession.loss(
+          session.lossReason().orElse(LossReason.DELETED),
+          "the place in " + rounds.recipe(),
+          "enter the barrier again");
     }
     return departure;
   }

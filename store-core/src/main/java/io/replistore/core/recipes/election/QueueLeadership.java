@@ -5,6 +5,7 @@ import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Op;
 import io.replistore.core.recipes.lock.Acquisition;
 import io.replistore.core.recipes.lock.LockHandle;
@@ -23,15 +24,22 @@ final class QueueLeadership extends LockHandle implements Leadership {
   public void proclaim(Bytes value) {
     Op change = Op.put(acquisition().key(), value, o -> o.lease(acquisition().session().lease()));
     if (!isHeld()) {
-      throw new HoldLostException(reason());
+      throw lost(reason());
     }
     try {
       if (!acquisition().session().part().txn().when(guard()).then(change).commit().succeeded()) {
-        throw new HoldLostException(LossReason.DELETED);
+        throw lost(LossReason.DELETED);
       }
     } catch (LeaseNotFoundException e) {
-      throw new HoldLostException(LossReason.EXPIRED);
+      throw lost(LossReason.EXPIRED);
     }
+  }
+
+  private HoldLostException lost(LossReason reason) {
+    return new HoldLostException(
+        reason,
+        "the leadership of election " + MessageText.quoted(name()) + " with token " + token(),
+        "stop the leader's work until this candidate is elected again");
   }
 
   private LossReason reason() {

@@ -15,6 +15,7 @@ import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
@@ -59,8 +60,8 @@ public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
       }
       log.warn(
           "cannot put an ephemeral key yet; will retry key={} reason={}",
-          key,
-          StoreException.describe(e));
+          MessageText.quoted(key.utf8()),
+          MessageText.line(StoreException.describe(e)));
     }
     StoreEphemeralKey later = new StoreEphemeralKey(store, context, key, value, chosen, session);
     later.startLater();

@@ -2,11 +2,11 @@ package io.replistore.core.recipes.lock;
 
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.AcquireTimeoutException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
-import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
@@ -55,7 +55,7 @@ final class Acquirer {
     BlockingWaits.checkLeader(part);
     RangeResult queue =
         part.kv().range(acquisition.predecessors().range(), inspection(deadline, part));
-    return new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition, queue));
+    return timedOut(acquisition, deadline, what, queue);
   }
 
   /** Like {@link #timeout}, without blocking. */
@@ -72,16 +72,26 @@ final class Acquirer {
                 part.async()
                     .kv()
                     .range(acquisition.predecessors().range(), inspection(deadline, part)))
-        .thenApply(
-            queue ->
-                new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition, queue)));
+        .thenApply(queue -> timedOut(acquisition, deadline, what, queue));
+  }
+
+  private static AcquireTimeoutException timedOut(
+      Acquisition acquisition, Deadline deadline, String what, RangeResult queue) {
+    KeyValue holder = holder(acquisition, queue).orElse(null);
+    if (holder == null) {
+      return new AcquireTimeoutException(deadline.timeout(), what, Optional.empty());
+    }
+    // The keys of a semaphore store their permits instead of the instance.
+    String instance =
+        acquisition.predecessors() instanceof Predecessors.Permits ? "" : holder.valueUtf8();
+    FencingToken token = new FencingToken(holder.createRevision().value());
+    return new AcquireTimeoutException(deadline.timeout(), what, holder.lease(), instance, token);
   }
 
   /** A client sends this read, so it needs a timeout although it is serializable. */
   private static UnaryOperator<RangeOptions> inspection(Deadline deadline, ReplicatedStore part) {
     return o ->
         o.serializable()
-            .keysOnly()
             .limit(INSPECTED_MAX + 1)
             .timeout(BlockingWaits.requestTimeout(deadline, part));
   }
@@ -114,16 +124,15 @@ final class Acquirer {
   }
 
   /**
-   * The lease of the oldest key ahead of {@code acquisition}, as seen by this member; empty if
-   * there is none or the queue is too long.
+   * The oldest key ahead of {@code acquisition}, as seen by this member; empty if there is none or
+   * the queue is too long.
    */
-  private static Optional<LeaseId> holder(Acquisition acquisition, RangeResult read) {
+  private static Optional<KeyValue> holder(Acquisition acquisition, RangeResult read) {
     List<KeyValue> queue = read.keyValues();
     return queue.size() > INSPECTED_MAX
         ? Optional.empty()
         : queue.stream()
             .filter(other -> other.createRevision().isBefore(acquisition.token()))
-            .min(Comparator.comparing(KeyValue::createRevision))
-            .map(KeyValue::lease);
+            .min(Comparator.comparing(KeyValue::createRevision));
   }
 }

@@ -4,8 +4,9 @@ import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.DeadlineExceededException;
-import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.SessionLostException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnResult;
@@ -16,6 +17,7 @@ import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
 import io.replistore.core.recipes.session.PendingDeletion;
+import io.replistore.core.recipes.session.RecipeName;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Deadline;
@@ -287,7 +289,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
               () ->
                   abandon(
                       session.part().cluster().leader().isEmpty()
-                          ? new NoLeaderException()
+                          ? BlockingWaits.noLeader(session.part())
                           : new DeadlineExceededException(limit)));
       CompletableFuture<?> unused = outcome.whenComplete((held, failure) -> timer.cancel());
     }
@@ -383,8 +385,11 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
       loss.lose(reason);
       reportLoss(reason);
       loss.report();
-    } else {
-      outcome.completeExceptionally(BoundSession.failure(reason));
+    } else if (!outcome.isDone()) {
+      outcome.completeExceptionally(
+          reason == LossReason.STORE_CLOSED
+              ? new StoreClosedException()
+              : new SessionLostException(reason, RecipeName.of(key())));
     }
     if (reason == LossReason.DELETED && before != State.ENDED) {
       session.sessionLease().renew(); // The whole lease may have ended, which a renewal detects.

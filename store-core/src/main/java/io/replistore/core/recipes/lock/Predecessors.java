@@ -6,6 +6,7 @@ import io.replistore.api.error.PermitsMismatchException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeName;
 import java.util.List;
 
 /**
@@ -87,7 +88,8 @@ public interface Predecessors {
     @Override
     public StoreException conflict(Bytes key) {
       String rest = key.slice(range.start().length() + OF.length(), key.length()).utf8();
-      return new PermitsMismatchException(Integer.toString(total), rest.replaceFirst("/.*", ""));
+      return new PermitsMismatchException(
+          RecipeName.of(key), Integer.toString(total), rest.replaceFirst("/.*", ""));
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeName;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.AcquisitionTimer;
 import io.replistore.core.time.Deadline;
@@ -160,7 +161,8 @@ public final class QueueSemaphore implements FencedSemaphore {
   private void checkLegacy(GetResult legacy) {
     Optional<String> stored = mismatch(legacy);
     if (stored.isPresent()) {
-      throw new PermitsMismatchException(Integer.toString(permits), stored.get());
+      throw new PermitsMismatchException(
+          RecipeName.of(legacyPermits), Integer.toString(permits), stored.get());
     }
   }
 

@@ -16,6 +16,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
+import io.replistore.core.recipes.session.RecipeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -168,7 +169,9 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
         PendingDeletion.remove(session, queued.key(), PendingDeletion.Doubt.CREATION);
         acquisition.abandon(
             new UnavailableException(
-                "acquisition failed; the attempt is being rolled back; safe to retry", failure));
+                RecipeName.of(queued.key())
+                    + ": acquisition failed; the attempt is being rolled back; safe to retry",
+                failure));
       } else if (failure != null) {
         acquisition.releaseTicket();
         acquisition.abandon(failure);
@@ -190,7 +193,8 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
       } else {
         acquisition.abandon(
             new UnavailableException(
-                "acquisition failed while other attempts of this session were being rolled back; safe to retry"));
+                RecipeName.of(queued.key())
+                    + ": acquisition failed while other attempts of this session were being rolled back; safe to retry"));
       }
     }
   }

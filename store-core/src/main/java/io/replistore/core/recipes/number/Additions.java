@@ -327,7 +327,8 @@ final class Additions {
       }
     }
     exhausted.forEach(
-        one -> one.result.completeExceptionally(new ContendedException(ATTEMPTS_MAX)));
+        one ->
+            one.result.completeExceptionally(new ContendedException(cell.recipe(), ATTEMPTS_MAX)));
     next(() -> write(now));
   }
 

@@ -18,6 +18,7 @@ import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKind;
+import io.replistore.core.recipes.session.RecipeName;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
@@ -106,7 +107,7 @@ final class NumberCell {
    * written.
    */
   Outcome update(ToLongFunction<Seen> step) {
-    ConflictRetry retry = new ConflictRetry();
+    ConflictRetry retry = new ConflictRetry(this::recipe);
     Seen seen = read();
     while (true) {
       long number = step.applyAsLong(seen);
@@ -231,5 +232,9 @@ final class NumberCell {
             "the value of " + entry.key(), entry.value().toString(), "must be a number");
       }
     }
+  }
+
+  String recipe() {
+    return RecipeName.of(key());
   }
 }

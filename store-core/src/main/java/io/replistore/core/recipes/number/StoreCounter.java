@@ -65,7 +65,7 @@ public final class StoreCounter implements SharedCounter {
   @Override
   public CounterSwap compareAndSet(long expected, long update) {
     sessions.checkPermitted("compareAndSet");
-    ConflictRetry retry = new ConflictRetry();
+    ConflictRetry retry = new ConflictRetry(cell::recipe);
     Seen seen = cell.read();
     while (seen.number() == expected) {
       Outcome outcome = cell.replace(seen, update);
@@ -116,7 +116,7 @@ public final class StoreCounter implements SharedCounter {
       return CompletableFuture.completedFuture(new CounterSwap(false, value(seen)));
     }
     if (conflicts == ConflictRetry.ATTEMPTS_MAX) {
-      throw new ContendedException(conflicts);
+      throw new ContendedException(cell.recipe(), conflicts);
     }
     return cell.replaceAsync(seen, update, sessions.context())
         .thenCompose(

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.partition;
 
+import io.replistore.api.internal.MessageText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,8 +43,8 @@ final class Identity {
     if (name != null && !state.membersWith(name).isEmpty()) {
       log.warn(
           "another participant has the same identity; joining again beside it group={} identity={}",
-          group,
-          name);
+          MessageText.quoted(group),
+          MessageText.quoted(String.valueOf(name)));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.replistore.core.recipes.partition;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.PartitionListener;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.threads.ElasticPool;
@@ -67,7 +68,7 @@ final class ListenerCalls {
   private record Call(boolean isAssignment, Runnable task) {}
 
   ListenerCalls(String group, PartitionListener listener, SessionRegistry registry) {
-    this.group = group;
+    this.group = MessageText.line(group);
     this.listener = listener;
     executor = registry.context().listeners();
     ticker = registry.context().ticker();

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -136,7 +137,7 @@ final class ClaimRelease {
           "queue '{}': cannot release the item added at revision {}; it stays claimed, retrying: {}",
           storage.printableName(),
           taken.added().value(),
-          cause.getMessage());
+          MessageText.line(StoreException.describe(cause)));
     }
   }
 }

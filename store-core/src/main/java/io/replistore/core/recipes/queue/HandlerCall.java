@@ -5,6 +5,7 @@ import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.QueueHandler;
 import io.replistore.api.coordination.WorkerOptions;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.threads.NeverBlocks;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
@@ -124,7 +125,9 @@ final class HandlerCall implements LossListener, NeverBlocks {
   }
 
   private void onTimeout() {
-    interrupt("the handler took longer than the itemTimeout of " + options.itemTimeout());
+    interrupt(
+        "the handler took longer than the itemTimeout of "
+            + MessageText.duration(options.itemTimeout()));
   }
 
   @Override
@@ -134,7 +137,8 @@ final class HandlerCall implements LossListener, NeverBlocks {
 
   void onDrainTimeout() {
     isClosing = true;
-    interrupt("the worker was closed; drainTimeout: " + options.drainTimeout());
+    interrupt(
+        "the worker was closed; drainTimeout: " + MessageText.duration(options.drainTimeout()));
   }
 
   private synchronized void interrupt(String why) {
@@ -160,7 +164,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
         "queue '{}': abandoned the handler of the item added at revision {}, which ignores its interrupt; thread: {}; {}",
         storage.printableName(),
         claim.added().value(),
-        thread.getName(),
+        MessageText.line(thread.getName()),
         error);
     claim.closeInBackground(backoff(), error);
     onAbandoned.run();

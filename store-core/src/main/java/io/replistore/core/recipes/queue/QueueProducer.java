@@ -129,7 +129,7 @@ final class QueueProducer {
             .filter(count -> count.isLasting(sizeMax))
             .map(count -> count.lastingGuard(keys.added(), sizeMax))
             .orElseGet(() -> freshGuard(counter));
-    ConflictRetry retry = new ConflictRetry();
+    ConflictRetry retry = new ConflictRetry(queue::recipe);
     while (true) {
       TxnResult result = write.apply(guard);
       if (result.succeeded()) {
@@ -143,7 +143,7 @@ final class QueueProducer {
   private List<Compare> freshGuard(QueueCounter counter) {
     QueueCount count = counter.fresh();
     if (count.items() >= sizeMax) {
-      throw new QueueFullException(sizeMax);
+      throw new QueueFullException(queue.recipe(), sizeMax);
     }
     return count.freshGuard(keys.added(), sizeMax);
   }

@@ -13,6 +13,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -293,7 +294,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
                       "queue '{}': cannot complete the item added at revision {}; it stays claimed, retrying: {}",
                       storage.printableName(),
                       added().value(),
-                      failure.getMessage());
+                      MessageText.line(StoreException.describe(failure)));
                 }
               })
           .startAfterBackoff();
@@ -347,7 +348,10 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   private StoreException failure() {
     LossReason own =
         loss.reason(); // also null if the session has ended but not yet notified this claim
-    return BoundSession.loss(own == null ? session.lossReason().orElse(LossReason.CLOSED) : own);
+    return BoundSession.loss(
+        own == null ? session.lossReason().orElse(LossReason.CLOSED) : own,
+        "the claim with token " + token() + " in " + storage.recipe(),
+        "stop working on the item, which may be delivered again");
   }
 
   /**

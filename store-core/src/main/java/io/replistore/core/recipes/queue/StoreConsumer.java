@@ -139,7 +139,7 @@ final class StoreConsumer implements QueueConsumer {
 
   @Override
   public Optional<QueueItem> peek() {
-    ConflictRetry retry = new ConflictRetry();
+    ConflictRetry retry = new ConflictRetry(storage::recipe);
     while (true) {
       awaitNewest();
       Optional<Item> first = follower.check(threads, index -> index.first(now()));
@@ -167,7 +167,9 @@ final class StoreConsumer implements QueueConsumer {
     Revision newest = storage.store().kv().get(storage.keys().added()).revision();
     if (!follower.awaitRevision(threads, newest, FRESHNESS_TIMEOUT)) {
       throw new UnavailableException(
-          "timed out waiting for this member's view of the queue to catch up");
+          "timed out waiting for this member's view of "
+              + storage.recipe()
+              + " to catch up; safe to retry");
     }
   }
 

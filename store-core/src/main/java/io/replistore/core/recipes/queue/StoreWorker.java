@@ -5,6 +5,7 @@ import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.threads.DaemonPool;
 import io.replistore.core.threads.Tasks;
@@ -214,7 +215,7 @@ final class StoreWorker implements QueueWorker {
           log.warn(
               "queue '{}': the worker has stopped: {}",
               storage.printableName(),
-              StoreException.describe(failure));
+              MessageText.line(StoreException.describe(failure)));
         }
         previous = null;
         return;

@@ -4,6 +4,8 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.registry.ServiceInstance;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -89,7 +91,10 @@ record InstanceCodec(InstanceKeys keys) {
     try {
       return Optional.of(decode(entry));
     } catch (RuntimeException e) {
-      log.warn("cannot decode a service instance key={} reason={}", entry.key(), e.getMessage());
+      log.warn(
+          "cannot decode a service instance key={} reason={}",
+          MessageText.quoted(entry.key().utf8()),
+          MessageText.line(StoreException.describe(e)));
       return Optional.empty();
     }
   }
@@ -102,7 +107,10 @@ record InstanceCodec(InstanceKeys keys) {
     try {
       return Optional.of(keys.service(key));
     } catch (RuntimeException e) {
-      log.warn("cannot decode a service instance key={} reason={}", key, e.getMessage());
+      log.warn(
+          "cannot decode a service instance key={} reason={}",
+          MessageText.quoted(key.utf8()),
+          MessageText.line(StoreException.describe(e)));
       return Optional.empty();
     }
   }

@@ -3,6 +3,7 @@ package io.replistore.core.recipes.request;
 import io.replistore.api.Bytes;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.util.LogText;
 import java.util.List;
 import java.util.Objects;
@@ -120,7 +121,7 @@ public final class BlockedRecipes {
     }
 
     private String recipe() {
-      return kind + " \"" + printable(name instanceof Bytes key ? key.utf8() : name + "") + '"';
+      return kind + " " + MessageText.quoted(name instanceof Bytes key ? key.utf8() : name + "");
     }
 
     private String describe() {

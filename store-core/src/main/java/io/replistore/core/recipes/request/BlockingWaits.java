@@ -57,13 +57,19 @@ public final class BlockingWaits {
    */
   public static void checkLeader(ReplicatedStore store) {
     if (store.cluster().leader().isEmpty()) {
-      throw new NoLeaderException();
+      throw noLeader(store);
     }
+  }
+
+  /** Explains the absence of a leader as health does, which names the unreachable members. */
+  public static NoLeaderException noLeader(ReplicatedStore store) {
+    String reason = store.cluster().localHealth().reason();
+    return reason.isEmpty() ? new NoLeaderException() : new NoLeaderException(reason);
   }
 
   private static UnavailableException noResponse(Deadline deadline, ReplicatedStore store) {
     return store.cluster().leader().isEmpty()
-        ? new NoLeaderException()
+        ? noLeader(store)
         : new DeadlineExceededException(deadline.timeout());
   }
 

@@ -6,6 +6,7 @@ import io.replistore.core.time.Backoff;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * The retry policy for conflicting writes. The first few retries are immediate: in each round one
@@ -22,16 +23,24 @@ public final class ConflictRetry {
 
   private final Backoff backoff;
   private final LongConsumer parking;
+  private final Supplier<String> subject;
   private int conflicts;
 
-  private ConflictRetry(Duration first, Duration longest, LongConsumer parking) {
+  private ConflictRetry(
+      Duration first, Duration longest, LongConsumer parking, Supplier<String> subject) {
+    this.subject = subject;
     this.backoff = new Backoff(first, longest);
     this.parking = parking;
   }
 
   /** For a single-key update, which takes one request. */
   public ConflictRetry() {
-    this(Duration.ofNanos(100_000), Duration.ofMillis(20), LockSupport::parkNanos);
+    this(() -> "the key");
+  }
+
+  /** The same; {@code subject} names the recipe if all attempts fail. */
+  public ConflictRetry(Supplier<String> subject) {
+    this(Duration.ofNanos(100_000), Duration.ofMillis(20), LockSupport::parkNanos, subject);
   }
 
   /**
@@ -40,7 +49,8 @@ public final class ConflictRetry {
    * @param parking parks the thread for the given nanoseconds
    */
   public static ConflictRetry ofTransactions(LongConsumer parking) {
-    return new ConflictRetry(Duration.ofMillis(1), Duration.ofMillis(128), parking);
+    return new ConflictRetry(
+        Duration.ofMillis(1), Duration.ofMillis(128), parking, () -> "the key");
   }
 
   /**
@@ -49,7 +59,7 @@ public final class ConflictRetry {
    */
   public void failed() {
     if (conflicts == ATTEMPTS_MAX - 1) {
-      throw new ContendedException(ATTEMPTS_MAX);
+      throw new ContendedException(subject.get(), ATTEMPTS_MAX);
     }
     pause();
   }

@@ -99,10 +99,10 @@ public final class BoundSession implements SessionSource {
   }
 
   /** The exception for using something that was held and then lost because of {@code reason}. */
-  public static StoreException loss(LossReason reason) {
+  public static StoreException loss(LossReason reason, String hold, String remedy) {
     return reason == LossReason.STORE_CLOSED
         ? new StoreClosedException()
-        : new HoldLostException(reason);
+        : new HoldLostException(reason, hold, remedy);
   }
 
   /** The exception for a request that was rejected because the lease no longer exists. */

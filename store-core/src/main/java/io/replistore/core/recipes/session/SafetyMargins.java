@@ -3,6 +3,7 @@ package io.replistore.core.recipes.session;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.MessageText;
 import java.time.Duration;
 
 /** Validates the safety margin of a session. */
@@ -22,15 +23,15 @@ public final class SafetyMargins {
   private static void check(String option, Duration margin, Duration ttl) {
     Duration max = ttl.dividedBy(2);
     if (margin.isNegative()) {
-      throw new InvalidConfigException(
-          option, margin.toString(), "must not be negative; use zero for no margin");
+      throw InvalidConfigException.ofDuration(
+          option, margin, "must not be negative; use zero for no margin");
     }
     if (!margin.isZero() && margin.compareTo(max) > 0) {
-      throw new InvalidConfigException(
+      throw InvalidConfigException.ofDuration(
           option,
-          margin.toString(),
+          margin,
           "must be at most %s, half of the session TTL of %s; raise the TTL or lower the margin"
-              .formatted(max, ttl));
+              .formatted(MessageText.duration(max), MessageText.duration(ttl)));
     }
   }
 }

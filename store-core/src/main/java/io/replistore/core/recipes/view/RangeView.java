@@ -8,6 +8,7 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewOptions;
@@ -158,8 +159,8 @@ public final class RangeView implements LiveView {
       // Code that only reads the snapshot would not notice.
       log.warn(
           "a live view has ended and no longer receives changes range={} reason={}",
-          range,
-          StoreException.describe(failure));
+          MessageText.line(range.toString()),
+          MessageText.line(StoreException.describe(failure)));
     }
     onEnd.accept(this);
     ready.completeExceptionally(reason);

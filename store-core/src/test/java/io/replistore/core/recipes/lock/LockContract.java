@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.api.cluster.TimingListener;
+import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.Fenced;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.FencingToken;
@@ -114,7 +117,9 @@ public abstract class LockContract extends RecipeContract {
     assertThat(second.failure())
         .isInstanceOfSatisfying(
             AcquireTimeoutException.class, e -> assertThat(e.holder()).contains(holder))
-        .hasMessageContaining("lock l was not acquired within " + SHORT)
+        .hasMessageContaining("lock l was not acquired within 50 ms")
+        .hasMessageContainingAll(
+            "by instance \"" + store().cluster().self().name(), "token " + first.token())
         .hasMessageContaining(holder.toString());
     awaitQueue("lock/l", 1);
     assertThat(first.isHeld()).isTrue();
@@ -459,5 +464,26 @@ public abstract class LockContract extends RecipeContract {
             .toList();
 
     assertThat(calls.stream().map(CompletableFuture::join).toList()).isSorted();
+  }
+
+  @Test
+  void close_keyWasDeletedUnnoticed_reportsOneLoss() {
+    Queue<RecipeEvent> events = new ConcurrentLinkedQueue<>();
+    TimingListener listener =
+        new TimingListener() {
+          @Override
+          public void onRecipeEvent(RecipeEvent event) {
+            events.add(event);
+          }
+        };
+    try (Subscription unused = store().monitoring().addTimingListener(listener)) {
+      lock().lock(LONG).close();
+      HeldLock held = lock().lock(LONG);
+      store().kv().delete(queue("lock/l").get(0).key());
+
+      held.close();
+      held.close();
+    }
+    assertThat(events).containsOnlyOnce(RecipeEvent.LOCK_LOST);
   }
 }

@@ -138,12 +138,12 @@ class SafetyMarginTest extends ScriptedFixture {
   void marginOutOfRange_isRejectedBeforeTheGrant() {
     assertThatThrownBy(() -> recipes.openSession(o -> o.safetyMargin(Duration.ofSeconds(8))))
         .isInstanceOf(InvalidConfigException.class)
-        .hasMessageContainingAll("safetyMargin", "PT8S", "at most PT7.5S", "raise the TTL");
+        .hasMessageContainingAll("safetyMargin", "8 s", "at most 7.5 s", "raise the TTL");
     assertThatThrownBy(() -> recipes.openSession(o -> o.safetyMargin(MARGIN.negated())))
-        .hasMessageContainingAll("PT-6S", "negative");
+        .hasMessageContainingAll("-6 s", "negative");
     assertThatThrownBy(
             () -> InMemoryStore.create(o -> o.sessionSafetyMargin(MARGIN).sessionTtl(VALIDITY)))
-        .hasMessageContainingAll("sessionSafetyMargin", "PT6S", "at most PT4.5S");
+        .hasMessageContainingAll("sessionSafetyMargin", "6 s", "at most 4.5 s");
     assertThat(store.leases().list().leases()).isEmpty();
   }
 

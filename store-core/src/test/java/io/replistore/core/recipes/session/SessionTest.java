@@ -14,6 +14,7 @@ import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.PausableTicker;
@@ -95,7 +96,7 @@ class SessionTest {
     for (Duration ttl : List.of(Duration.ZERO, Duration.ofSeconds(-1), Duration.ofDays(200_000))) {
       assertThatThrownBy(() -> InMemoryStore.create(o -> o.sessionTtl(ttl)))
           .isInstanceOf(InvalidConfigException.class)
-          .hasMessageContainingAll("sessionTtl", ttl.toString(), "PT0.001S");
+          .hasMessageContainingAll("sessionTtl", MessageText.duration(ttl), "from 1 ms");
     }
   }
 
