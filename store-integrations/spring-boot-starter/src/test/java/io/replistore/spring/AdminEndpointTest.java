@@ -204,8 +204,11 @@ class AdminEndpointTest {
           post(context, 200, "configurations/revert", request);
 
           await().until(() -> view.value().rate() == 1);
-          assertThat(get(context, 200, "history", LIMITS).at("/items/0/user").asText())
-              .isEqualTo("alice");
+          await()
+              .untilAsserted(
+                  () ->
+                      assertThat(get(context, 200, "history", LIMITS).at("/items/0/user").asText())
+                          .isEqualTo("alice"));
           post(context, 409, "configurations/revert", request);
         });
   }
@@ -230,7 +233,8 @@ class AdminEndpointTest {
         .run(
             context -> {
               plantDeadLetters(context, 1);
-              plantLimits(context);
+              plantLimits(context).change(edit -> edit.put("rate", "2"));
+              await().until(() -> get(context, 200, "history", LIMITS).findValue("after") != null);
               context.getBean(ReplicatedStore.class).kv().put("/limits/rate", "hunter2");
               await().until(() -> attention(context).contains("is rejected"));
 

@@ -21,6 +21,7 @@ final class Attention {
   /** Shorter waits are normal during a failover or a deployment. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
+  private static final Duration FAILURE_AGE_MAX = Duration.ofDays(1);
   private static final int QUOTA_PERCENT_MAX = 80;
 
   /** For each view, so that many problems of one kind do not hide the others. */
@@ -65,6 +66,7 @@ final class Attention {
     String subject = "job '" + job.name() + "'";
     String query = query("prefix", job.id());
     job.lastFailure()
+        .filter(run -> isRelevant(run, job))
         .ifPresent(
             run -> add(subject + " due at " + run.due() + ": " + run.outcome(), "jobs", query));
     if (job.lastRun().filter(run -> run.outcome() == JobSummary.Outcome.RUNNING).isEmpty()) {
@@ -72,6 +74,12 @@ final class Attention {
           .filter(due -> due.isBefore(Instant.now().minus(WAIT_MAX)))
           .ifPresent(due -> add(subject + " is overdue since " + due, "jobs", query));
     }
+  }
+
+  /** A failure stays until it is repeated, which is not always wanted. */
+  private static boolean isRelevant(JobSummary.Run failure, JobSummary job) {
+    return failure.due().isAfter(Instant.now().minus(FAILURE_AGE_MAX))
+        || job.lastSuccess().filter(failure.due()::isBefore).isEmpty();
   }
 
   void group(PartitionGroupStatus group) {
