@@ -79,7 +79,7 @@ class CostOfOneItemTest {
   @Test
   void config_changeOfOneValue() {
     assertIndependentOfSize(
-        300,
+        1_000, // too large for the history to keep a copy
         (store, size) -> {
           for (int from = 0; from < size; from += 100) {
             IntStream names = IntStream.range(from, from + 100);
@@ -91,7 +91,7 @@ class CostOfOneItemTest {
           ConfigView<Integer> config = store.coordination().config("/c/", v -> v.integer("0", 0));
           return allocated(
               () -> config.await(store.status().revision()).join(),
-              () -> config.change(edit -> edit.put("0", "2")));
+              () -> config.change(edit -> edit.put("0", Integer.toString(config.value() + 1))));
         });
   }
 

@@ -8,8 +8,10 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.admin.Admin;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.EphemeralKey;
@@ -72,6 +74,23 @@ class UsersTest {
   @AfterEach
   void close() {
     closer.run();
+  }
+
+  @Test
+  void userWithoutAccessToTheHistory_changesAndListsItsConfiguration() {
+    start(Server.Kind.GATEWAY);
+    users.add("narrow", "/app/");
+    ReplicatedStore client = open(server.config().user("narrow", Users.PASSWORD::toCharArray));
+    client.cluster().awaitReady(Duration.ofMinutes(1));
+    ConfigView<Integer> config = client.coordination().config("/app/", v -> v.integer("n", 0));
+
+    Revision made = config.change(edit -> edit.put("n", "7")).revision();
+    config.await(made).join();
+
+    Admin admin = client.coordination().admin();
+    assertThat(admin.configurations(o -> o).items().get(0).inEffect()).contains(made);
+    assertThatThrownBy(() -> admin.history(config.prefix()))
+        .isInstanceOf(NotPermittedException.class);
   }
 
   @Test

@@ -2,28 +2,47 @@ package io.replistore.core.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.view.ViewSnapshot;
+import io.replistore.core.recipes.view.DiffableSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How two versions of a configuration differ, in the order of the names. */
 record ConfigDiff(List<Edit> edits) {
   static final ConfigDiff NONE = new ConfigDiff(List.of());
 
   /** Three lengths and two flags. */
-  private static final int BYTES_PER_EDIT = 14;
+  static final int BYTES_PER_EDIT = 14;
 
   record Edit(Bytes name, Optional<Bytes> before, Optional<Bytes> after) {}
+
+  /** Two snapshots of a view share what has not changed, which is not visited. */
+  static ConfigDiff between(StoredValues before, StoredValues after) {
+    ViewSnapshot old = before.snapshot();
+    if (old == null || !(after.snapshot() instanceof DiffableSnapshot now)) {
+      return between(before.content(), after.content());
+    }
+    Stream<Bytes> names =
+        now.changesFrom(old).stream()
+            .map(change -> ConfigContent.name(after.prefix(), change.key()));
+    return of(names, before.content(), after.content());
+  }
 
   static ConfigDiff between(ConfigContent before, ConfigContent after) {
     Set<Bytes> names = new TreeSet<>(before.values().keySet());
     names.addAll(after.values().keySet());
-    names.remove(Bytes.empty());
+    return of(names.stream(), before, after);
+  }
+
+  private static ConfigDiff of(Stream<Bytes> names, ConfigContent before, ConfigContent after) {
     return new ConfigDiff(
-        names.stream()
+        names
+            .filter(name -> !name.isEmpty())
             .map(name -> new Edit(name, value(before, name), value(after, name)))
             .filter(edit -> !edit.before().equals(edit.after()))
             .toList());

@@ -61,7 +61,11 @@ final class ConfigHistories {
     }
     // A full store still accepts deletes, which must be possible to undo.
     HistoryWriter writer =
-        new HistoryWriter(ReserveAccess.of(sessions.part()).async(), keys, context.limits());
+        new HistoryWriter(
+            ReserveAccess.of(sessions.part()).async(),
+            keys,
+            context.limits(),
+            new Fingerprint.Cache());
     // Changes also start sweeps, because views may be too short-lived for the timer.
     HistoryRecorder recorder =
         new HistoryRecorder(

@@ -44,7 +44,7 @@ record ConfigHistory(StoredValues now, List<Step> steps) {
     List<Step> steps = new ArrayList<>();
     ConfigDiff unrecorded = ConfigDiff.between(recorded, now.content());
     if (!unrecorded.edits().isEmpty()) {
-      Revision revision = head.next(keys.prefix(), unrecorded, now, Authorship.UNKNOWN).revision();
+      Revision revision = head.next(unrecorded, now, Authorship.UNKNOWN).revision();
       steps.add(new Step(revision, Authorship.UNKNOWN, unrecorded));
     }
     for (int i = head.versions().size() - 1; i >= 0; i--) {

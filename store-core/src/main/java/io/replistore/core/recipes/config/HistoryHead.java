@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * one, so a small change of a large configuration needs little space.
  *
  * @param seenAt a revision at which the store had the newest version
- * @param digest the {@link Fallback#digest} of that version
+ * @param digest the {@link Fingerprint#digest} of that version
  * @param copy its values, if they are small. They bridge changes that no view has observed
  * @param emptySince when the {@link HistorySweeper} first found no values, or {@link
  *     Authorship#NO_TIME}
@@ -43,17 +43,20 @@ record HistoryHead(
   }
 
   /** A history that has only {@code first}. */
-  static HistoryHead startingAt(StoredValues first) {
+  static HistoryHead startingAt(StoredValues first, Fingerprint fingerprint) {
     Revision revision = first.entries().isEmpty() ? first.revision() : first.newestPut();
-    return of(first, List.of(new Version(revision, 0, false, Authorship.UNKNOWN)), 0);
+    return of(first, fingerprint, List.of(new Version(revision, 0, false, Authorship.UNKNOWN)), 0);
   }
 
-  private static HistoryHead of(StoredValues newest, List<Version> versions, long copyBytesMax) {
-    ConfigDiff deletion = ConfigDiff.between(newest.content(), ConfigContent.EMPTY);
+  private static HistoryHead of(
+      StoredValues newest, Fingerprint fingerprint, List<Version> versions, long copyBytesMax) {
+
     Optional<Bytes> copy =
-        deletion.bytes() <= copyBytesMax ? Optional.of(deletion.encode()) : Optional.empty();
+        fingerprint.bytes() <= copyBytesMax
+            ? Optional.of(ConfigDiff.between(newest.content(), ConfigContent.EMPTY).encode())
+            : Optional.empty();
     return new HistoryHead(
-        newest.revision(), Fallback.digest(newest.content()), copy, Authorship.NO_TIME, versions);
+        newest.revision(), fingerprint.digest(), copy, Authorship.NO_TIME, versions);
   }
 
   Version newest() {
@@ -61,7 +64,7 @@ record HistoryHead(
   }
 
   boolean endsWith(ConfigContent content) {
-    return digest.equals(Fallback.digest(content));
+    return digest.equals(Fingerprint.of(content).digest());
   }
 
   Optional<ConfigContent> copiedContent() {
@@ -69,21 +72,23 @@ record HistoryHead(
   }
 
   /** The version that {@code diff} makes of the newest one, resulting in {@code now}. */
-  Version next(Bytes prefix, ConfigDiff diff, StoredValues now, Authorship author) {
+  Version next(ConfigDiff diff, StoredValues now, Authorship author) {
     // A delete leaves no revision, except in the key that a validated change puts with it.
-    Revision marked = now.modRevision(prefix);
+    Revision marked = now.modRevision(now.prefix());
     Revision deleted = marked.isAfter(seenAt) ? marked : now.revision();
     Set<Revision> writes =
         diff.edits().stream()
             .map(
                 edit ->
-                    edit.after().isEmpty() ? deleted : now.modRevision(prefix.concat(edit.name())))
+                    edit.after().isEmpty()
+                        ? deleted
+                        : now.modRevision(now.prefix().concat(edit.name())))
             .collect(Collectors.toSet());
     return new Version(Collections.max(writes), diff.bytes(), writes.size() > 1, author);
   }
 
   /** Appends {@code version}, and drops the oldest ones that exceed the bounds. */
-  HistoryHead with(Version version, StoredValues now, StoreLimits limits) {
+  HistoryHead with(Version version, StoredValues now, Fingerprint fingerprint, StoreLimits limits) {
     int bytesMax =
         Math.min(DIFF_BYTES_MAX, Math.min(limits.valueBytesMax(), limits.requestBytesMax()) / 2);
     List<Version> kept = new ArrayList<>(versions);
@@ -94,7 +99,7 @@ record HistoryHead(
         kept.add(0, oldest.withoutDiff()); // a revert to it needs only the later diffs
       }
     }
-    return of(now, kept, Math.min(COPY_BYTES_MAX, bytesMax / 2));
+    return of(now, fingerprint, kept, Math.min(COPY_BYTES_MAX, bytesMax / 2));
   }
 
   HistoryHead withAuthors(Map<Revision, Authorship> authors) {

@@ -98,7 +98,7 @@ final class HistoryRecorder {
       // What a view finds when it opens may have been written at any time.
       Authorship seen =
           isLive ? new Authorship(context.ticker().epochMillis(), "", "") : Authorship.UNKNOWN;
-      if (!isLive || !now.content().equals(last.content())) {
+      if (!isLive || new Observation(last, now, seen).isChange()) {
         StoredValues before = pending.size() < PENDING_MAX ? last : pending.removeLast().before();
         pending.add(new Observation(before, now, seen));
       }

@@ -25,11 +25,16 @@ import java.util.concurrent.CompletableFuture;
  * Adds an observed change to the stored history. All views try that, and the condition on the head
  * lets one of them succeed. It never blocks.
  */
-record HistoryWriter(AsyncStore store, HistoryKeys keys, StoreLimits limits) {
+record HistoryWriter(
+    AsyncStore store, HistoryKeys keys, StoreLimits limits, Fingerprint.Cache fingerprints) {
   /** Two states of a view, which may have the same values. */
   record Observation(StoredValues before, StoredValues after, Authorship seen) {
+    ConfigDiff diff() {
+      return ConfigDiff.between(before, after);
+    }
+
     boolean isChange() {
-      return !before.content().named().equals(after.content().named());
+      return !diff().edits().isEmpty();
     }
   }
 
@@ -49,10 +54,8 @@ record HistoryWriter(AsyncStore store, HistoryKeys keys, StoreLimits limits) {
   }
 
   /** The values of the newest version of {@code head}; empty if they are lost. */
-  private CompletableFuture<Optional<ConfigContent>> contentOf(
-      HistoryHead head, ConfigContent likely) {
-    Optional<ConfigContent> known =
-        Optional.of(likely).filter(head::endsWith).or(head::copiedContent);
+  private CompletableFuture<Optional<ConfigContent>> contentOf(HistoryHead head) {
+    Optional<ConfigContent> known = head.copiedContent();
     if (known.isPresent()) {
       return completedFuture(known);
     }
@@ -74,30 +77,42 @@ record HistoryWriter(AsyncStore store, HistoryKeys keys, StoreLimits limits) {
       StoredValues before = change.before();
       if (stored.isEmpty()) {
         return change.isChange()
-            ? append(HistoryHead.startingAt(before), before.content())
+            ? append(HistoryHead.startingAt(before, writer.fingerprints.get(before)), change.diff())
             : completedFuture(true);
       }
       HistoryHead head = HistoryHead.decode(stored.get()).orElse(null);
       if (head == null) {
         return discard();
       }
-      if (!change.after().revision().isAfter(head.seenAt())
-          || head.endsWith(change.after().content())) {
+      if (!change.after().revision().isAfter(head.seenAt()) || isNewest(head, change.after())) {
         HistoryHead attributed = head.withAuthors(authors);
         return attributed.equals(head)
             ? completedFuture(true)
             : commit(List.of(put(writer.keys.head(), attributed.encode())));
       }
+      if (isNewest(head, before)) {
+        return append(head, change.diff());
+      }
       return writer
-          .contentOf(head, before.content())
-          .thenCompose(base -> base.isPresent() ? append(head, base.get()) : discard());
+          .contentOf(head)
+          .thenCompose(
+              base ->
+                  base.isPresent()
+                      ? append(head, ConfigDiff.between(base.get(), change.after().content()))
+                      : discard());
     }
 
-    private CompletableFuture<Boolean> append(HistoryHead head, ConfigContent base) {
+    private boolean isNewest(HistoryHead head, StoredValues state) {
+      return head.digest().equals(writer.fingerprints.get(state).digest());
+    }
+
+    private CompletableFuture<Boolean> append(HistoryHead head, ConfigDiff diff) {
       HistoryKeys keys = writer.keys;
-      ConfigDiff diff = ConfigDiff.between(base, change.after().content());
-      HistoryHead.Version version = head.next(keys.prefix(), diff, change.after(), change.seen());
-      HistoryHead next = head.with(version, change.after(), writer.limits).withAuthors(authors);
+
+      HistoryHead.Version version = head.next(diff, change.after(), change.seen());
+      HistoryHead next =
+          head.with(version, change.after(), writer.fingerprints.get(change.after()), writer.limits)
+              .withAuthors(authors);
       List<Op> ops = new ArrayList<>();
       ops.add(put(keys.head(), next.encode()));
       HistoryHead.Version oldest = next.versions().get(0);

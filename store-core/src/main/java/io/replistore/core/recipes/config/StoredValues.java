@@ -16,14 +16,22 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A configuration as it was stored at one revision.
  *
  * @param entries by key
+ * @param snapshot the source of the entries, if they come from a view
  */
-record StoredValues(Revision revision, ConfigContent content, Map<Bytes, KeyValue> entries) {
-  static final StoredValues NONE = new StoredValues(Revision.ZERO, ConfigContent.EMPTY, Map.of());
+record StoredValues(
+    Bytes prefix,
+    Revision revision,
+    ConfigContent content,
+    Map<Bytes, KeyValue> entries,
+    @Nullable ViewSnapshot snapshot) {
+  static final StoredValues NONE =
+      new StoredValues(Bytes.empty(), Revision.ZERO, ConfigContent.EMPTY, Map.of(), null);
 
   /** The wait is bounded because the caller may occupy a thread that the view needs. */
   private static final long VIEW_WAIT_MILLIS = 200;
@@ -51,13 +59,17 @@ record StoredValues(Revision revision, ConfigContent content, Map<Bytes, KeyValu
 
   static StoredValues of(Bytes prefix, ViewSnapshot snapshot) {
     return new StoredValues(
-        snapshot.revision(), ConfigContent.of(prefix, snapshot), snapshot.asMap());
+        prefix,
+        snapshot.revision(),
+        ConfigContent.of(prefix, snapshot),
+        snapshot.asMap(),
+        snapshot);
   }
 
   static StoredValues of(Bytes prefix, Revision revision, List<KeyValue> all) {
     Map<Bytes, KeyValue> entries = new HashMap<>();
     all.forEach(entry -> entries.put(entry.key(), entry));
-    return new StoredValues(revision, ConfigContent.of(prefix, all), entries);
+    return new StoredValues(prefix, revision, ConfigContent.of(prefix, all), entries, null);
   }
 
   /** Zero if there are no keys. */
