@@ -89,4 +89,17 @@ class KeepForRestartTest {
       assertThat(state.ages().newestOlderThan(UPTIME)).isEqualTo(1);
     }
   }
+
+  @Test
+  void ages_thatWereNeverQueried_surviveARestart() {
+    ManualTicker ticker = new ManualTicker();
+    try (ReplicatedStore store = open(ticker, AutoCompaction.nearQuota())) {
+      store.kv().put("key", "value");
+      ticker.advance(UPTIME);
+    }
+    try (LocalState state =
+        TestState.open(RocksDbStorage.open(directory, RocksDbOptions.DEFAULT), ticker)) {
+      assertThat(state.ages().ageOf(2)).isEqualTo(UPTIME);
+    }
+  }
 }

@@ -3,6 +3,7 @@ package io.replistore.core.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RevisionAgesTest {
@@ -65,5 +66,16 @@ class RevisionAgesTest {
     ages.merge(new byte[] {1, 2, 3});
 
     assertThat(ages.newestOlderThan(Duration.ZERO)).isZero();
+  }
+
+  @Test
+  void ageOf_isThatOfTheNextSample_andZeroIfUnknown() {
+    RevisionAges ages = empty();
+    ages.record(5);
+    ticker.advance(Duration.ofSeconds(3));
+    ages.record(9);
+    ticker.advance(Duration.ofSeconds(1));
+    assertThat(LongStream.of(0, 2, 5, 6, 9, 10).map(revision -> ages.ageOf(revision).toSeconds()))
+        .containsExactly(0L, 4L, 4L, 1L, 1L, 0L);
   }
 }

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists a member's {@link RevisionAges}, once something retains data by time. They are saved on
- * close, and at doubling intervals so that a process that keeps crashing early still makes
- * progress.
+ * Persists a member's {@link RevisionAges}. They are saved on close. Once they have been queried or
+ * loaded, they are also saved at doubling intervals, so that a process that keeps crashing early
+ * still makes progress.
  */
 final class StoredAges {
   private static final Logger log = LoggerFactory.getLogger(StoredAges.class);
@@ -83,11 +83,9 @@ final class StoredAges {
     }
   }
 
-  /** Writes the ages if they are used; the next flush makes them durable. */
+  /** Writes the ages; the next flush makes them durable. */
   void save() {
-    if (isUsed.get()) {
-      store.putRevisionAges(ages.export());
-    }
+    store.putRevisionAges(ages.export());
   }
 
   void stop() {
