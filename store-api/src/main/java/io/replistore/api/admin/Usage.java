@@ -6,8 +6,10 @@ import java.util.List;
 /**
  * What the keys below a prefix use of the quota.
  *
- * @param total all of them
- * @param parts the largest groups of them, split at the next slash, largest first
+ * @param total all of them; for the whole store also its leases, so that the bytes add up to the
+ *     size in its status
+ * @param parts the 100 largest groups of them, largest first. A group ends at the next slash that
+ *     does not directly follow the prefix; a key without one is a group of its own
  * @param isExact false if there was too much to read, so that the numbers are estimates
  * @since 0.5.0
  */

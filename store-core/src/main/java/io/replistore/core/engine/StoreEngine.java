@@ -2,9 +2,11 @@ package io.replistore.core.engine;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.WriteCondition;
+import io.replistore.api.admin.Usage;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.PeerTraffic;
@@ -15,6 +17,7 @@ import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.internal.Deduplication;
 import io.replistore.api.internal.RecipeSupport;
+import io.replistore.api.internal.UsageSource;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
@@ -73,6 +76,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
   private final TxnCommitter committer;
   private final EngineLeases leases;
   private final EngineWatches watches;
+  private final EngineUsage usage;
   private final BackupJobs backups;
   private final Maintenance maintenance;
   private final AsyncStore async;
@@ -129,6 +133,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
   public StoreEngine(LocalState state, StoreSettings settings, Seams seams) {
     this.state = state;
     this.seams = seams;
+    this.usage = new EngineUsage(state);
     this.timeout = settings.requestTimeout();
     this.reader = new LocalReader(state, seams.barrier(), seams.cluster(), timeout);
     this.requests =
@@ -307,7 +312,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     closer.run();
   }
 
-  private final class Async implements RecipeSupport, Deduplication, AsyncStore {
+  private final class Async implements RecipeSupport, UsageSource, Deduplication, AsyncStore {
     private final Callbacks callbacks;
     private final RequestProposer writes;
     private final @Nullable WriteId id;
@@ -361,6 +366,11 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     @Override
     public byte[] ages(long after, int limit) {
       return state.ages().export(after, limit);
+    }
+
+    @Override
+    public Usage usage(KeyRange keys, int prefixLength) {
+      return usage.usage(keys, prefixLength);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.codec.StoreSize;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.mvcc.read.Direction;
@@ -65,6 +66,10 @@ public final class ReadView extends KeyReader implements AutoCloseable {
 
   StoreMeta meta() {
     return meta;
+  }
+
+  public StoreSize size() {
+    return meta.size();
   }
 
   public MemberTable members() {

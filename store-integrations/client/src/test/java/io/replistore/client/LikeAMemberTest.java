@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.admin.QueueKind;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.Participation;
@@ -190,5 +192,29 @@ class LikeAMemberTest {
     assertThat(
             moved.leases().timeToLive(moved.kv().get("k").find().orElseThrow().lease()).granted())
         .isEqualTo(LONG);
+  }
+
+  @Test
+  void usage_ofAFullStore_isThatOfTheMember() {
+    fill();
+    assertThat(client.coordination().admin().usage(Bytes.empty()))
+        .isEqualTo(member.coordination().admin().usage(Bytes.empty()));
+    assertThat(client.namespace("10000/").coordination().admin().usage(Bytes.empty()).parts())
+        .isNotEmpty()
+        .isEqualTo(member.namespace("10000/").coordination().admin().usage(Bytes.empty()).parts());
+  }
+
+  @Test
+  void ages_beginWithTheMember_evenIfTheyTakeSeveralPages() {
+    for (int second = 0; second < 8_000; second++) {
+      if (second == 7_990) {
+        member.coordination().queue("q").add("v");
+      }
+      member.kv().compact(member.kv().put("k", "").revision());
+      ticker.advance(Duration.ofSeconds(1));
+    }
+    assertThat(
+            client.coordination().admin().queues(QueueKind.FIFO, o -> o).items().get(0).oldestAge())
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(10));
   }
 }

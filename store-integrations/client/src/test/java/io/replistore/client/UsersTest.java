@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -351,5 +352,17 @@ class UsersTest {
 
     @Override
     public void onLost(HeldPartition held, LossReason reason) {}
+  }
+
+  @Test
+  void usage_needsReadAccessToTheWholePrefix() {
+    start(Server.Kind.GATEWAY);
+    ReplicatedStore client = open(server.config().user("app", Users.PASSWORD::toCharArray));
+    client.cluster().awaitReady(Duration.ofMinutes(1));
+    client.kv().put("/app/k", "v");
+    Admin admin = client.coordination().admin();
+    assertThat(admin.usage(Bytes.utf8("/app/")).total().keys()).isOne();
+    assertThatThrownBy(() -> admin.usage(Bytes.utf8("/")))
+        .isInstanceOf(NotPermittedException.class);
   }
 }

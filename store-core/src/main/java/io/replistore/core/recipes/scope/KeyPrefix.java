@@ -3,6 +3,7 @@ package io.replistore.core.recipes.scope;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
+import io.replistore.api.admin.Usage;
 import io.replistore.api.error.DuplicateKeyException;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.InvalidArgumentException;
@@ -39,6 +40,10 @@ final class KeyPrefix {
   private KeyPrefix(Bytes prefix, @Nullable Bytes end) {
     this.prefix = prefix;
     this.end = end;
+  }
+
+  int length() {
+    return prefix.length();
   }
 
   boolean isNone() {
@@ -124,6 +129,19 @@ final class KeyPrefix {
 
   List<KeyValue> own(List<KeyValue> wholes) {
     return wholes.stream().map(this::own).toList();
+  }
+
+  Usage own(Usage whole) {
+    return new Usage(
+        own(whole.total()), whole.parts().stream().map(this::own).toList(), whole.isExact());
+  }
+
+  private Usage.Part own(Usage.Part whole) {
+    return new Usage.Part(
+        whole.prefix().slice(length(), whole.prefix().length()),
+        whole.keys(),
+        whole.currentBytes(),
+        whole.historyBytes());
   }
 
   Event own(Event event) {

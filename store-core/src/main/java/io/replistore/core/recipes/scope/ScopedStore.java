@@ -2,8 +2,10 @@ package io.replistore.core.recipes.scope;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.WriteCondition;
+import io.replistore.api.admin.Usage;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.StoreMetrics;
@@ -11,6 +13,7 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.internal.Deduplication;
 import io.replistore.api.internal.RecipeSupport;
+import io.replistore.api.internal.UsageSource;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
@@ -177,7 +180,7 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
     return Objects.hash(store, prefix);
   }
 
-  private final class Async implements RecipeSupport, Deduplication, AsyncStore {
+  private final class Async implements RecipeSupport, UsageSource, Deduplication, AsyncStore {
     private final AsyncStore async;
 
     Async(AsyncStore async) {
@@ -210,6 +213,12 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
     @Override
     public byte[] ages(long after, int limit) {
       return async instanceof RecipeSupport member ? member.ages(after, limit) : new byte[0];
+    }
+
+    @Override
+    public Usage usage(KeyRange keys, int prefixLength) {
+      return prefix.own(
+          UsageSource.of(async).usage(prefix.whole(keys), prefix.length() + prefixLength));
     }
 
     @Override

@@ -1,11 +1,17 @@
 package io.replistore.core.recipes.usage;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
+import io.replistore.api.internal.UsageSource;
 import io.replistore.core.recipes.admin.AdminScope;
 
+/** Quota usage by prefix. */
 public record UsageAdmin(AdminScope scope) {
+  /** Needs read access to the whole prefix, because any sum would reveal its unreadable keys. */
   public Usage usage(Bytes prefix) {
-    throw new UnsupportedOperationException();
+    KeyRange keys = prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix);
+    scope.checkRead("usage", keys);
+    return UsageSource.of(scope.store().async()).usage(keys, prefix.length());
   }
 }

@@ -16,10 +16,12 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.UsageSource;
 import io.replistore.api.watch.Watches;
 import io.replistore.client.internal.request.KeyValueRequests;
 import io.replistore.client.internal.request.LeaseRequests;
 import io.replistore.client.internal.request.ServerAges;
+import io.replistore.client.internal.request.ServerUsage;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Login;
 import io.replistore.client.internal.route.Position;
@@ -213,6 +215,10 @@ public final class Client {
 
   ReplicatedStore reserve() {
     return reserve;
+  }
+
+  UsageSource usage() {
+    return new ServerUsage(calls, transport.loop(), settings.store().requestTimeout());
   }
 
   Recipes recipes() {

@@ -2,13 +2,16 @@ package io.replistore.client.internal;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Usage;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.coordination.Coordination;
+import io.replistore.api.internal.UsageSource;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
@@ -52,7 +55,8 @@ final class ClientStore implements ReplicatedStore, InternalAccess, ReserveAcces
     this.leases = leases;
     this.watches = watches;
     this.async =
-        new Async(keyValues, callbacks, keyValues.async(callbacks), leases.async(callbacks));
+        new Async(
+            client, keyValues, callbacks, keyValues.async(callbacks), leases.async(callbacks));
     this.inner = inner;
   }
 
@@ -99,7 +103,8 @@ final class ClientStore implements ReplicatedStore, InternalAccess, ReserveAcces
   @Override
   public AsyncStore async(Executor executor) {
     Callbacks callbacks = client.callbacksOn(Objects.requireNonNull(executor, "executor"));
-    return new Async(keyValues, callbacks, keyValues.async(callbacks), leases.async(callbacks));
+    return new Async(
+        client, keyValues, callbacks, keyValues.async(callbacks), leases.async(callbacks));
   }
 
   @Override
@@ -143,8 +148,17 @@ final class ClientStore implements ReplicatedStore, InternalAccess, ReserveAcces
   }
 
   private record Async(
-      RemoteKeyValues keyValues, Callbacks callbacks, AsyncKeyValueStore kv, AsyncLeases leases)
-      implements AsyncStore {
+      Client client,
+      RemoteKeyValues keyValues,
+      Callbacks callbacks,
+      AsyncKeyValueStore kv,
+      AsyncLeases leases)
+      implements UsageSource, AsyncStore {
+    @Override
+    public Usage usage(KeyRange keys, int prefixLength) {
+      return client.usage().usage(keys, prefixLength);
+    }
+
     @Override
     public CompletableFuture<TxnResult> txn(TxnRequest request, UnaryOperator<TxnOptions> options) {
       return keyValues

@@ -116,7 +116,8 @@ public final class KeyValueCalls {
         caller
             .async()
             .txn(txn, o -> Transactions.isSerializable(request) ? options.serializable() : options);
-    return caller.permit().after(read).thenApply(response);
+    return UsageExtension.addTo(
+        caller.permit().after(read).thenApply(response), request, caller, context);
   }
 
   private CompletableFuture<CompactionResponse> compact(CompactionRequest request, Caller caller) {

@@ -1,0 +1,77 @@
+package io.replistore.client.internal.request;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.admin.Usage;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.internal.UsageSource;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.client.internal.route.Call;
+import io.replistore.client.internal.route.Calls;
+import io.replistore.client.internal.wire.Requests;
+import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.time.Deadline;
+import io.replistore.core.time.Ticker;
+import io.replistore.gateway.shaded.etcd.KVGrpc;
+import io.replistore.gateway.shaded.etcd.KvPb;
+import io.replistore.gateway.shaded.etcd.MvccPb;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Asks a gateway for quota usage. The gateway's {@code UsageExtension} describes the protocol. */
+public record ServerUsage(Calls calls, Ticker ticker, Duration requestTimeout)
+    implements UsageSource {
+  private static final String NAME = "usage";
+
+  /** What a measurement may add to a request. */
+  private static final Duration MEASURING = Duration.ofSeconds(10);
+
+  @Override
+  public Usage usage(KeyRange keys, int prefixLength) {
+    KvPb.TxnRequest request =
+        KvPb.TxnRequest.newBuilder()
+            .addFailure(
+                KvPb.RequestOp.newBuilder()
+                    .setRequestRange(
+                        Requests.range(new Op.Range(keys, RangeOptions.DEFAULT), true)))
+            .build();
+    AtomicReference<@Nullable String> reply = new AtomicReference<>();
+    Call<KvPb.TxnRequest, KvPb.TxnResponse> call =
+        new Call<>(
+                NAME,
+                Call.Kind.SERIALIZABLE,
+                KVGrpc.getTxnMethod(),
+                request,
+                KvPb.TxnResponse::getHeader)
+            .with(
+                Map.of(NAME, Integer.toString(prefixLength)),
+                replies -> reply.set(replies.get(NAME)));
+    KvPb.TxnResponse response =
+        BlockingWaits.result(
+            calls.send(call, Deadline.after(requestTimeout.plus(MEASURING), ticker)));
+    if (reply.get() == null) {
+      throw new NotPermittedException(
+          NAME,
+          "client of a server that cannot measure it; connect to a gateway of Replistore 0.5.0 or later");
+    }
+    List<Usage.Part> parts =
+        response.getResponses(0).getResponseRange().getKvsList().stream()
+            .map(ServerUsage::decode)
+            .toList();
+    return new Usage(parts.get(0), parts.subList(1, parts.size()), "exact".equals(reply.get()));
+  }
+
+  private static Usage.Part decode(MvccPb.KeyValue part) {
+    ByteBuffer value = part.getValue().asReadOnlyByteBuffer();
+    return new Usage.Part(
+        Bytes.copyOf(part.getKey().asReadOnlyByteBuffer()),
+        value.getLong(),
+        value.getLong(),
+        value.getLong());
+  }
+}
