@@ -8,7 +8,7 @@
   </parent>
   <artifactId>store-micrometer</artifactId>
   <name>Replistore :: store-micrometer</name>
-  <description>The metrics of a store in Micrometer, a Grafana dashboard for them, and traces.</description>
+  <description>The metrics of a store in Micrometer, a Grafana dashboard and alert rules for them, and traces.</description>
 
   <properties>
     <api.phase>package</api.phase>
@@ -19,6 +19,10 @@
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
     <!-- The application provides the version. -->
     <dependency>

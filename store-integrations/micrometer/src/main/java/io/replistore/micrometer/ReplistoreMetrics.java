@@ -13,12 +13,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Binds the metrics of one member to Micrometer. Each meter has the tag {@code member}, and its
- * name begins with {@code replistore}. The meters are listed in the documentation on operations,
- * and {@code grafana-dashboard.json} in this jar shows them. A client has only the meters that need
- * no data and no Raft log.
+ * name begins with {@code replistore}. The meters are listed in the documentation on operations.
+ * This jar has {@code grafana-dashboard.json} and {@code prometheus-alerts.yml} for them. A client
+ * has only the meters that need no data and no Raft log.
  *
- * <p>No key or value ever becomes a tag. The store's statistics are read at most once a second,
- * however often meters are read.
+ * <p>No key or value ever becomes a tag, but the names of queues and jobs do. The store's
+ * statistics are read at most once a second, however often meters are read. The gauges of queues,
+ * jobs and configurations report what the previous scrape has read in the background, or NaN if
+ * that is unknown or outdated.
  *
  * <pre>{@code
  * new ReplistoreMetrics(store, Tags.of("cluster", "orders")).bindTo(registry);
@@ -62,6 +64,9 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
           new FollowerMeters(store.cluster().self(), metrics, registry, tags);
       subscriptions.add(store.cluster().addMembershipListener(followers));
     }
+    RecipeMeters recipes = new RecipeMeters(store, metrics);
+    recipes.bindTo(registry, tags);
+    subscriptions.add(recipes);
     subscriptions.add(store.monitoring().addTimingListener(new TimingMeters(registry, tags)));
   }
 
@@ -73,7 +78,7 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
     }
   }
 
-  /** Stops measuring requests. The meters stay in their registries. */
+  /** Stops measuring requests and reading recipes. The meters stay in their registries. */
   @Override
   public void close() {
     subscriptions.forEach(Subscription::close);

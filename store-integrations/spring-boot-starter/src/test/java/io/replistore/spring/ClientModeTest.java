@@ -200,6 +200,22 @@ class ClientModeTest {
   }
 
   @Test
+  void meters_showTheQueuesOfTheServer() {
+    server.coordination().queue("mail").add("a");
+    client()
+        .run(
+            context -> {
+              MeterRegistry registry = new SimpleMeterRegistry();
+              context.getBean(ReplistoreMetrics.class).bindTo(registry);
+              await()
+                  .until(
+                      () ->
+                          registry.get("replistore.queue.depth").gauges().stream()
+                              .anyMatch(depth -> depth.value() == 1));
+            });
+  }
+
+  @Test
   void meters_omitThoseOfAMember() {
     client()
         .run(
@@ -223,12 +239,19 @@ class ClientModeTest {
                       "alarm",
                       "certificate.remaining",
                       "changes.pending",
+                      "config.unread",
                       "healthy",
+                      "job.overdue",
+                      "queue.claims",
+                      "queue.dead.letters",
+                      "queue.depth",
+                      "queue.oldest.age",
                       "raft.leader.changes",
                       "raft.leader.known",
                       "raft.term",
                       "reads.waiting",
                       "ready",
+                      "recipe.events",
                       "requests",
                       "requests.histogram",
                       "revision",
