@@ -1,65 +1,58 @@
 package io.replistore.micrometer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.replistore.api.ReplicatedStore;
-import io.replistore.raft.testing.TestCluster;
+import io.replistore.core.NeedsPrograms;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard queries only metric names and labels that are exported to Prometheus. */
 class DashboardTest {
-  private static final Pattern METRIC = Pattern.compile("replistore_[a-z_]+");
-  private static final Pattern LABEL = Pattern.compile("(?<=\\{\\{)[a-z]+");
+  static List<JsonNode> targets() throws IOException {
+    try (InputStream in = DashboardTest.class.getResourceAsStream("grafana-dashboard.json")) {
+      return new ObjectMapper().readTree(in).findParents("expr");
+    }
+  }
 
   @Test
-  void expressions_everyMetric_isExported(@TempDir Path directory) throws IOException {
-    String exported = exported(directory);
-    Set<String> names = found(METRIC, exported);
-
-    JsonNode dashboard =
-        new ObjectMapper().readTree(getClass().getResourceAsStream("grafana-dashboard.json"));
-    Set<String> wanted = new TreeSet<>();
-    for (JsonNode panel : dashboard.get("panels")) {
-      for (JsonNode target : panel.path("targets")) {
-        wanted.addAll(found(METRIC, target.get("expr").asText()));
-        for (String label : found(LABEL, target.get("legendFormat").asText())) {
-          assertThat(exported).contains(label + "=\"");
-        }
-      }
-    }
-
-    assertThat(wanted).hasSizeGreaterThan(15);
-    assertThat(names).containsAll(wanted);
+  void everyQuery_keepsClustersApart() throws IOException {
+    assertThat(targets())
+        .hasSizeGreaterThan(30)
+        .allSatisfy(
+            target -> {
+              assertThat(target.get("expr").asText())
+                  .doesNotContainPattern("replistore_\\w++(?!\\{cluster=~\"\\$cluster\")")
+                  .doesNotContainPattern("\\b(sum|min|max|count)\\b(?! by \\(cluster)");
+              assertThat(target.get("legendFormat").asText()).startsWith("{{cluster}}");
+            });
   }
 
-  /** The metrics of a leader that has served a request. */
-  private static String exported(Path directory) {
-    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    // Only a disk is synced.
-    try (TestCluster cluster = TestCluster.open(o -> o.size(3).directory(directory))) {
-      ReplicatedStore leader = cluster.leader().store();
-      new ReplistoreMetrics(leader).bindTo(registry);
-      leader.kv().put("a", "1");
-      await().until(() -> registry.scrape().contains("step=\"sync\""));
-      await().until(() -> registry.scrape().contains("replistore_raft_follower_lag"));
-      return registry.scrape();
+  /** Without this value, Grafana would list the known clusters, and so omit untagged meters. */
+  @Test
+  void clusterVariable_all_matchesMetersWithoutTheTag() throws IOException {
+    try (InputStream in = getClass().getResourceAsStream("grafana-dashboard.json")) {
+      JsonNode variable = new ObjectMapper().readTree(in).at("/templating/list/1");
+      assertThat(variable.get("name").asText()).isEqualTo("cluster");
+      assertThat(variable.get("allValue").asText()).isEqualTo(".*");
     }
   }
 
-  private static Set<String> found(Pattern pattern, String text) {
-    return pattern.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+  @Test
+  @NeedsPrograms
+  void everyQuery_parses(@TempDir Path directory) throws Exception {
+    List<Object> rules = new ArrayList<>();
+    for (JsonNode target : targets()) {
+      String query = target.get("expr").asText().replace("$__rate_interval", "1m");
+      rules.add(Map.of("record", "query" + rules.size(), "expr", query));
+    }
+    Promtool.assertAccepts(
+        "check", Map.of("groups", List.of(Map.of("name", "dashboard", "rules", rules))), directory);
   }
 }
