@@ -389,7 +389,7 @@ class StaleAuthTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/v3/kv/range", "/v3/kv/put", "/console/keys"})
+  @ValueSource(strings = {"/v3/kv/range", "/v3/kv/put", "/console/keys", "/console/jobs"})
   void authEnabled_anonymousHttpRequestIsRejected(String path) throws Exception {
     lockedOut(AuthChange.AUTH_ENABLED);
 

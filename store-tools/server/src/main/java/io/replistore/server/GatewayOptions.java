@@ -62,6 +62,9 @@ final class GatewayOptions {
     if (flags.isOn("console")) {
       builder.console();
     }
+    if (flags.isOn("console-operations")) {
+      builder.consoleOperations();
+    }
     List<URI> metrics = Urls.of(flags, "listen-metrics-urls", "");
     TlsFlags.checkClients(flags, listen, reported, metrics).forEach(flags::warn);
     List<URI> encrypted =

@@ -443,6 +443,14 @@ class FlagsTest {
   }
 
   @Test
+  void consoleOperations_onlyIfRequested() throws IOException {
+    assertThat(new GatewayOptions(flags("--console")).config().hasConsoleOperations()).isFalse();
+    GatewayConfig config = new GatewayOptions(flags("--console-operations")).config();
+    assertThat(config.hasConsoleOperations()).isTrue();
+    assertThat(config.hasConsole()).isTrue();
+  }
+
+  @Test
   void console_onlyIfRequested() throws IOException {
     assertThat(new GatewayOptions(flags()).config().hasConsole()).isFalse();
     assertThat(new GatewayOptions(flags("--console")).config().hasConsole()).isTrue();

@@ -107,12 +107,20 @@ public final class Access {
 
   /** The client must be allowed to read all of {@code range}. */
   public void requireRead(KeyRange range) {
-    require(readable, range);
+    require(mayRead(range));
   }
 
   /** The client must be allowed to write all of {@code range}. */
   public void requireWrite(KeyRange range) {
-    require(writable, range);
+    require(mayWrite(range));
+  }
+
+  public boolean mayRead(KeyRange range) {
+    return isRoot || readable.contains(range);
+  }
+
+  public boolean mayWrite(KeyRange range) {
+    return isRoot || writable.contains(range);
   }
 
   /** All keys that the client may not read. */
@@ -130,9 +138,9 @@ public final class Access {
     return isRoot ? KeyRange.all() : writable.span();
   }
 
-  private void require(PermittedRanges permitted, KeyRange range) {
+  private void require(boolean isPermitted) {
     requireUser();
-    if (!isRoot && !permitted.contains(range)) {
+    if (!isPermitted) {
       throw EtcdStatus.NOT_PERMITTED.exception();
     }
   }

@@ -30,7 +30,17 @@ final class ConsoleFiles {
           "entry.js",
           "value.js",
           "watch.js",
-          "leases.js");
+          "leases.js",
+          "page.js",
+          "widgets.js",
+          "operations.js",
+          "application.js",
+          "locks.js",
+          "jobs.js",
+          "partitions.js",
+          "queues.js",
+          "configurations.js",
+          "usage.js");
 
   private static final Map<String, String> TYPES =
       Map.of(

@@ -38,6 +38,7 @@ public final class ConsolePages {
   private final CallLimiter limiter;
   private final Function<Caller, ClusterOverview> state;
   private final Executor blocking;
+  private final AdminPages admin;
 
   /**
    * Serves the console to the clients that {@code limiter} admits.
@@ -45,12 +46,17 @@ public final class ConsolePages {
    * @param limiter rejects unauthorized clients
    * @param state returns the cluster status; may query other members
    * @param blocking runs blocking tasks
+   * @param admin serves the views and operations of recipes
    */
   public ConsolePages(
-      CallLimiter limiter, Function<Caller, ClusterOverview> state, Executor blocking) {
+      CallLimiter limiter,
+      Function<Caller, ClusterOverview> state,
+      Executor blocking,
+      AdminPages admin) {
     this.limiter = limiter;
     this.state = state;
     this.blocking = blocking;
+    this.admin = admin;
   }
 
   /** Whether {@code path} is a console page, or redirects to one. */
@@ -69,14 +75,19 @@ public final class ConsolePages {
       case "state" ->
           respond(exchange, caller, StatusRequest.getDefaultInstance(), () -> state.apply(caller));
       case "keys" -> keys(exchange, caller);
-      default -> files.handle(exchange, name);
+      default -> {
+        if (!admin.handle(exchange, caller, name)) {
+          files.handle(exchange, name);
+        }
+      }
     }
   }
 
   /** The keys and folders below {@code prefix}, beginning with {@code from}. */
   private void keys(Exchange exchange, Caller caller) {
-    Bytes prefix = bytes(exchange, "prefix");
-    Bytes from = bytes(exchange, "from");
+    ConsoleQuery query = new ConsoleQuery(exchange);
+    Bytes prefix = query.bytes("prefix");
+    Bytes from = query.bytes("from");
     KeyRange below = prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix);
     Bytes start = from.isEmpty() ? below.start() : from;
     if (!start.startsWith(prefix)) {
@@ -108,19 +119,6 @@ public final class ConsolePages {
 
     private static String text(Bytes bytes) {
       return Base64.getEncoder().encodeToString(bytes.toByteArray());
-    }
-  }
-
-  private static Bytes bytes(Exchange exchange, String parameter) {
-    try {
-      return exchange.parameter(parameter).stream()
-          .findFirst()
-          .map(text -> Bytes.of(Base64.getDecoder().decode(text)))
-          .orElse(Bytes.empty());
-    } catch (IllegalArgumentException e) {
-      throw Status.INVALID_ARGUMENT
-          .withDescription("\"" + parameter + "\" must be Base64")
-          .asRuntimeException();
     }
   }
 

@@ -16,6 +16,7 @@ import io.replistore.gateway.shaded.netty.handler.codec.http.DefaultHttpResponse
 import io.replistore.gateway.shaded.netty.handler.codec.http.FullHttpRequest;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpHeaderNames;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpHeaders;
+import io.replistore.gateway.shaded.netty.handler.codec.http.HttpMethod;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpResponse;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpResponseStatus;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpUtil;
@@ -36,6 +37,7 @@ final class Exchange {
   private final ChannelHandlerContext context;
   private final HttpHeaders requested;
   private final boolean keepsAlive;
+  private final boolean isPost;
   private final OriginCheck originCheck;
   private final Runnable onEnd;
   private final QueryStringDecoder target;
@@ -57,6 +59,7 @@ final class Exchange {
       Runnable onEnd) {
     this.context = context;
     this.requested = request.headers();
+    this.isPost = request.method().equals(HttpMethod.POST);
     // Nothing after a malformed request is read.
     this.keepsAlive = HttpUtil.isKeepAlive(request) && request.decoderResult().isSuccess();
     this.originCheck = originCheck;
@@ -68,9 +71,23 @@ final class Exchange {
     return target.path();
   }
 
+  boolean isPost() {
+    return isPost;
+  }
+
+  boolean hasHeader(String name) {
+    return requested.contains(name);
+  }
+
   /** The values of a parameter; empty if it is absent. */
   List<String> parameter(String name) {
-    return target.parameters().getOrDefault(name, List.of());
+    try {
+      return target.parameters().getOrDefault(name, List.of());
+    } catch (IllegalArgumentException e) {
+      throw Status.INVALID_ARGUMENT
+          .withDescription("the query has an invalid percent-encoding")
+          .asRuntimeException();
+    }
   }
 
   /** Calls {@code listener} when the connection becomes writable. */

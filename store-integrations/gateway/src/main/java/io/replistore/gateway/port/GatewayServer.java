@@ -8,6 +8,7 @@ import io.replistore.gateway.GatewayLimits;
 import io.replistore.gateway.auth.Authenticator;
 import io.replistore.gateway.console.ClusterOverview;
 import io.replistore.gateway.console.RequestMetrics;
+import io.replistore.gateway.http.AdminPages;
 import io.replistore.gateway.http.ConsolePages;
 import io.replistore.gateway.http.HealthPages;
 import io.replistore.gateway.http.HttpCalls;
@@ -21,6 +22,7 @@ import io.replistore.gateway.rpc.GrpcCallers;
 import io.replistore.gateway.rpc.GrpcServices;
 import io.replistore.gateway.rpc.GrpcUploads;
 import io.replistore.gateway.rpc.LargeRanges;
+import io.replistore.gateway.service.AdminAccess;
 import io.replistore.gateway.service.Authorizer;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.CallCounts;
@@ -185,7 +187,9 @@ public final class GatewayServer implements AutoCloseable {
                     new KeyCount(store),
                     identity,
                     threads.blocking()),
-                config.hasConsole() ? Optional.of(console(store, context)) : Optional.empty()),
+                config.hasConsole()
+                    ? Optional.of(console(store, context, config.hasConsoleOperations()))
+                    : Optional.empty()),
             originCheck,
             callers,
             uploads);
@@ -256,7 +260,8 @@ public final class GatewayServer implements AutoCloseable {
         .permitKeepAliveWithoutCalls(true);
   }
 
-  private ConsolePages console(ReplicatedStore store, GatewayContext context) {
+  private ConsolePages console(
+      ReplicatedStore store, GatewayContext context, boolean hasOperations) {
     RequestMetrics metrics = new RequestMetrics();
     parts.add(store.monitoring().addTimingListener(metrics));
     long millis = RequestMetrics.INTERVAL.toMillis();
@@ -268,7 +273,8 @@ public final class GatewayServer implements AutoCloseable {
     return new ConsolePages(
         limiter,
         caller -> ClusterOverview.of(caller.store(), metrics, context.lastSnapshot().get()),
-        threads.blocking());
+        threads.blocking(),
+        new AdminPages(new AdminAccess(limiter, threads.blocking()), hasOperations));
   }
 
   private MemberUrls urls() {

@@ -100,7 +100,7 @@ public final class CallLimiter implements AutoCloseable {
     return respondLike(request, caller, admitted -> action.get(), failure -> {});
   }
 
-  private <A> CompletableFuture<A> respondLike(
+  <A> CompletableFuture<A> respondLike(
       Message request,
       Caller caller,
       Function<Caller, CompletableFuture<A>> action,

@@ -87,7 +87,7 @@ async function authenticate(name, password) {
 const json = (path, options) =>
   asUser(async headers => {
     const signal = AbortSignal.timeout(TIMEOUT_MILLIS);
-    return (await send(path, { ...options, headers, signal })).json();
+    return (await send(path, { ...options, headers: { ...options?.headers, ...headers }, signal })).json();
   });
 
 /** A call of etcd's protocol, such as "kv/range". */
@@ -96,6 +96,14 @@ export const call = (path, request = {}) =>
 
 /** The cluster status. */
 export const state = () => json("console/state");
+
+/** A query without the empty parameters; an array repeats its parameter. */
+export const queryOf = parameters =>
+  new URLSearchParams(Object.entries(parameters).flatMap(([name, values]) => [values].flat().filter(Boolean).map(value => [name, value])));
+
+/** A view or an operation of the admin API. Other sites cannot set the header. */
+export const admin = (name, parameters = {}, method = "GET") =>
+  json(`console/${name}?${queryOf(parameters)}`, { method, headers: { "Replistore-Console": "1" } });
 
 /** Keys and folders below `prefix`, starting at `from`, and where the next page starts. */
 export async function keys(prefix, from) {

@@ -2,15 +2,34 @@
 // viewed.
 
 import { session, state } from "./api.js";
+import { application, expireApplication } from "./application.js";
+import { configurations } from "./configurations.js";
+import { jobs } from "./jobs.js";
 import { keys } from "./keys.js";
 import { leases } from "./leases.js";
+import { elections, locks } from "./locks.js";
 import { overview, problems } from "./overview.js";
+import { partitions } from "./partitions.js";
+import { queues } from "./queues.js";
 import { parseLink } from "./text.js";
+import { usage } from "./usage.js";
 import { watch } from "./watch.js";
 
 const EVERY_MILLIS = 5_000;
 
-const views = { overview: overview(), keys: keys(), watch: watch(), leases: leases() };
+const views = {
+  overview: overview(),
+  locks: locks(),
+  elections: elections(),
+  jobs: jobs(),
+  partitions: partitions(),
+  queues: queues(),
+  configurations: configurations(),
+  usage: usage(),
+  keys: keys(),
+  watch: watch(),
+  leases: leases(),
+};
 const main = document.querySelector("main");
 const offline = document.querySelector("#offline");
 const user = document.querySelector("#user");
@@ -19,23 +38,24 @@ let open;
 let lastSeen;
 
 function route() {
-  const { view, key, revision } = parseLink(location.hash);
+  const { view, key, revision, query } = parseLink(location.hash);
   const next = views[view] ?? views.overview;
   if (open !== next) {
     open?.hide?.();
     open = next;
     main.replaceChildren(open.element);
   }
-  for (const tab of document.querySelectorAll("nav a")) {
+  for (const tab of document.querySelectorAll("header nav a")) {
     tab.ariaCurrent = views[tab.dataset.view] === open ? "page" : null;
   }
-  open.show?.(key, revision);
+  open.show?.(key, revision, query);
 }
 
 async function look() {
   if (!document.hidden) {
     try {
-      const now = await state();
+      const [cluster, recipes] = await Promise.all([state(), application()]);
+      const now = { ...cluster, application: recipes };
       lastSeen = new Date();
       offline.hidden = true;
       document.querySelector("#cluster").textContent = now.cluster;
@@ -43,6 +63,7 @@ async function look() {
       document.title = `${count > 0 ? `(${count}) ` : ""}${now.cluster} – Replistore`;
       views.overview.update(now);
     } catch (failure) {
+      expireApplication();
       offline.hidden = false;
       offline.textContent = lastSeen
         ? `Last updated at ${lastSeen.toLocaleTimeString()}: ${failure.message}. Retrying.`
@@ -72,6 +93,10 @@ function showUser() {
 
 user.querySelector("button").addEventListener("click", () => session.end());
 addEventListener("session", showUser);
+addEventListener("operation", () => {
+  expireApplication();
+  look();
+});
 addEventListener("hashchange", route);
 document.addEventListener("visibilitychange", look);
 showUser();

@@ -1,5 +1,6 @@
 // The overview page: problems first, then the members, this member's metrics, and the store's totals.
 
+import { applicationProblems, tiles, unchecked } from "./application.js";
 import { chart } from "./charts.js";
 import { duration, el, number, plural, short, size } from "./text.js";
 
@@ -35,7 +36,9 @@ const alarms = state =>
   new Set(state.members.filter(member => member.condition !== "unreachable").flatMap(member => member.alarms));
 
 /** One sentence per problem, most severe first. */
-export function problems(state) {
+export const problems = state => [...clusterProblems(state), ...applicationProblems(state.application)];
+
+function clusterProblems(state) {
   const found = [];
   if (!state.leader) {
     found.push("No leader: writes are unavailable", state.absence ?? "Cause unknown");
@@ -78,12 +81,13 @@ function headline(state) {
   const isCritical = !state.leader || state.members.some(member => member.condition === "stopped");
   const level = !worst ? "good" : isCritical ? "bad" : "poor";
   const count = state.members.length;
-  const title = worst ?? `${number(count)} of ${plural(count, "member")} healthy`;
+  const healthy = `${number(count)} of ${plural(count, "member")} healthy`;
+  const notes = [...unchecked(state.application), ...(worst && clusterProblems(state).length === 0 ? [healthy] : [])];
   return el(
     "section",
     { class: `headline ${level}` },
-    el("h1", {}, title),
-    el("ul", {}, others.map(text => el("li", {}, text))),
+    el("h1", {}, worst ?? healthy),
+    el("ul", {}, others.map(text => el("li", {}, text)), notes.map(text => el("li", { class: "note" }, text))),
   );
 }
 
@@ -199,7 +203,7 @@ export function overview() {
   return {
     element: el("div", { class: "overview" }, top, grid, bottom),
     update(state) {
-      top.replaceChildren(headline(state), members(state));
+      top.replaceChildren(headline(state), tiles(state.application), members(state));
       grid.hidden = false;
       const minutes = Math.max(2, Math.ceil((state.figures.length * state.everySeconds) / 60));
       title.textContent = `Last ${minutes} minutes` + (state.members.length > 1 ? ` on ${state.self}` : "");

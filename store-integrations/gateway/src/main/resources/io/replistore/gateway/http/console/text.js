@@ -64,7 +64,8 @@ export function link(view, key = "", revision) {
 export function parseLink(hash) {
   const [, view, path, revision] = /^#\/(?:(\w+)(?:\/([^?]*))?(?:\?revision=(\d+))?)?/.exec(hash) ?? [];
   const key = (path ?? "").replace(/%([0-9a-f]{2})/gi, (all, hex) => String.fromCharCode(parseInt(hex, 16)));
-  return { view: view || "overview", key, revision };
+  const query = Object.fromEntries(new URLSearchParams(/\?.*/.exec(hash)?.[0]));
+  return { view: view || "overview", key, revision, query };
 }
 
 const NUMBER = new Intl.NumberFormat("en");

@@ -1,0 +1,255 @@
+package io.replistore.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.JobSummary.Outcome;
+import io.replistore.api.admin.Page;
+import io.replistore.api.admin.PartitionGroupStatus;
+import io.replistore.api.config.ConfigView;
+import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.SharedQueue;
+import io.replistore.core.InMemoryStore;
+import io.replistore.gateway.Chromium.Screen;
+import io.replistore.raft.testing.TestCluster;
+import io.replistore.raft.testing.TestMember;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.openqa.selenium.By;
+import org.openqa.selenium.NoSuchElementException;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.logging.LogType;
+
+/** The console's pages for recipes. Pictures of them are left in {@code target/console}. */
+@Execution(ExecutionMode.SAME_THREAD) // There is one browser.
+class ApplicationBrowserTest {
+  private static final String IMAGE = "<img src=x onerror=window.ran=1>";
+  private static final String HOSTILE = IMAGE + "\"'/../%2F?kind=x&a;b#+ é\n" + (char) 0x202e;
+
+  private static Chromium browser;
+
+  private Served served;
+  private TroubledShop shop;
+
+  @BeforeAll
+  static void openBrowser() {
+    browser = Chromium.open();
+  }
+
+  @AfterAll
+  static void closeBrowser() {
+    if (browser != null) {
+      browser.close();
+    }
+  }
+
+  private void open(ReplicatedStore store, UnaryOperator<GatewayConfig.Builder> options) {
+    served = Served.open(store, options);
+    shop = new TroubledShop(store);
+    browser.use(Screen.WIDE);
+  }
+
+  @AfterEach
+  void close() {
+    browser.driver().get("about:blank");
+    served.close();
+  }
+
+  private void go(String path, String expected) {
+    browser.driver().get(served.url("/console/") + "#/" + path);
+    awaitText("main", expected);
+  }
+
+  private static void awaitText(String selector, String text) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> browser.text(selector), shown -> shown.contains(text));
+  }
+
+  /** Retries, because the page may be loading, or replace the control. */
+  private static void click(String within, String text) {
+    By control =
+        By.xpath("//%s//*[self::a or self::button][contains(., '%s')]".formatted(within, text));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptionsMatching(
+            e -> e instanceof StaleElementReferenceException || e instanceof NoSuchElementException)
+        .untilAsserted(() -> browser.driver().findElement(control).click());
+  }
+
+  private static void operate(String within, String label, String outcome) {
+    click(within, label);
+    click("dialog", label);
+    awaitText(".outcome", outcome);
+  }
+
+  @Test
+  void tenThousandLocks_arePagedAndFiltered_withShareableUrls() throws Exception {
+    open(InMemoryStore.create(), GatewayConfig.Builder::console);
+    go("locks/", "None is held");
+    browser.picture("locks-empty");
+    IntStream.range(10_000, 20_000).forEach(i -> shop.lock("order/" + i));
+    browser.driver().navigate().refresh();
+    go("", "250+");
+    go("locks/", "order/10099");
+    assertThat(browser.text("main"))
+        .contains("Operations are off")
+        .doesNotContain("order/10100", "Release");
+    browser.picture("locks-10000");
+
+    browser.driver().findElement(By.cssSelector("main input")).sendKeys("order/19\n");
+    awaitText("tbody tr", "order/19000");
+    click("main", "Next page");
+    awaitText("tbody tr", "order/19100");
+    browser.driver().navigate().refresh();
+    awaitText("tbody tr", "order/19100");
+    go("locks/?filter=x", "Nothing starts with “x”");
+    go("locks/?kind=x", "must be one of");
+  }
+
+  @Test
+  void hostileNames_stayText_andCanBeRepaired() throws Exception {
+    open(InMemoryStore.create(), GatewayConfig.Builder::consoleOperations);
+    shop.lock(HOSTILE);
+    shop.campaign(HOSTILE, HOSTILE);
+    shop.participate(HOSTILE, HOSTILE);
+    shop.job(HOSTILE, Outcome.FAILED, Duration.ZERO);
+    SharedQueue queue = shop.deadLetters(HOSTILE, HOSTILE, "b", "c");
+    ConfigView<Integer> config = shop.config(HOSTILE + "/");
+    browser.driver().manage().logs().get(LogType.BROWSER); // Forgets the errors of other tests.
+
+    go("", IMAGE);
+    click("main", "3 dead letters");
+    awaitText("tbody", "******");
+    click("main", "Reveal values");
+    awaitText("tbody", TroubledShop.SECRET);
+    click("main", "Discard these 3");
+    browser.picture("confirmation");
+    click("dialog", "Cancel");
+    operate("tbody", "Discard", "Discarded 1 dead letter.");
+    operate("main", "Redrive these 2", "Redrove 2 dead letters.");
+    assertThat(queue.size()).isEqualTo(2);
+
+    go("locks/", "Holder");
+    click("tbody", IMAGE);
+    awaitText("main h1", "é\\n\\u{202e}");
+    operate("tbody", "Release", "Released");
+    awaitText("main", "It is not held");
+    go("elections/", "Leader");
+    operate("tbody", "Release", "Released");
+    go("jobs/", "Failed");
+    operate("tbody", "Rerun", "Requested a rerun");
+    go("partitions/", "0–11");
+    go("configurations/", "Accepted");
+    click("tbody", IMAGE);
+    operate("tbody", "Revert", "has the values of");
+    await().until(() -> config.value() == 100);
+    go("usage/", "Share");
+    click("tbody", IMAGE);
+    awaitText(".folders", IMAGE);
+
+    assertThat(browser.driver().executeScript("return window.ran")).isNull();
+    assertThat(browser.driver().manage().logs().get(LogType.BROWSER).getAll()).isEmpty();
+  }
+
+  @Test
+  void overview_reportsOverdueJobs_unownedPartitions_andWhatItHasNotChecked() {
+    var group = new PartitionGroupStatus("orders", 4, 1, List.of());
+    ReplicatedStore store = InMemoryStore.create();
+    Admin admin =
+        returning(
+            Admin.class,
+            store.coordination().admin(),
+            new Page<>(List.of(group), Optional.of("orders")),
+            "partitionGroups");
+    Coordination recipes = returning(Coordination.class, store.coordination(), admin, "admin");
+    open(
+        returning(ReplicatedStore.class, store, recipes, "coordination"),
+        GatewayConfig.Builder::console);
+    shop.job("Billing.settle", Outcome.SUCCEEDED, Duration.ofHours(2));
+
+    go("", "is overdue");
+    awaitText(".headline.poor", "Only the first");
+    click("main", "4 unowned partitions");
+    awaitText("tbody", "0–3");
+  }
+
+  private static <T> T returning(Class<T> type, T target, Object result, String name) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, arguments) ->
+                method.getName().equals(name) ? result : method.invoke(target, arguments)));
+  }
+
+  @Test
+  void allPages_ofThreeMembers_fitEachScreen() throws Exception {
+    try (TestCluster cluster = TestCluster.open(o -> o.config(c -> c.clusterName("shop")))) {
+      open(cluster.leader().store(), GatewayConfig.Builder::consoleOperations);
+      cluster.members().forEach(ApplicationBrowserTest::startInstance);
+      plantProblems();
+      for (Screen screen : List.of(Screen.WIDE, Screen.PHONE)) {
+        browser.use(screen);
+        show("", "3 of 3 members healthy", screen);
+        show("locks/", "invoices", screen);
+        show("locks/invoices", "position 2", screen);
+        show("elections/", "scheduler", screen);
+        show("jobs/", "Failed", screen);
+        show("partitions/", "All owned", screen);
+        show("queues/", "payments", screen);
+        show("queues/payments", "card declined", screen);
+        show("configurations/", "limti", screen);
+        show("configurations/flags/", "History", screen);
+        show("usage/", "flags/", screen);
+      }
+      browser.use(Screen.WALL);
+      show("", "dead letters", Screen.WALL);
+
+      cluster.followers().forEach(TestMember::stop);
+      go("queues/payments", "card declined");
+    }
+  }
+
+  private static void startInstance(TestMember member) {
+    TroubledShop instance = new TroubledShop(member.store());
+    instance.campaign("scheduler", member.name());
+    instance.participate("orders", member.name());
+    instance.lock("export/" + member.name());
+    var unused = member.store().coordination().lock("invoices").lockAsync(Duration.ofHours(1));
+  }
+
+  private void plantProblems() {
+    SharedQueue payments =
+        shop.deadLetters(
+            "payments", "card declined", "java.net.SocketTimeoutException: Read timed out");
+    IntStream.range(0, 5).forEach(i -> payments.add("payment " + i));
+    assertThat(payments.consumer().poll()).isPresent();
+    served.store().coordination().queue("emails").add("welcome");
+    shop.job("Billing.settle", Outcome.FAILED, Duration.ofMinutes(12));
+    shop.job("Carts.expire", Outcome.SUCCEEDED, Duration.ofMinutes(3));
+    shop.config("flags/").change(edit -> edit.put("limti", "50"));
+  }
+
+  private void show(String path, String expected, Screen screen) throws Exception {
+    go(path, expected);
+    browser.picture(("shop/" + path + "/" + screen).replaceAll("/+", "-").toLowerCase(Locale.ROOT));
+    assertThat(
+            browser.number(
+                "document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+        .isNotPositive();
+  }
+}

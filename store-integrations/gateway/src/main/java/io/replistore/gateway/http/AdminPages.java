@@ -1,0 +1,138 @@
+package io.replistore.gateway.http;
+
+import static java.util.Map.entry;
+
+import io.replistore.api.Revision;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.error.ConfigRejectedException;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.RequestException;
+import io.replistore.api.error.StoreException;
+import io.replistore.gateway.console.AdminJson;
+import io.replistore.gateway.console.ApplicationOverview;
+import io.replistore.gateway.service.AdminAccess;
+import io.replistore.gateway.service.Caller;
+import io.replistore.gateway.shaded.grpc.Status;
+import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.Outcomes;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The console's endpoints for the views and operations of {@link Admin}. */
+public final class AdminPages {
+  /**
+   * Required for operations. A form cannot set it and CORS never allows it, so no other site can
+   * use a browser's client certificate or its network access, even if its origin is allowed.
+   */
+  private static final String OWN_PAGE = "Replistore-Console";
+
+  private static final Map<String, Route> VIEWS =
+      Map.ofEntries(
+          entry("application", (admin, q) -> ApplicationOverview.of(admin, Instant.now())),
+          entry("locks", (admin, q) -> admin.locks(q.lockKind(), q::page)),
+          entry("lock", (admin, q) -> admin.lock(q.lockKind(), q.text("name"))),
+          entry("jobs", (admin, q) -> admin.jobs(q::page)),
+          entry("partitions", (admin, q) -> admin.partitionGroups(q::page)),
+          entry("queues", (admin, q) -> admin.queues(q.queueKind(), q::page)),
+          entry("claims", (admin, q) -> admin.claims(q.queueKind(), q.text("name"), q::page)),
+          entry(
+              "dead-letters",
+              (admin, q) -> admin.deadLetters(q.queueKind(), q.text("name"), q::page)),
+          entry("configurations", (admin, q) -> admin.configurations(q::page)),
+          entry("history", (admin, q) -> admin.history(q.bytes("prefix"))),
+          entry("usage", (admin, q) -> admin.usage(q.bytes("prefix"))));
+
+  private static final Map<String, Route> OPERATIONS =
+      Map.ofEntries(
+          entry(
+              "release",
+              (admin, q) ->
+                  admin.release(q.lockKind(), q.text("name"), new FencingToken(q.number("token")))),
+          entry("rerun", (admin, q) -> admin.rerun(q.text("job"), q.time("due"))),
+          entry(
+              "redrive", (admin, q) -> admin.redrive(q.queueKind(), q.text("name"), q.texts("id"))),
+          entry(
+              "discard", (admin, q) -> admin.discard(q.queueKind(), q.text("name"), q.texts("id"))),
+          entry(
+              "revert",
+              (admin, q) -> admin.revert(q.bytes("prefix"), Revision.of(q.number("revision")))));
+
+  private final AdminAccess access;
+  private final boolean hasOperations;
+
+  private interface Route {
+    Object call(Admin admin, ConsoleQuery query);
+  }
+
+  public AdminPages(AdminAccess access, boolean hasOperations) {
+    this.access = access;
+    this.hasOperations = hasOperations;
+  }
+
+  /** Responds, or returns false if there is no endpoint with that name. */
+  boolean handle(Exchange exchange, Caller caller, String name) {
+    ConsoleQuery query = new ConsoleQuery(exchange);
+    Route view = VIEWS.get(name);
+    Route operation = OPERATIONS.get(name);
+    if (view != null) {
+      respond(query, access.view(caller, json(view, query)));
+    } else if (operation != null) {
+      operate(query, caller, operation);
+    }
+    return view != null || operation != null;
+  }
+
+  private void operate(ConsoleQuery query, Caller caller, Route operation) {
+    Exchange exchange = query.exchange();
+    if (!hasOperations) {
+      exchange.fail(
+          Status.PERMISSION_DENIED.withDescription(
+              "console operations are off; enable consoleOperations (--console-operations)"));
+    } else if (!exchange.isPost()) {
+      Status status = Status.UNIMPLEMENTED.withDescription("operations require POST");
+      exchange.with("Allow", "POST").respond(405, "application/json", ErrorText.of(status));
+    } else if (!exchange.hasHeader(OWN_PAGE)) {
+      exchange.fail(
+          Status.PERMISSION_DENIED.withDescription("operations require the header " + OWN_PAGE));
+    } else {
+      respond(query, access.operate(caller, json(operation, query)));
+    }
+  }
+
+  private Function<Admin, String> json(Route route, ConsoleQuery query) {
+    boolean reveals = query.revealsValues();
+    return admin ->
+        AdminJson.of(
+            Map.of("result", route.call(admin, query), "hasOperations", hasOperations), reveals);
+  }
+
+  private static void respond(ConsoleQuery query, CompletableFuture<String> response) {
+    Exchange exchange = query.exchange().with("Cache-Control", "no-store");
+    Outcomes.of(
+        response,
+        (text, failure) -> {
+          if (failure == null) {
+            exchange.respond(200, "application/json", text);
+          } else {
+            exchange.fail(status(ErrorMapping.unwrapped(failure), query));
+          }
+        });
+  }
+
+  /** An operator reads these errors, so they keep the store's message instead of etcd's. */
+  private static Status status(Throwable failure, ConsoleQuery query) {
+    if (failure instanceof ConfigRejectedException && !query.revealsValues()) {
+      return Status.INVALID_ARGUMENT.withDescription(
+          "the application rejects this version; reveal values and retry to see why");
+    }
+    boolean isInvalid =
+        failure instanceof RequestException && !(failure instanceof NotPermittedException);
+    Status status = isInvalid ? Status.INVALID_ARGUMENT : ErrorMapping.status(failure);
+    return failure instanceof StoreException
+        ? status.withDescription(failure.getMessage())
+        : status;
+  }
+}

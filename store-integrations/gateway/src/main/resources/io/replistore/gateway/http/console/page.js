@@ -1,0 +1,157 @@
+// The frame of the application's pages: title, filter, polling, paging and errors. All their
+// state is in the URL, except for whether values are revealed.
+
+import { admin } from "./api.js";
+import { operate } from "./operations.js";
+import { el, link } from "./text.js";
+import { empty, withQuery } from "./widgets.js";
+
+const EVERY_MILLIS = 5_000;
+const OFF = "Operations are off. Enable them with --console-operations, replistore.gateway.console-operations or consoleOperations().";
+
+/**
+ * A page. `list(visit)` renders it, and `detail(visit)` does if the URL names one recipe.
+ * `kinds` maps the kinds of the admin API to their tabs.
+ */
+export function page(options) {
+  const element = el("div", { class: "recipes" });
+  let visit;
+  return {
+    element,
+    hide: () => visit.end(),
+    show(key, revision, query) {
+      const wasTyping = element.querySelector("input:focus");
+      visit?.end();
+      visit = new Visit(options, key, query);
+      element.replaceChildren(...visit.parts());
+      scrollTo(0, 0);
+      if (wasTyping) {
+        element.querySelector("input")?.select();
+      }
+      visit.refresh();
+    },
+  };
+}
+
+/** One URL of a page, for as long as it is shown. */
+class Visit {
+  #options;
+  #timer;
+  #round = 0;
+  #isOver = false;
+  #hasOperations = false;
+  #reveal = false;
+  #outcome = el("p", { class: "outcome", role: "status" });
+  #problem = el("p", { class: "problem", role: "alert" });
+  #content = el("div", { class: "content" }, empty("Loading …"));
+  #off = el("small", { hidden: true }, OFF);
+
+  constructor(options, key, query) {
+    this.#options = options;
+    this.key = key;
+    this.query = query;
+    this.kind = query.kind ?? Object.keys(options.kinds ?? {})[0];
+  }
+
+  parts() {
+    const { view, title, detail, filter = "Name starts with …" } = this.#options;
+    const heading =
+      this.key && detail
+        ? el("a", { href: withQuery(link(view), { kind: this.kind }) }, `‹ ${title}`)
+        : el("div", { class: "heading" }, el("h1", {}, title), this.#tabs(), filter && this.#filter(filter));
+    return [heading, this.#outcome, this.#problem, this.#content, this.#off];
+  }
+
+  #tabs() {
+    const kinds = Object.entries(this.#options.kinds ?? {});
+    const tab = ([kind, name]) => el("a", { href: this.url({ kind, after: "" }), "aria-current": kind === this.kind && "true" }, name);
+    return kinds.length > 1 && el("nav", { "aria-label": "Kinds" }, kinds.map(tab));
+  }
+
+  #filter(placeholder) {
+    const input = el("input", { type: "search", value: this.query.filter, placeholder, "aria-label": placeholder, autocapitalize: "off", spellcheck: "false" });
+    const onsubmit = event => {
+      event.preventDefault();
+      location.hash = this.url({ filter: input.value, after: "" });
+    };
+    return el("form", { class: "bar", onsubmit }, input, el("button", {}, "Filter"));
+  }
+
+  /** This URL with other parameters. */
+  url(changes) {
+    return withQuery(link(this.#options.view, this.key), { ...this.query, ...changes });
+  }
+
+  /** A view of the admin API, by default for the kind, the filter and the page in the URL. */
+  async read(name, parameters) {
+    const { filter, after } = this.query;
+    const response = await admin(name, { kind: this.kind, filter, after, reveal: this.#reveal, ...parameters });
+    this.#hasOperations = response.hasOperations;
+    return response.result;
+  }
+
+  /** A page of a list with its links, or why it is empty. `cursor` is its parameter in the URL. */
+  paged({ items, next }, render, nothing, cursor = "after") {
+    const { filter, [cursor]: after } = this.query;
+    const reason = after ? "There are no more entries." : filter ? `Nothing starts with “${filter}”.` : nothing;
+    const go = (text, to) => el("a", { class: "button", href: this.url({ [cursor]: to }) }, text);
+    return [
+      items.length > 0 ? render(items) : empty(reason, { mayBeHidden: !this.key }),
+      el("div", { class: "actions" }, Boolean(after) && go("First page", ""), next && go("Next page", next)),
+    ];
+  }
+
+  /** The button for an operation, if they are enabled. */
+  button(operation) {
+    this.#off.hidden = this.#hasOperations;
+    const onclick = async () => {
+      const outcome = await operate(operation, { kind: this.kind, reveal: this.#reveal });
+      this.#outcome.textContent = outcome ?? "";
+      this.refresh();
+    };
+    return this.#hasOperations && el("button", { type: "button", class: "quiet", title: operation.question, onclick }, operation.label);
+  }
+
+  revealButton() {
+    const onclick = () => {
+      this.#reveal = !this.#reveal;
+      this.refresh();
+    };
+    return el("button", { type: "button", class: "quiet", title: "Values may be secret", onclick }, this.#reveal ? "Mask values" : "Reveal values");
+  }
+
+  async refresh() {
+    const { list, detail = list, isPolled = true } = this.#options;
+    const round = ++this.#round;
+    clearTimeout(this.#timer);
+    const { parts, failure } = await (this.key ? detail : list)(this).then(parts => ({ parts }), failure => ({ failure }));
+    if (this.#isOver || round !== this.#round) {
+      return;
+    }
+    this.#problem.textContent = failure ? `Cannot load this page: ${failure.message}.` : "";
+    this.#draw(el("div", { class: "content" }, parts?.flat()));
+    if (isPolled) {
+      this.#schedule();
+    }
+  }
+
+  #schedule() {
+    this.#timer = setTimeout(() => (document.hidden ? this.#schedule() : this.refresh()), EVERY_MILLIS);
+  }
+
+  /** Keeps the keyboard focus, and the selection if nothing has changed. */
+  #draw(content) {
+    if (!content.isEqualNode(this.#content)) {
+      const identity = control => control?.href ?? control?.title;
+      const focused = identity(this.#content.querySelector(":focus"));
+      this.#content.replaceWith(content);
+      this.#content = content;
+      [...content.querySelectorAll("a, button")].find(control => identity(control) === focused)?.focus({ preventScroll: true });
+    }
+  }
+
+  end() {
+    this.#isOver = true;
+    clearTimeout(this.#timer);
+  }
+}
