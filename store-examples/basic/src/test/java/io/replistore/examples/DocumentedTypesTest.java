@@ -54,6 +54,7 @@ class DocumentedTypesTest {
         KNOWN.add(line.strip());
       }
     }
+    KNOWN.addAll(DocumentedAlertsTest.alerts());
     for (Path file : Repository.sources("test")) {
       TEST_CLASSES.add(file.getFileName().toString().replace(".java", ""));
     }

@@ -13,6 +13,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
+import io.replistore.examples.guide.AdminGuide;
 import io.replistore.examples.guide.AsyncGuide;
 import io.replistore.examples.guide.ClusterOfThree;
 import io.replistore.examples.guide.ConfigCache;
@@ -36,6 +37,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the snippets of the README and docs/guide, and checks the output their comments state. */
 class GuideTest {
+  @Test
+  void admin_releasesTheLockAndFencesItsHolder() {
+    try (ReplicatedStore store = InMemoryStore.create();
+        HeldLock held = store.coordination().lock("invoices").tryLock().orElseThrow()) {
+      assertThat(AdminGuide.releaseInvoices(store)).isTrue();
+      assertThat(store.txn().when(held.guard()).commit().succeeded()).isFalse();
+    }
+  }
+
   @Test
   void fencedLock_commitsAndReleases() {
     try (ReplicatedStore store = InMemoryStore.create()) {

@@ -1,0 +1,20 @@
+package io.replistore.examples.guide;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.LockKind;
+import io.replistore.api.admin.LockStatus;
+
+/** The snippet of docs/guide/admin.md. */
+public final class AdminGuide {
+  private AdminGuide() {}
+
+  /** Takes the lock "invoices" from its holder; false if that holder has released it meanwhile. */
+  public static boolean releaseInvoices(ReplicatedStore store) {
+    Admin admin = store.coordination().admin(o -> o.user("ann"));
+    LockStatus stuck = admin.lock(LockKind.LOCK, "invoices").orElseThrow();
+    LockStatus.Contender holder = stuck.holders().get(0);
+    System.out.println(holder.instance() + " has held it for " + stuck.heldFor());
+    return admin.release(LockKind.LOCK, "invoices", holder.token());
+  }
+}
