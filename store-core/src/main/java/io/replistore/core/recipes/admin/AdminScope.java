@@ -34,7 +34,6 @@ import org.slf4j.LoggerFactory;
 public record AdminScope(SessionSource sessions, AdminOptions options) {
   private static final Logger log = LoggerFactory.getLogger(Admin.class);
   private static final int LOG_CHARS_MAX = 300;
-  private static final int INSTANCE_BYTES_MAX = 300;
 
   public ReplicatedStore store() {
     return sessions.part();
@@ -67,11 +66,6 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
   /** A lower bound of the time since {@code revision} was committed. */
   public Duration ageOf(Revision revision) {
     return sessions.context().ages().ageOf(revision.value()).truncatedTo(ChronoUnit.MILLIS);
-  }
-
-  /** The start of a value that names an instance. Applications may store anything there. */
-  public static String instanceIn(Bytes value) {
-    return value.slice(0, Math.min(value.length(), INSTANCE_BYTES_MAX)).utf8();
   }
 
   /** Reads local data lazily. */

@@ -81,7 +81,7 @@ public record LockAdmin(AdminScope scope, LockKind kind) {
 
   private LockStatus.Contender describe(KeyValue entry) {
     return new LockStatus.Contender(
-        kind == LockKind.SEMAPHORE ? "" : AdminScope.instanceIn(entry.value()),
+        kind == LockKind.SEMAPHORE ? "" : entry.valueUtf8(),
         entry.lease(),
         new FencingToken(entry.createRevision().value()),
         scope.ageOf(entry.createRevision()));

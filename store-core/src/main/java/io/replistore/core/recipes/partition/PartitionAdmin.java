@@ -43,7 +43,7 @@ public record PartitionAdmin(AdminScope scope) {
 
   private static PartitionGroupStatus.Share share(PartitionKeys keys, List<KeyValue> owned) {
     return new PartitionGroupStatus.Share(
-        AdminScope.instanceIn(PartitionKeys.ownerOf(owned.get(0)).value()),
+        PartitionKeys.ownerOf(owned.get(0)).value().utf8(),
         owned.stream().map(entry -> keys.partitionIn(entry.key())).toList());
   }
 }
