@@ -699,6 +699,26 @@ class ScheduledJobsTest {
   }
 
   @Test
+  void release_runIgnoresItsInterrupt_isReportedAndNoCandidateUntilItReturns() {
+    CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+    work = call -> mayReturn.join();
+    Jobs hung = start("a", Leading.class, MINUTELY).getBean(Jobs.class);
+    start("b", Leading.class, MINUTELY);
+    sleep(50);
+    Admin admin = part.coordination().admin();
+
+    releaseLeadership();
+    sleep(15);
+    assertThat(hung.problems()).hasSize(1);
+    assertThat(admin.lock(LockKind.ELECTION, "e").orElseThrow().waiterCount()).isZero();
+
+    mayReturn.complete(null);
+    sleep(5);
+    assertThat(hung.problems()).isEmpty();
+    assertThat(admin.lock(LockKind.ELECTION, "e").orElseThrow().waiterCount()).isOne();
+  }
+
+  @Test
   void release_withCatchUp_nextLeaderRepeatsTheRun() {
     work = call -> untilInterrupted();
     start("a", Leading.class, MINUTELY, "catch-up=1h");

@@ -65,7 +65,7 @@ final class FencedRuns {
     }
     running().stream()
         .filter(run -> run.hold().equals(hold))
-        .forEach(run -> interrupt(run, "ownership lost: " + reason));
+        .forEach(run -> evict(run, "ownership lost: " + reason));
   }
 
   /** The holds that admit runs, in ascending order. */
