@@ -50,7 +50,8 @@ public record LockAdmin(AdminScope scope, LockKind kind) {
     long waiting = token.value() - 1;
     long held = now.value();
     boolean isSeenWaiting = false;
-    for (long at = token.value(); at > waiting; at = waiting + (held - waiting) / 2) {
+    long at = token.value();
+    while (at > waiting) {
       try {
         if (isHeldAt(keys, token, Revision.of(at))) {
           held = at;
@@ -58,8 +59,11 @@ public record LockAdmin(AdminScope scope, LockKind kind) {
           waiting = at;
           isSeenWaiting = true;
         }
+        at = waiting + (held - waiting) / 2;
       } catch (CompactedException e) {
-        waiting = at;
+        // For a lock that is older than the history, the oldest revision ends the search.
+        waiting = Math.max(at, e.compactRevision().value() - 1);
+        at = Math.min(held, waiting + 1);
       }
     }
     return isSeenWaiting ? Revision.of(held) : token;
