@@ -27,7 +27,12 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.RecipeContract;
+import io.replistore.core.recipes.job.Failures;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.session.RecipeKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +50,22 @@ public abstract class AdminContract extends RecipeContract {
 
   private LockStatus status(LockKind kind, String name) {
     return admin().lock(kind, name).orElseThrow();
+  }
+
+  @Test
+  void rerun_ofAListedFailure_isRequestedOnce() {
+    String id = JobKeys.id(false, "e", "Billing.settle");
+    Instant due = Instant.ofEpochSecond(60);
+    JobRecord missed =
+        JobRecord.first(due)
+            .adopted(1, 1, due)
+            .withFailures(Failures.NONE.withMissed(List.of(due), "a"));
+    store().kv().put(JobKeys.record(RecipeKind.JOB.keys(id), 0), missed.encode());
+
+    assertThat(admin().jobs(o -> o).items().get(0).lastFailure().orElseThrow().due())
+        .isEqualTo(due);
+    assertThat(admin().rerun(id, due)).isTrue();
+    assertThat(admin().rerun(id, due)).isFalse();
   }
 
   @Test
