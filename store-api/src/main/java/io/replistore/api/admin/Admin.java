@@ -94,7 +94,11 @@ public interface Admin {
   /** The configurations that have a history, or an open view on this instance. */
   Page<ConfigStatus> configurations(UnaryOperator<PageOptions> options);
 
-  /** The last versions of a configuration, newest first. They outlast compaction. */
+  /**
+   * The last versions of a configuration, newest first. They outlast compaction. For this and
+   * {@link #revert}, a client's role needs the configuration's directory under {@code
+   * /coordination-history/}.
+   */
   List<ConfigChange> history(Bytes prefix);
 
   /**

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  * view that reads it.
  *
  * <p><b>History.</b> Views record the last 20 versions, including direct writes, under {@code
- * /coordination/config/}; see {@link io.replistore.api.admin.Admin#history}. They do so in the
+ * /coordination-history/}; see {@link io.replistore.api.admin.Admin#history}. They do so in the
  * background, and work without it if they may not write there. They also log keys that no view on
  * this instance reads.
  *

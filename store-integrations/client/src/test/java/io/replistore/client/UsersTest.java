@@ -80,8 +80,7 @@ class UsersTest {
   @Test
   void userWithoutAccessToTheHistory_changesAndListsItsConfiguration() {
     start(Server.Kind.GATEWAY);
-    users.add("narrow", "/app/");
-    ReplicatedStore client = open(server.config().user("narrow", Users.PASSWORD::toCharArray));
+    ReplicatedStore client = open(server.config().user("app", Users.PASSWORD::toCharArray));
     client.cluster().awaitReady(Duration.ofMinutes(1));
     ConfigView<Integer> config = client.coordination().config("/app/", v -> v.integer("n", 0));
 
@@ -90,8 +89,26 @@ class UsersTest {
 
     Admin admin = client.coordination().admin();
     assertThat(admin.configurations(o -> o).items().get(0).inEffect()).contains(made);
+    String grant = "/coordination-history/config/%2Fapp%2F/";
     assertThatThrownBy(() -> admin.history(config.prefix()))
-        .isInstanceOf(NotPermittedException.class);
+        .isInstanceOf(NotPermittedException.class)
+        .hasMessageContaining(grant);
+    assertThatThrownBy(() -> admin.revert(config.prefix(), made))
+        .isInstanceOf(NotPermittedException.class)
+        .hasMessageContaining(grant);
+    assertThat(client.cluster().localHealth().reason()).isEmpty();
+    assertThat(client.status().alarms()).isEmpty();
+
+    users.grant("app", grant);
+    config.change(edit -> edit.put("n", "8"));
+    await()
+        .until(
+            () ->
+                admin.history(config.prefix()).stream()
+                    .anyMatch(one -> one.revision().equals(made)));
+    config.await(admin.revert(config.prefix(), made)).join();
+    assertThat(config.value()).isEqualTo(7);
+    assertThat(client.kv().range(KeyRange.prefix("/coordination/")).count()).isZero();
   }
 
   @Test

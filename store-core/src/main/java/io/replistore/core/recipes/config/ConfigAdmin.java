@@ -118,7 +118,7 @@ public record ConfigAdmin(AdminScope scope) {
   }
 
   private List<KeyValue> stored(HistoryKeys keys) {
-    return scope.store().kv().range(keys.all(), o -> o.serializable()).keyValues();
+    return keys.read(scope.store().kv(), "history", o -> o.serializable());
   }
 
   private List<KeyValue> storedIfPermitted(HistoryKeys keys) {

@@ -41,6 +41,9 @@ final class ConfigHistories {
   @GuardedBy("this")
   private Ticker.@Nullable Timer timer;
 
+  @GuardedBy("this")
+  private boolean isDenialLogged;
+
   private ConfigHistories(RecipeContext context) {
     this.context = context;
     this.warnings = new LogThrottle(context.ticker()::nanos, INTERVAL);
@@ -135,7 +138,16 @@ final class ConfigHistories {
   }
 
   private synchronized void warn(Bytes prefix, StoreException failure) {
-    if (warnings.isDue()) {
+    if (failure instanceof NotPermittedException) {
+      // Roles need not include the history, so this is no fault.
+      if (!isDenialLogged) {
+        isDenialLogged = true;
+        log.info(
+            "this client may not record configuration changes prefix={} grant={}",
+            prefix,
+            new HistoryKeys(prefix).quotedDirectory());
+      }
+    } else if (warnings.isDue()) {
       log.warn(
           "cannot record a configuration change, so it cannot be reverted unless another instance records it prefix={} reason={}",
           prefix,

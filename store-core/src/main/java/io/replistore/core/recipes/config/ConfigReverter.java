@@ -32,7 +32,7 @@ record ConfigReverter(AdminScope scope, HistoryKeys keys, List<StoreConfig<?>> v
     ConflictRetry retry = ConflictRetry.ofTransactions(LockSupport::parkNanos);
     KeyValueStore kv = scope.store().kv();
     for (int attempt = 0; attempt < ConflictRetry.ATTEMPTS_MAX; attempt++) {
-      List<KeyValue> stored = kv.range(keys.all()).keyValues();
+      List<KeyValue> stored = keys.read(kv, "revert", o -> o);
       ConfigHistory history =
           ConfigHistory.of(kv, keys, stored, StoredValues.readAll(scope.store(), keys.prefix()));
       ConfigContent target = history.contentAt(revision).orElseThrow(() -> unknown(revision));

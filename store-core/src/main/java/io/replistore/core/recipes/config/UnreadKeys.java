@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,9 @@ final class UnreadKeys {
   private static final Duration DELAY = Duration.ofSeconds(30);
 
   private static final int LOGGED_MAX = 10;
+
+  /** What recipes read, in any namespace. */
+  private static final Pattern RECIPE_KEY = Pattern.compile("/coordination(?:-history)?/");
 
   private final Bytes prefix;
   private final RecipeContext context;
@@ -52,7 +56,7 @@ final class UnreadKeys {
   private Set<Bytes> own() {
     return names.get().stream()
         .map(name -> prefix.concat(Bytes.utf8(name)))
-        .filter(key -> !key.utf8().contains("/coordination/")) // read by recipes, in any namespace
+        .filter(key -> !RECIPE_KEY.matcher(key.utf8()).find())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

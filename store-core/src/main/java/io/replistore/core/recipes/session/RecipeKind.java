@@ -35,7 +35,8 @@ public enum RecipeKind {
   SEQUENCE("sequence", /* isHeld= */ false),
   TOPIC("topic", /* isHeld= */ false),
   CONFIG("config", /* isHeld= */ false),
-  CONFIG_HISTORY("config/%history", /* isHeld= */ false),
+  /** Has the values of configurations, which a role for all other recipes must not reveal. */
+  CONFIG_HISTORY("/coordination-history/", "config", /* isHeld= */ false),
   JOB("job", /* isHeld= */ false),
   JOB_INSTANCE("job-instance", /* isHeld= */ false);
 
@@ -48,7 +49,11 @@ public enum RecipeKind {
   private final boolean isHeld;
 
   RecipeKind(String directory, boolean isHeld) {
-    this.prefix = "/coordination/" + directory + "/";
+    this("/coordination/", directory, isHeld);
+  }
+
+  RecipeKind(String root, String directory, boolean isHeld) {
+    this.prefix = root + directory + "/";
     this.isHeld = isHeld;
   }
 

@@ -247,6 +247,15 @@ class ConfigAdminTest {
   }
 
   @Test
+  void unread_omitsTheHistoryOfAnotherConfiguration() {
+    store.coordination().config("/", Limits::read);
+    open(store);
+    put("rate", "7");
+    assertThat(stored()).isNotEmpty();
+    assertThat(status().unread()).isEmpty();
+  }
+
+  @Test
   void trailingNewline_isIgnoredExceptInText() {
     put("n", "7\n");
     put("b", "true\r\n");

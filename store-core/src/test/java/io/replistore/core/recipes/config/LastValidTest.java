@@ -56,7 +56,7 @@ class LastValidTest {
   }
 
   private List<KeyValue> copies() {
-    return store.kv().range(KeyRange.prefix("/coordination/config/%2F")).keyValues();
+    return store.kv().range(KeyRange.prefix("/coordination/")).keyValues();
   }
 
   @Test

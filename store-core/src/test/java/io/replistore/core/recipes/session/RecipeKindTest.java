@@ -30,7 +30,7 @@ class RecipeKindTest {
       case SEQUENCE -> new Layout("sequence", false);
       case TOPIC -> new Layout("topic", false);
       case CONFIG -> new Layout("config", false);
-      case CONFIG_HISTORY -> new Layout("config/%history", false);
+      case CONFIG_HISTORY -> new Layout("config", false);
       case JOB -> new Layout("job", false);
       case JOB_INSTANCE -> new Layout("job-instance", false);
     };
@@ -41,8 +41,9 @@ class RecipeKindTest {
   void keepsItsReleasedLayout(RecipeKind kind) {
     Layout layout = released(kind);
     Bytes key = kind.keys("n").key("k");
+    String root = kind == RecipeKind.CONFIG_HISTORY ? "/coordination-history/" : "/coordination/";
 
-    assertThat(key.utf8()).isEqualTo("/coordination/" + layout.directory() + "/n/k");
+    assertThat(key.utf8()).isEqualTo(root + layout.directory() + "/n/k");
     assertThat(RecipeKind.isHeld(key)).isEqualTo(layout.isHeld());
     assertThat(RecipeKind.isHeld(Bytes.utf8("/tenant").concat(key))).isEqualTo(layout.isHeld());
   }
