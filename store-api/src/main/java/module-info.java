@@ -11,6 +11,7 @@ module io.replistore.api {
   exports io.replistore.api.coordination;
   exports io.replistore.api.error;
   exports io.replistore.api.internal;
+  exports io.replistore.api.internal.job;
   exports io.replistore.api.keyspace;
   exports io.replistore.api.kv;
   exports io.replistore.api.lease;

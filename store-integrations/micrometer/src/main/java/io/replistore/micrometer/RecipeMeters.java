@@ -25,9 +25,9 @@ final class RecipeMeters implements Subscription {
 
   void bindTo(MeterRegistry registry, Tags tags) {
     var context =
-        new BackgroundReading.Context(RecipeMeters::startThread, System::nanoTime, this::isCurrent);
+        new BackgroundReading.Context(ReadingThread::execute, System::nanoTime, this::isCurrent);
     new QueueMeters(this::admin, context, registry, tags).bind();
-    new OverdueJobMeters(this::admin, context, registry, tags).bind();
+    new StoredJobMeters(this::admin, context, registry, tags).bind();
     var unread = new BackgroundReading<Long>("configurations", this::countUnread, context);
     Meters.remove(registry, UNREAD, tags);
     Gauge.builder(UNREAD, () -> unread.get(Long::doubleValue))
@@ -57,13 +57,6 @@ final class RecipeMeters implements Subscription {
 
   private static boolean isServing(LocalHealth health) {
     return health.state().equals("SERVING") || health.state().equals("FAILOVER");
-  }
-
-  /** Inherits no thread locals, which may hold the trace or the user of the scrape. */
-  private static void startThread(Runnable reading) {
-    Thread thread = new Thread(null, reading, "replistore-metrics", 0, false);
-    thread.setDaemon(true);
-    thread.start();
   }
 
   @Override

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * tags of the metric {@code replistore.acquisitions}. The recipe's name is its high-cardinality
  * attribute {@code name}.
  *
- * <p>Automatic lease renewals by sessions start no traces.
+ * <p>Automatic lease renewals by sessions and the reads for gauges start no traces.
  *
  * <pre>{@code
  * new ReplistoreObservations(store, observationRegistry);
@@ -58,7 +58,9 @@ public final class ReplistoreObservations implements AutoCloseable {
   private final class Requests implements TimingListener {
     @Override
     public TimingListener onRequestBegun(Operation operation) {
-      if (operation == Operation.LEASE_KEEP_ALIVE && registry.getCurrentObservation() == null) {
+      if (ReadingThread.isCurrent()
+          || (operation == Operation.LEASE_KEEP_ALIVE
+              && registry.getCurrentObservation() == null)) {
         return this;
       }
       String name = TimingMeters.lower(operation);

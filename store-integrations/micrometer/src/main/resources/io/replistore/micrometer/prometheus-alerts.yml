@@ -136,35 +136,27 @@ groups:
 
   - name: replistore-application
     rules:
+      # Ends with a successful rerun, after a day, or when no instance schedules the job.
       - alert: ReplistoreJobMissed
         expr: |
-          sum by (cluster, name) (
-            increase(replistore_job_runs_total{outcome="missed"}[1h]) > 0
-            or (max_over_time(replistore_job_runs_total{outcome="missed"}[1h]) > 0
-              unless last_over_time(replistore_job_runs_total{outcome="missed"}[1h] offset 1h))
-            or (replistore_job_runs_total{outcome="missed"} > 0
-              and on (job, instance) process_uptime_seconds < 3600))
+          max by (cluster, name) (replistore_job_unrepaired{outcome="missed"}) == 1
+          and on (cluster, name) (replistore_job_success_age_seconds or replistore_job_overdue_seconds{name="other"})
         labels:
           severity: warning
         annotations:
-          summary: The job {{ $labels.name }} has missed a run within the last hour
+          summary: The job {{ $labels.name }} has missed a run
           runbook: docs/operations/on-call.md
 
-      # A run that a shutdown interrupts also counts as failed, so the instance must outlive the failure.
+      # Also ends with a later success. The delay covers a catch-up after a deployment.
       - alert: ReplistoreJobFailed
         expr: |
-          sum by (cluster, name) ((
-            increase(replistore_job_runs_total{outcome="failed"}[1h]) > 0
-            or (max_over_time(replistore_job_runs_total{outcome="failed"}[1h]) > 0
-              unless last_over_time(replistore_job_runs_total{outcome="failed"}[1h] offset 1h))
-            or (replistore_job_runs_total{outcome="failed"} > 0
-              and on (job, instance) process_uptime_seconds < 3600))
-            and replistore_job_runs_total{outcome="failed"} > 0)
-        for: 3m
+          max by (cluster, name) (replistore_job_unrepaired{outcome="failed"}) == 1
+          and on (cluster, name) (replistore_job_success_age_seconds or replistore_job_overdue_seconds{name="other"})
+        for: 5m
         labels:
           severity: warning
         annotations:
-          summary: A run of the job {{ $labels.name }} has failed within the last hour
+          summary: The job {{ $labels.name }} has failed, and has not succeeded since
           runbook: docs/operations/on-call.md
 
       # The record of a removed job stays for 30 days, so an instance must still schedule the job.

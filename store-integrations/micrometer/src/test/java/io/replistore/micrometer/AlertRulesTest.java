@@ -58,8 +58,8 @@ class AlertRulesTest {
     storeProblems();
     Stream.of(Alarm.values()).forEach(this::alarm);
     applicationProblems();
-    counter("JobMissed", "job_runs_total", "name='j',outcome='missed'");
-    counter("JobFailed", "job_runs_total", "name='j',outcome='failed'");
+    job("JobMissed", "missed", ZERO);
+    job("JobFailed", "failed", BRIEF);
     counter("LockTimeouts", "acquisitions_seconds_count", "recipe='lock',outcome='timeout'");
     counter("SessionLost", "recipe_events_total", "event='session_lost'");
 
@@ -121,6 +121,14 @@ class AlertRulesTest {
     problem("RecipesUnknown", new Input("job_overdue_seconds", "name='other'", UNKNOWN, ZERO));
   }
 
+  private void job(String alert, String outcome, String silent) {
+    problem(
+        alert,
+        new Input("job_unrepaired", "name='j',outcome='" + outcome + "'", ONE, silent),
+        new Input("job_unrepaired", "name='removed',outcome='" + outcome + "'", ONE, ONE),
+        new Input("job_success_age_seconds", "name='j'", ONE, ONE));
+  }
+
   private void counter(String alert, String metric, String labels) {
     problem(alert, new Input(metric, labels, "0x20 1x9", ZERO));
     problem(alert, new Input(metric, labels, "_x20 1x10", "_x20 0x10")); // before the first scrape
@@ -165,7 +173,8 @@ class AlertRulesTest {
       add("replistore_raft_leader_known", "c", i, "", start + "0x3 1x6 NaN stale");
       add("replistore_queue_depth", "c", i, "", start + "NaN NaN NaN NaN 0x7 stale");
       add("replistore_partitions_unowned", "c", i, "group='g'", start + "8x3 0x6 2 stale");
-      add("replistore_job_runs_total", "c", i, "outcome='failed'", start + "0x10 1 stale");
+      add("replistore_job_unrepaired", "c", i, "outcome='failed'", start + "0x10 1 stale");
+      add("replistore_job_success_age_seconds", "c", i, "", start + "0x11 stale");
     }
     evaluate(directory, "last_over_time(ALERTS{alertstate='firing'}[1h])", "30m");
   }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -78,6 +81,21 @@ class ReplistoreObservationsTest {
 
     assertThat(ended).singleElement().extracting(Observation.Context::getError).isNotNull();
     assertThat(ended.get(0).getLowCardinalityKeyValue("outcome").getValue()).isEqualTo("refused");
+  }
+
+  @Test
+  void scrape_startsNoTrace() {
+    store.coordination().queue("mail").add("a");
+    MeterRegistry meters = new SimpleMeterRegistry();
+    try (ReplistoreMetrics metrics = new ReplistoreMetrics(store, Tags.empty());
+        ReplistoreObservations traces = new ReplistoreObservations(store, observations)) {
+      metrics.bindTo(meters);
+      for (String name : List.of("queue.depth", "job.overdue", "config.unread")) {
+        await().until(() -> meters.get("replistore." + name).gauge().value() >= 0);
+      }
+    }
+
+    assertThat(ended).isEmpty();
   }
 
   @Test

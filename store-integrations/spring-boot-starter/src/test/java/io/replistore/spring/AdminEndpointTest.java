@@ -180,6 +180,7 @@ class AdminEndpointTest {
               get(context, 200, "dead-letters", Map.of("name", NAME)).findValuesAsText("id");
           Map<String, String> two = Map.of("name", NAME, "ids", ids.get(0) + ", " + ids.get(3));
 
+          post(context, 400, "dead-letters/discard", Map.of("name", NAME, "limit", 1));
           post(context, 400, "dead-letters/discard", Map.of("name", NAME));
           assertThat(post(context, 200, "dead-letters/discard", two).get("discarded").asInt())
               .isEqualTo(2);

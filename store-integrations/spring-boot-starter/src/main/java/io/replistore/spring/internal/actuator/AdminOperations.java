@@ -21,9 +21,7 @@ import java.util.stream.Stream;
 final class AdminOperations {
   private static final String HOLDER = "name, token, kind";
   private static final String HOLDER_EXAMPLE = "{\"name\": \"invoices\", \"token\": 42}";
-  private static final String ITEMS = "name, kind, ids, limit, prefix, after";
-  private static final String ITEMS_EXAMPLE =
-      "{\"name\": \"mail\", \"ids\": \"ID1,ID2\"}, or for a page {\"name\": \"mail\", \"limit\": 100}";
+  private static final String IDS_EXAMPLE = "{\"name\": \"mail\", \"ids\": \"ID1,ID2\"}";
 
   static final List<Route> ROUTES =
       List.of(
@@ -44,23 +42,16 @@ final class AdminOperations {
               AdminOperations::rerun),
           new Route(
               "dead-letters/redrive",
-              ITEMS,
-              ITEMS_EXAMPLE,
-              (caller, request) -> remove(caller.admin(), request, "redriven", Admin::redrive)),
+              "name, kind, ids, limit, prefix, after",
+              IDS_EXAMPLE + ", or for a page {\"name\": \"mail\", \"limit\": 100}",
+              AdminOperations::redrive),
           new Route(
-              "dead-letters/discard",
-              ITEMS,
-              ITEMS_EXAMPLE,
-              (caller, request) -> remove(caller.admin(), request, "discarded", Admin::discard)),
+              "dead-letters/discard", "name, kind, ids", IDS_EXAMPLE, AdminOperations::discard),
           new Route(
               "configurations/revert",
               "prefix, revision",
               "{\"prefix\": \"/flags/\", \"revision\": 42}",
               AdminOperations::revert));
-
-  private interface Removal {
-    int apply(Admin admin, QueueKind kind, String queue, List<String> ids);
-  }
 
   private AdminOperations() {}
 
@@ -100,40 +91,50 @@ final class AdminOperations {
     return Map.of("requested", true);
   }
 
-  private static Map<String, Object> remove(
-      Admin admin, Parameters request, String result, Removal removal) {
+  private static Map<String, Object> redrive(Caller caller, Parameters request) {
+    Admin admin = caller.admin();
     String name = request.text("name");
     boolean isPage = isPage(request);
     QueueKind kind = request.queueKind(admin);
-    List<String> ids;
-    Optional<String> next = Optional.empty();
-    if (isPage) {
-      Page<DeadItem> page = Pages.read(request, o -> admin.deadLetters(kind, name, o));
-      ids = page.items().stream().map(DeadItem::id).toList();
-      next = page.next();
-    } else {
-      ids =
-          Stream.of(request.text("ids").split(",", -1))
-              .map(String::strip)
-              .filter(id -> !id.isEmpty())
-              .distinct()
-              .toList();
-    }
-    int count = removal.apply(admin, kind, name, ids);
+    Optional<Page<DeadItem>> page =
+        isPage
+            ? Optional.of(Pages.read(request, o -> admin.deadLetters(kind, name, o)))
+            : Optional.empty();
+    List<String> ids =
+        page.map(one -> one.items().stream().map(DeadItem::id).toList())
+            .orElseGet(() -> ids(request));
+    return removed("redriven", name, ids, admin.redrive(kind, name, ids))
+        .put("next", page.flatMap(Page::next))
+        .toMap();
+  }
+
+  /** Takes no page, because a retry after an unknown outcome would delete the next one. */
+  private static Map<String, Object> discard(Caller caller, Parameters request) {
+    String name = request.text("name");
+    List<String> ids = ids(request);
+    QueueKind kind = request.queueKind(caller.admin());
+    return removed("discarded", name, ids, caller.admin().discard(kind, name, ids)).toMap();
+  }
+
+  private static List<String> ids(Parameters request) {
+    return Stream.of(request.text("ids").split(",", -1))
+        .map(String::strip)
+        .filter(id -> !id.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  private static Fields removed(String result, String name, List<String> ids, int count) {
     if (count == 0) {
       throw unchanged(
           "the queue '"
               + name
               + "' has no such dead letters, or a consumer has claimed them; see GET dead-letters");
     }
-    return new Fields()
-        .put(result, count)
-        .put("skipped", ids.size() - count)
-        .put("next", next)
-        .toMap();
+    return new Fields().put(result, count).put("skipped", ids.size() - count);
   }
 
-  /** A page needs an explicit limit, so that a misspelt "ids" cannot discard one. */
+  /** A page needs an explicit limit, so that a misspelt "ids" cannot redrive one. */
   private static boolean isPage(Parameters request) {
     if (request.optional("ids").isEmpty()) {
       if (request.optional("limit").isEmpty()) {

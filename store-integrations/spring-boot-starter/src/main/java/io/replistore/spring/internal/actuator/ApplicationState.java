@@ -24,7 +24,7 @@ public record ApplicationState(ReplicatedStore store, Jobs jobs) {
     state.put("jobs", scheduled);
     try {
       state.put("rejectedConfigurations", rejected());
-      new Overview(store, state).addAll(jobs.electionNames());
+      new Overview(store, state, Overview.TIME_MAX).addAll(jobs.electionNames());
     } catch (StoreException | UnsupportedOperationException e) {
       // An application's own Coordination may have no admin API.
       state.put("error", StoreException.describe(e));

@@ -6,6 +6,7 @@ import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.cluster.StoreStatus;
+import io.replistore.api.internal.job.JobFailures;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,7 +22,9 @@ final class Attention {
   /** Shorter waits are normal during a failover or a deployment. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
-  private static final Duration FAILURE_AGE_MAX = Duration.ofDays(1);
+  /** How long a run may delay the next one, as in the alert rules. */
+  private static final Duration OVERRUN_MAX = Duration.ofMinutes(15);
+
   private static final int QUOTA_PERCENT_MAX = 80;
 
   /** For each view, so that many problems of one kind do not hide the others. */
@@ -65,21 +68,15 @@ final class Attention {
   void job(JobSummary job) {
     String subject = "job '" + job.name() + "'";
     String query = query("prefix", job.id());
-    job.lastFailure()
-        .filter(run -> isRelevant(run, job))
+    Instant now = Instant.now();
+    JobFailures.toShow(job, now)
         .ifPresent(
             run -> add(subject + " due at " + run.due() + ": " + run.outcome(), "jobs", query));
-    if (job.lastRun().filter(run -> run.outcome() == JobSummary.Outcome.RUNNING).isEmpty()) {
-      job.nextRun()
-          .filter(due -> due.isBefore(Instant.now().minus(WAIT_MAX)))
-          .ifPresent(due -> add(subject + " is overdue since " + due, "jobs", query));
-    }
-  }
-
-  /** A failure stays until it is repeated, which is not always wanted. */
-  private static boolean isRelevant(JobSummary.Run failure, JobSummary job) {
-    return failure.due().isAfter(Instant.now().minus(FAILURE_AGE_MAX))
-        || job.lastSuccess().filter(failure.due()::isBefore).isEmpty();
+    boolean isRunning =
+        job.lastRun().filter(run -> run.outcome() == JobSummary.Outcome.RUNNING).isPresent();
+    job.nextRun()
+        .filter(due -> due.isBefore(now.minus(isRunning ? OVERRUN_MAX : WAIT_MAX)))
+        .ifPresent(due -> add(subject + " is overdue since " + due, "jobs", query));
   }
 
   void group(PartitionGroupStatus group) {

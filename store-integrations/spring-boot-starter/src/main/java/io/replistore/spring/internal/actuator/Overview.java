@@ -10,17 +10,25 @@ import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the first page of each list of {@link Admin}, for one response of the endpoint's root. */
+/** Reads the start of each list of {@link Admin}, for one response of the endpoint's root. */
 final class Overview {
+  /** A client needs several requests per recipe. After this time, each list gets only one step. */
+  static final Duration TIME_MAX = Duration.ofSeconds(3);
+
+  private static final int STEP = 20;
+
+  private final long deadlineNanos;
   private final ReplicatedStore store;
   private final Admin admin;
   private final Map<String, Object> state;
@@ -29,7 +37,8 @@ final class Overview {
   /** Once set, nothing more is read, as each request of a client would wait for its timeout. */
   private @Nullable String outage;
 
-  Overview(ReplicatedStore store, Map<String, Object> state) {
+  Overview(ReplicatedStore store, Map<String, Object> state, Duration time) {
+    this.deadlineNanos = System.nanoTime() + time.toNanos();
     this.store = store;
     this.admin = store.coordination().admin();
     this.state = state;
@@ -38,7 +47,9 @@ final class Overview {
   void addAll(Iterable<String> joinedElections) {
     try {
       Map<String, Object> leaders = holders(LockKind.ELECTION, "leader");
-      joinedElections.forEach(name -> leaders.putIfAbsent(name, Map.of("leader", "")));
+      for (String name : joinedElections) {
+        leaders.computeIfAbsent(name, this::unlistedLeader);
+      }
       state.put("elections", leaders);
       state.put("locks", holders(LockKind.LOCK, "holder"));
     } catch (StoreException e) {
@@ -58,8 +69,28 @@ final class Overview {
     state.put("attention", attention.problems());
   }
 
+  /** An election beyond the end of a truncated list may have a leader. */
+  private Map<String, Object> unlistedLeader(String name) {
+    return admin
+        .lock(LockKind.ELECTION, name)
+        .map(lock -> holder(lock, "leader"))
+        .orElse(Map.of("leader", ""));
+  }
+
+  private <T> Page<T> first(int count, Function<UnaryOperator<PageOptions>, Page<T>> list) {
+    List<T> items = new ArrayList<>();
+    Optional<String> next = Optional.empty();
+    do {
+      String after = next.orElse("");
+      Page<T> page = list.apply(o -> o.after(after).limit(STEP));
+      items.addAll(page.items());
+      next = page.next();
+    } while (next.isPresent() && items.size() < count && System.nanoTime() - deadlineNanos < 0);
+    return new Page<>(items, next);
+  }
+
   private Map<String, Object> holders(LockKind kind, String role) {
-    Page<LockStatus> page = admin.locks(kind, o -> o.limit(PageOptions.LIMIT_MAX));
+    Page<LockStatus> page = first(PageOptions.LIMIT_MAX, o -> admin.locks(kind, o));
     if (page.next().isPresent()) {
       state.put("truncated", true);
     }
@@ -95,7 +126,7 @@ final class Overview {
         break;
       }
       try {
-        items.addAll(items(view, list.apply(source, o -> o)));
+        items.addAll(items(view, first(PageOptions.DEFAULT.limit(), o -> list.apply(source, o))));
       } catch (StoreException e) {
         failed(view, e);
       }
