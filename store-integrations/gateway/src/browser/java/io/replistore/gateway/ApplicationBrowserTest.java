@@ -198,7 +198,7 @@ class ApplicationBrowserTest {
 
   @Test
   void allPages_ofThreeMembers_fitEachScreen() throws Exception {
-    try (TestCluster cluster = TestCluster.open(o -> o.config(c -> c.clusterName("shop")))) {
+    try (TestCluster cluster = TestCluster.open()) {
       open(cluster.leader().store(), GatewayConfig.Builder::consoleOperations);
       cluster.members().forEach(ApplicationBrowserTest::startInstance);
       plantProblems();

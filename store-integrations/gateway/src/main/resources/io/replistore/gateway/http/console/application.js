@@ -7,6 +7,13 @@ import { label, recipeUrl, withQuery } from "./widgets.js";
 
 const EVERY_MILLIS = 15_000;
 
+function trouble({ condition, lastFailure, lastRun }) {
+  if (condition === "OVERDUE") {
+    return "is overdue";
+  }
+  return (lastFailure ?? lastRun)?.outcome === "MISSED" ? "has missed a run" : "has a failed run";
+}
+
 /** `problem` returns the sentence and the URL for a recipe that needs attention. */
 const TILES = [
   { view: "locks", title: "Locks", fine: "held" },
@@ -14,7 +21,7 @@ const TILES = [
   {
     view: "jobs", title: "Jobs", fine: "on schedule", poor: "failed or overdue",
     problem: job => [
-      `Job “${label(job.name)}” ${job.condition === "OVERDUE" ? "is overdue" : "has a failed or missed run"}`,
+      `Job “${label(job.name)}” ${trouble(job)}`,
       withQuery(link("jobs"), { filter: job.id }),
     ],
   },
@@ -30,7 +37,7 @@ const TILES = [
     problem: queue => [`Queue “${label(queue.name)}” has ${plural(queue.deadLetters, "dead letter")}`, recipeUrl("queues", queue)],
   },
   {
-    view: "configurations", title: "Configurations", fine: "none rejected here", poor: "to check",
+    view: "configurations", title: "Configurations", fine: "none rejected here", poor: "with a problem",
     problem: ({ prefix, rejection, unread }) => [
       `Configuration “${line(atob(prefix), 200)}” ${rejection ? "is rejected" : `has ${plural(unread.length, "key")} that nothing reads`}`,
       link("configurations", atob(prefix)),

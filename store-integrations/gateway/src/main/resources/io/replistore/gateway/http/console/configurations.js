@@ -45,7 +45,7 @@ async function detail(visit) {
   const config = all.items.find(each => each.prefix === prefix);
   const rows = table(
     ["Revision", ({ revision }) => [number(revision), revision === config?.inEffect && el("span", { class: "badge leader" }, "in effect")]],
-    ["Changes", change => change.edits.map(edit)],
+    ["Changes", change => (change.edits.length > 0 ? change.edits.map(edit) : note(change === history.at(-1) ? "oldest known version" : "none"))],
     ["Time", change => time(change.time)],
     ["Changed by", change => [instance(change.instance), change.user && el("small", {}, `user ${label(change.user)}`)]],
     ["", change => change.revision !== config?.revision && visit.button(revert(visit.key, change)), "buttons"],

@@ -19,7 +19,7 @@ function scope({ id, scope: name, isPartitioned }) {
 }
 
 function run(job, { outcome, due, start, instance, partition }) {
-  const details = [start && ` on ${label(instance)}`, job.isPartitioned && `, partition ${partition}`];
+  const details = [start && `, instance ${label(instance)}`, job.isPartitioned && `, partition ${partition}`];
   return [status(...OUTCOMES[outcome]), el("small", {}, "due ", time(due), details)];
 }
 

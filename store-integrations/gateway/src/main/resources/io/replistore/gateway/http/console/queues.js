@@ -20,11 +20,10 @@ const queueRows = table(
   ["Dead letters", queue => (queue.deadLetters > 0 ? status("bad", number(queue.deadLetters)) : "0"), "number"],
 );
 
-const id = item => el("code", {}, label(item.id));
+const id = item => el("small", { class: "wide" }, el("code", {}, label(item.id)));
 
 const claimRows = table(
-  ["Item", id],
-  ["Consumer", claim => instance(claim.instance)],
+  ["Consumer and item", claim => [instance(claim.instance), id(claim)]],
   ["Session's lease", claim => lease(claim.lease), "wide"],
   ["Claimed for", claim => duration(claim.age), "number"],
   ["Deliveries", claim => number(claim.deliveries), "number"],
@@ -52,8 +51,7 @@ async function detail(visit) {
   const name = recipeName(visit.key);
   const [dead, claims] = await Promise.all([visit.read("dead-letters", { name }), visit.read("claims", { name, after: visit.query.claims })]);
   const deadRows = table(
-    ["Item", id],
-    ["Error", item => (item.reason?.error ? visible(item.reason.error) : note("not recorded"))],
+    ["Error and item", item => [item.reason?.error ? visible(item.reason.error) : note("No error was recorded"), id(item)]],
     ["Value", item => [value(item.valueStart), el("small", {}, size(item.valueBytes))]],
     ["Deliveries", item => (item.reason ? number(item.reason.deliveries) : note("–")), "number wide"],
     ["Failed", item => time(item.reason?.time), "number wide"],

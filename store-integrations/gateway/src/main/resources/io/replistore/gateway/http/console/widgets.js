@@ -44,7 +44,8 @@ export const heading = (tag, text, ...buttons) => el("div", { class: "heading" }
 /** Renders items as a table. A column is `[title, item => content, class]`; the first names the row. */
 export const table = (...columns) => items => {
   const row = item =>
-    el("tr", {}, columns.map(([, cell, type], index) => el(index ? "td" : "th", { class: type, scope: !index && "row" }, cell(item))));
+    el("tr", {}, columns.map(([title, cell, type], index) =>
+      el(index ? "td" : "th", { class: type, scope: !index && "row", "data-title": title }, cell(item))));
   const titles = columns.map(([title, , type]) => el("th", { scope: "col", class: type }, title));
   return el("div", { class: "scroll" }, el("table", {}, el("thead", {}, el("tr", {}, titles)), el("tbody", {}, items.map(row))));
 };
