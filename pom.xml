@@ -593,6 +593,7 @@
               <includeExclusively>true</includeExclusively>
               <includes>
                 <include>io.replistore.api</include>
+                <include>io.replistore.api.admin</include>
                 <include>io.replistore.api.backup</include>
                 <include>io.replistore.api.cluster</include>
                 <include>io.replistore.api.codec</include>
