@@ -9,7 +9,17 @@ public final class ConfigRejectedException extends RequestException {
 
   /** Reports that the reader rejected the configuration by throwing {@code cause}. */
   public ConfigRejectedException(Throwable cause) {
-    super("the configuration is not valid: " + reason(cause), cause);
+    this("the configuration", cause);
+  }
+
+  /**
+   * As the other constructor, naming the subject.
+   *
+   * @param subject such as {@code the configuration under /flags/}
+   * @since 0.5.0
+   */
+  public ConfigRejectedException(String subject, Throwable cause) {
+    super(subject + " is not valid: " + reason(cause), cause);
   }
 
   private static String reason(Throwable cause) {

@@ -12,8 +12,24 @@ public final class ConflictException extends UnavailableException {
 
   /** Reports that all {@code attempts} conflicted. */
   public ConflictException(int attempts) {
+    this(attempts, "a concurrent write");
+  }
+
+  /**
+   * As the other constructor, naming the subject.
+   *
+   * @param subject such as {@code the configuration under /flags/}
+   * @since 0.5.0
+   */
+  public ConflictException(String subject, int attempts) {
+    this(attempts, "a concurrent write to " + subject);
+  }
+
+  private ConflictException(int attempts, String write) {
     super(
-        "every attempt conflicted with a concurrent write; nothing was changed; safe to retry;"
+        "every attempt conflicted with "
+            + write
+            + "; nothing was changed; safe to retry;"
             + " attempts: "
             + attempts);
     this.attempts = attempts;

@@ -8,4 +8,14 @@ public final class GuardFailedException extends RequestException {
   public GuardFailedException() {
     super("a condition of the write does not hold; nothing was changed");
   }
+
+  /**
+   * As the other constructor, naming the subject.
+   *
+   * @param subject such as {@code the configuration under /flags/}
+   * @since 0.5.0
+   */
+  public GuardFailedException(String subject) {
+    super("a condition of the write to " + subject + " does not hold; nothing was changed");
+  }
 }

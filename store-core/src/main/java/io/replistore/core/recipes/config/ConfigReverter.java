@@ -45,7 +45,7 @@ record ConfigReverter(AdminScope scope, HistoryKeys keys, List<StoreConfig<?>> v
       }
       retry.pause();
     }
-    throw new ConflictException(ConflictRetry.ATTEMPTS_MAX);
+    throw new ConflictException(ConfigUpdater.subject(keys.prefix()), ConflictRetry.ATTEMPTS_MAX);
   }
 
   private InvalidArgumentException unknown(Revision revision) {

@@ -60,7 +60,7 @@ record ConfigUpdater<T>(
       StoredValues stored = StoredValues.read(store, prefix, view);
       if (edit == null || isOutdated(edit, stored)) {
         if (edits++ == EDITS_MAX) {
-          throw new ConflictException(attempt - 1);
+          throw new ConflictException(subject(prefix), attempt - 1);
         }
         edit = new Edit(stored, new ReadSet(limits.txnOpsMax()));
         change.accept(edit);
@@ -76,7 +76,7 @@ record ConfigUpdater<T>(
         return new ConfigVersion<>(value, made.get());
       }
     }
-    throw new ConflictException(ConflictRetry.ATTEMPTS_MAX);
+    throw new ConflictException(subject(prefix), ConflictRetry.ATTEMPTS_MAX);
   }
 
   /** Whether a value that {@code edit} has read or written is different in {@code now}. */
@@ -87,11 +87,16 @@ record ConfigUpdater<T>(
             .anyMatch(key -> !now.modRevision(key).equals(edit.stored.modRevision(key)));
   }
 
+  /** Names a configuration in exceptions. */
+  static String subject(Bytes prefix) {
+    return "the configuration under " + prefix;
+  }
+
   private T checked(ConfigValues values) {
     try {
       return ConfigContent.read(values, reader);
     } catch (RuntimeException e) {
-      throw new ConfigRejectedException(e);
+      throw new ConfigRejectedException(subject(prefix), e);
     }
   }
 
@@ -125,7 +130,7 @@ record ConfigUpdater<T>(
       return Optional.of(result.revision());
     }
     if (result.results().get(0) instanceof TxnResult guarded && !guarded.succeeded()) {
-      throw new GuardFailedException();
+      throw new GuardFailedException(subject(prefix));
     }
     return Optional.empty();
   }

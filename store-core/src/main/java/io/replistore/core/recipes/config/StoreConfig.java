@@ -305,11 +305,10 @@ public final class StoreConfig<T> implements ConfigView<T> {
       content.readBy(reader);
     } catch (RuntimeException e) {
       String reason =
-          "a view of "
-              + prefix
-              + " rejects that version; nothing was changed; choose another one: "
+          "a view rejects that version; nothing was changed; choose another one: "
               + RejectionText.of(e);
-      throw new ConfigRejectedException(new IllegalArgumentException(reason, e));
+      throw new ConfigRejectedException(
+          ConfigUpdater.subject(prefix), new IllegalArgumentException(reason, e));
     }
   }
 

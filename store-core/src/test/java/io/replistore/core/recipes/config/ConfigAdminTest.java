@@ -19,6 +19,7 @@ import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.kv.Compare;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.time.ManualTicker;
@@ -170,9 +171,22 @@ class ConfigAdminTest {
     admin.revert(PREFIX, good);
     assertThatThrownBy(() -> admin.revert(PREFIX, bad))
         .isInstanceOf(ConfigRejectedException.class)
+        .hasMessageContaining("under /config/")
         .hasMessageNotContaining("secret");
     assertThatThrownBy(() -> admin.revert(PREFIX, Revision.of(999)))
         .isInstanceOf(InvalidArgumentException.class);
+  }
+
+  @Test
+  void failedChange_namesThePrefix() {
+    ConfigView<Limits> view = open(store);
+    assertThatThrownBy(() -> view.change(edit -> edit.put("rate", "x")))
+        .hasMessageStartingWith("the configuration under /config/ is not valid");
+    assertThatThrownBy(() -> view.change(edit -> edit.when(Compare.exists("/lock"))))
+        .hasMessageContaining("under /config/ does not hold");
+    assertThatThrownBy(
+            () -> view.change(edit -> edit.put("mode", "after " + put("mode", "theirs"))))
+        .hasMessageContaining("a concurrent write to the configuration under /config/");
   }
 
   @Test
