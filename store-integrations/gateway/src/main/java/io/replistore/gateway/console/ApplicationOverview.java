@@ -5,6 +5,7 @@ import io.replistore.api.admin.LockKind;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.admin.QueueKind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,9 @@ public record ApplicationOverview(
     Tally configurations) {
   private static final int CHECKED_MAX = 250;
 
+  /** Shorter waits are normal during a failover or a deployment. */
+  private static final Duration WAIT_MAX = Duration.ofMinutes(1);
+
   /**
    * The recipes on one page of the console.
    *
@@ -42,13 +46,13 @@ public record ApplicationOverview(
             Stream.of(LockKind.LOCK, LockKind.READ_WRITE_LOCK, LockKind.SEMAPHORE)
                 .map(kind -> admin.locks(kind, page))
                 .toList(),
-            lock -> false),
+            lock -> lock.waiterCount() > 0 && lock.heldFor().compareTo(WAIT_MAX) >= 0),
         tally(List.of(admin.locks(LockKind.ELECTION, page)), election -> false),
         tally(List.of(admin.jobs(page)), job -> JobCondition.of(job, now) != JobCondition.HEALTHY),
         tally(List.of(admin.partitionGroups(page)), group -> group.unowned() > 0),
         tally(
             Stream.of(QueueKind.values()).map(kind -> admin.queues(kind, page)).toList(),
-            queue -> queue.deadLetters() > 0),
+            queue -> queue.deadLetters() > 0 || queue.oldestAge().compareTo(WAIT_MAX) >= 0),
         tally(
             List.of(admin.configurations(page)),
             config -> config.rejection().isPresent() || !config.unread().isEmpty()));

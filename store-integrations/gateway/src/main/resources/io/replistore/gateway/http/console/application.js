@@ -16,7 +16,10 @@ function trouble({ condition, lastFailure, lastRun }) {
 
 /** `problem` returns the sentence and the URL for a recipe that needs attention. */
 const TILES = [
-  { view: "locks", title: "Locks", fine: "held" },
+  {
+    view: "locks", title: "Locks", fine: "held", poor: "held long, with waiters",
+    problem: lock => [`Lock “${label(lock.name)}” has been held for over a minute, and has ${plural(lock.waiterCount, "waiter")}`, recipeUrl("locks", lock)],
+  },
   { view: "elections", title: "Elections", fine: "with a leader" },
   {
     view: "jobs", title: "Jobs", fine: "on schedule", poor: "failed or overdue",
@@ -33,8 +36,8 @@ const TILES = [
     ],
   },
   {
-    view: "queues", title: "Queues", fine: "no dead letters", poor: "with dead letters",
-    problem: queue => [`Queue “${label(queue.name)}” has ${plural(queue.deadLetters, "dead letter")}`, recipeUrl("queues", queue)],
+    view: "queues", title: "Queues", fine: "no dead letters", poor: "with dead letters or old items",
+    problem: queue => [`Queue “${label(queue.name)}” has ${queue.deadLetters > 0 ? plural(queue.deadLetters, "dead letter") : "an item that is over a minute old"}`, recipeUrl("queues", queue)],
   },
   {
     view: "configurations", title: "Configurations", fine: "none rejected here", poor: "with a problem",
@@ -75,9 +78,9 @@ export function applicationProblems({ result, failure }) {
   });
 }
 
-/** Says which lists were too long to check, since they may hide a problem. */
+/** Says which lists were too long to check, since they may hide a problem. Many locks are normal, so only their tile says it. */
 export const unchecked = ({ result }) =>
-  TILES.filter(({ view, problem }) => problem && result?.[view].isPartial)
+  TILES.filter(({ view, problem }) => problem && view !== "locks" && result?.[view].isPartial)
     .map(({ view, title }) => `Only the first ${number(result[view].count)} ${title.toLowerCase()} were checked`);
 
 function tile({ view, title, fine, poor }, { count, isPartial, troubled }) {
