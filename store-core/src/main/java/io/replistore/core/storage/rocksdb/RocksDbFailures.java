@@ -8,11 +8,16 @@ import io.replistore.api.error.StoreException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /** Converts exceptions of RocksDB and of the file system to exceptions of the store. */
 public final class RocksDbFailures {
+  /** The texts of Windows and of Wine. The same call also fails without a permission. */
+  private static final Pattern WINDOWS_LOCKED =
+      Pattern.compile("Failed to create lock file: .*(used by another process|Sharing violation)");
+
   private RocksDbFailures() {}
 
   /** Translates a failure to open the database in {@code directory}. */
@@ -76,7 +81,8 @@ public final class RocksDbFailures {
     String message = message(e);
     return hasCode(e, Status.Code.IOError)
         && (message.contains("While lock file")
-            || message.contains("lock hold by current process"));
+            || message.contains("lock hold by current process")
+            || WINDOWS_LOCKED.matcher(message).find());
   }
 
   private static boolean hasCode(Exception e, Status.Code code) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.BackupResult;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,12 +106,10 @@ class BackupCreatorTest {
       BackupResult result = store.maintenance().backup(file);
       changes.join();
 
-      long changed =
-          Backup.open(file)
-              .entries(KeyRange.all())
-              .filter(entry -> entry.valueUtf8().equals("changed"))
-              .count();
-      assertThat(result.revision().value()).isEqualTo(3_001 + changed);
+      try (Stream<KeyValue> entries = Backup.open(file).entries(KeyRange.all())) {
+        long changed = entries.filter(entry -> entry.valueUtf8().equals("changed")).count();
+        assertThat(result.revision().value()).isEqualTo(3_001 + changed);
+      }
     }
   }
 
