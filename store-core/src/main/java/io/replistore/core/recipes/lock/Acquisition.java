@@ -382,6 +382,9 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   void lose(LossReason reason) {
     State before = end();
     if (before == State.HELD) {
+      if (reason == LossReason.DELETED) {
+        releaseTicket(); // No release is in flight.
+      }
       loss.lose(reason);
       reportLoss(reason);
       loss.report();

@@ -5,6 +5,7 @@ import static io.replistore.api.admin.QueueKind.FIFO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
@@ -159,5 +160,19 @@ class AdminTest extends AdminContract {
         .hasMessage("limit must be from 1 to 1000: 1001");
     assertThatThrownBy(() -> admin.discard(FIFO, "q", Collections.nCopies(1_001, "id")))
         .hasMessage("ids must be at most 1000 per call: 1001 IDs");
+  }
+
+  @Test
+  void releasedHolder_freesItsKeyForReuse() {
+    HeldLock stuck = recipes().lock("a").lock(LONG);
+    Bytes key = queue("lock/a").get(0).key();
+    admin.release(LOCK, "a", stuck.token());
+    assertLost(stuck);
+
+    HeldLock next = recipes().lock("a").lock(LONG);
+    stuck.close();
+    assertThat(queue("lock/a").get(0).key()).isEqualTo(key);
+    assertThat(canWrite(next)).isTrue();
+    assertLost(stuck);
   }
 }
