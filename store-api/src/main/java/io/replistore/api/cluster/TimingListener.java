@@ -95,6 +95,8 @@ public interface TimingListener {
     REGISTRATION_LOST,
     /** A lost service registration or ephemeral key was written again. */
     REGISTRATION_RESTORED,
+    /** A view of a configuration has accepted changed values. */
+    CONFIG_CHANGED,
     /** An item was moved to a dead-letter queue. */
     DEAD_LETTER
   }

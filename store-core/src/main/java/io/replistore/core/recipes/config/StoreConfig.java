@@ -56,6 +56,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final ConfigHistories histories;
   private final Optional<HistoryRecorder> recorder;
   private final UnreadKeys unread;
+  private final ChangeEvents changes;
   private final Object lock = new Object();
 
   /** Written with the lock held. The reader is called without the lock. */
@@ -103,6 +104,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
             context,
             () -> known.unread().get(),
             () -> monitored.viewsIn(store).stream().map(StoreConfig::unread).toList());
+    this.changes = new ChangeEvents(prefix, context.events());
     monitored.add(this, store);
     view.addListener(new Following());
   }
@@ -264,6 +266,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     @Override
     public void onChanged(ViewUpdate update) {
       follow();
+      changes.onChanged(update, known);
     }
 
     @Override

@@ -96,7 +96,8 @@ public final class RecipeEvents {
       String line = "suppressed the log lines of further recipe events event={} count={}";
       String name = event.name().toLowerCase(Locale.ROOT);
       switch (event) {
-        case LEADERSHIP_GAINED, REGISTRATION_RESTORED -> log.info(line, name, count);
+        case LEADERSHIP_GAINED, REGISTRATION_RESTORED, CONFIG_CHANGED ->
+            log.info(line, name, count);
         default -> log.warn(line, name, count);
       }
     }

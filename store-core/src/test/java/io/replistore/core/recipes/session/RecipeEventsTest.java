@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
+import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Claim;
@@ -189,5 +190,17 @@ class RecipeEventsTest {
     ticker.advance(RecipeEvents.WINDOW);
     reports.report(RecipeEvent.LOCK_LOST, lines::incrementAndGet);
     assertThat(lines).hasValue(RecipeEvents.LINES_MAX + 2);
+  }
+
+  @Test
+  void configuration_reportsOnlyAcceptedChanges() {
+    store.kv().put("/flags/rate", "1");
+    try (ConfigView<Integer> view =
+        store.coordination().config("/flags/", values -> values.integer("rate", 0))) {
+      view.await(store.kv().put("/flags/rate", "invalid").revision()).join();
+      assertThat(events).isEmpty();
+      store.kv().put("/flags/rate", "2");
+      awaitEvents(RecipeEvent.CONFIG_CHANGED);
+    }
   }
 }
