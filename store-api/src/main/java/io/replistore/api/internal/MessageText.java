@@ -16,7 +16,7 @@ public final class MessageText {
 
   /** An exact duration, such as {@code 250 ms}, {@code 7.5 s}, {@code 5 min} or {@code 24 h}. */
   public static String duration(Duration duration) {
-    long whole = duration.getSeconds();
+    long whole = duration.toSeconds();
     if (whole != 0 && whole % 60 == 0 && duration.toNanosPart() == 0) {
       return whole % 3600 == 0 ? duration.toHours() + " h" : duration.toMinutes() + " min";
     }

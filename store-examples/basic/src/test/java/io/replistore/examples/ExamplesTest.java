@@ -75,7 +75,7 @@ class ExamplesTest {
         .containsExactly(
             "at first: Limits[rate=100, mode=fast]",
             "changed: Limits[rate=200, mode=slow]",
-            "the configuration is not valid: rate must be positive",
+            "the configuration under /limits/ is not valid: rate must be positive",
             "in force: Limits[rate=200, mode=slow]",
             "rejected: rate must be positive");
   }

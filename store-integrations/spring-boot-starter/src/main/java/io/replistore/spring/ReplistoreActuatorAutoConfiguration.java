@@ -19,6 +19,7 @@ import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.jobs.ownership.JobRegistry;
 import io.replistore.spring.internal.properties.PropertyConditions;
 import io.replistore.spring.internal.store.StoreFactory;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
@@ -88,8 +89,9 @@ public class ReplistoreActuatorAutoConfiguration {
     static MeterFilter replistoreObservationsMeterFilter() {
       return MeterFilter.deny(
           id ->
-              id.getName().equals(ReplistoreObservations.NAME)
-                  || id.getName().equals(ReplistoreObservations.NAME + ".active"));
+              Stream.of(ReplistoreObservations.NAME, ReplistoreObservations.ACQUISITION_NAME)
+                  .anyMatch(
+                      name -> id.getName().equals(name) || id.getName().equals(name + ".active")));
     }
   }
 

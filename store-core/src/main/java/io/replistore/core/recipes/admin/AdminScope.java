@@ -1,5 +1,7 @@
 package io.replistore.core.recipes.admin;
 
+import static io.replistore.api.internal.MessageText.quoted;
+
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
@@ -11,11 +13,11 @@ import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
-import io.replistore.core.util.LogText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -33,7 +35,6 @@ import org.slf4j.LoggerFactory;
 /** What the admin of each recipe needs: the caller's access, local reads, pages and the log. */
 public record AdminScope(SessionSource sessions, AdminOptions options) {
   private static final Logger log = LoggerFactory.getLogger(Admin.class);
-  private static final int LOG_CHARS_MAX = 300;
 
   public ReplicatedStore store() {
     return sessions.part();
@@ -133,7 +134,7 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
   /**
    * Runs an operation, and logs its result or its failure.
    *
-   * @param subject {@code key=value} pairs, with user text {@link #quoted}
+   * @param subject {@code key=value} pairs, with user text {@link MessageText#quoted}
    */
   public <T> T logged(String operation, String subject, Supplier<T> action) {
     String user = quoted(options.user());
@@ -155,10 +156,5 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
           quoted(StoreException.describe(e)));
       throw e;
     }
-  }
-
-  /** User text that can forge neither a log line nor a field of one. */
-  public static String quoted(String text) {
-    return '"' + LogText.of(text.replace("\\", "\\\\").replace("\"", "\\\""), LOG_CHARS_MAX) + '"';
   }
 }

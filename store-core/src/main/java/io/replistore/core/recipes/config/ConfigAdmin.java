@@ -10,6 +10,7 @@ import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.ResponseTooLargeException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.admin.AdminScope;
@@ -105,7 +106,7 @@ public record ConfigAdmin(AdminScope scope) {
     HistoryKeys keys = keysOf(prefix);
     return scope.logged(
         "revert",
-        "prefix=" + AdminScope.quoted(prefix.utf8()) + " revision=" + revision.value(),
+        "prefix=" + MessageText.quoted(prefix.utf8()) + " revision=" + revision.value(),
         () -> {
           scope.checkWrite("revert", keys.values());
           return new ConfigReverter(scope, keys, withPrefix(views(), prefix)).revert(revision);

@@ -2,7 +2,7 @@ package io.replistore.core.recipes.config;
 
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.util.LogText;
+import io.replistore.api.internal.MessageText;
 
 /** Makes the reason of a rejection safe to log. Any writer of the keys can choose parts of it. */
 public final class RejectionText {
@@ -20,6 +20,6 @@ public final class RejectionText {
 
   /** {@code text} on one line of bounded length, with control characters escaped. */
   public static String of(String text) {
-    return LogText.of(text, LENGTH_MAX);
+    return MessageText.line(text, LENGTH_MAX);
   }
 }

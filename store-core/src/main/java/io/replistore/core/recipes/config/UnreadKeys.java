@@ -2,7 +2,7 @@ package io.replistore.core.recipes.config;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
-import io.replistore.core.recipes.admin.AdminScope;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
@@ -101,7 +101,7 @@ final class UnreadKeys {
           keys.size(),
           keys.stream()
               .limit(LOGGED_MAX)
-              .map(key -> AdminScope.quoted(ConfigContent.name(prefix, key).utf8()))
+              .map(key -> MessageText.quoted(ConfigContent.name(prefix, key).utf8()))
               .toList());
     }
   }

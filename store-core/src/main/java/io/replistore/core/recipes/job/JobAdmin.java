@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.core.recipes.admin.AdminScope;
@@ -26,7 +27,7 @@ public record JobAdmin(AdminScope scope) {
   public boolean rerun(String job, Instant due) {
     return scope.logged(
         "rerun",
-        "job=" + AdminScope.quoted(job) + " due=" + due,
+        "job=" + MessageText.quoted(job) + " due=" + due,
         () -> request(RecipeKind.JOB.keys(job), due));
   }
 

@@ -8,6 +8,7 @@ import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
@@ -95,7 +96,7 @@ public record LockAdmin(AdminScope scope, LockKind kind) {
     RecipeKeys keys = recipe().keys(name);
     return scope.logged(
         "release",
-        "kind=" + kind + " name=" + AdminScope.quoted(name) + " token=" + token.value(),
+        "kind=" + kind + " name=" + MessageText.quoted(name) + " token=" + token.value(),
         () -> {
           scope.checkWrite("release", keys.all());
           return read(keys, o -> o).holder(token.value()).map(this::delete).orElse(false);

@@ -103,7 +103,7 @@ final class Claimer {
    * finds it. It also writes the gate, so the first request has no effect if it arrives later.
    */
   private TxnResult commit(Op... also) {
-    ConflictRetry retry = new ConflictRetry();
+    ConflictRetry retry = new ConflictRetry(storage::recipe);
     while (true) {
       Revision gate = session.fenceKey().revision();
       TxnResult result = commit(gate, also);

@@ -13,6 +13,7 @@ import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.Op;
@@ -126,11 +127,11 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
         "kind="
             + kind
             + " name="
-            + AdminScope.quoted(queue)
+            + MessageText.quoted(queue)
             + " requested="
             + marks.size()
             + " ids="
-            + AdminScope.quoted(String.join(",", marks));
+            + MessageText.quoted(String.join(",", marks));
     return scope.logged(
         operation,
         subject,

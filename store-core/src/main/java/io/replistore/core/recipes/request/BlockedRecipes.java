@@ -4,7 +4,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
-import io.replistore.core.util.LogText;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -51,7 +50,7 @@ public final class BlockedRecipes {
 
   /** Names and causes contain the application's text, which must not forge or flood a log line. */
   private static String printable(String text) {
-    return LogText.of(text, TEXT_CHARS_MAX);
+    return MessageText.line(text, TEXT_CHARS_MAX);
   }
 
   private record Condition(@Nullable String cause, int overloads, boolean isClosed) {

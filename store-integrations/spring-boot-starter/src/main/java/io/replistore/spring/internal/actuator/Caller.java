@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeOptions;
 import java.util.stream.Stream;
@@ -13,7 +14,11 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
 record Caller(KeyValueStore kv, Admin admin, ValueMask mask) {
   /** Masks why a configuration is invalid, which may quote any current or former value. */
   String maskRejection(Bytes prefix, String reason) {
-    return mask.isShown() && !hasSecret(prefix) ? reason : SanitizableData.SANITIZED_VALUE;
+    try {
+      return mask.isShown() && !hasSecret(prefix) ? reason : SanitizableData.SANITIZED_VALUE;
+    } catch (NotPermittedException e) {
+      return SanitizableData.SANITIZED_VALUE; // A client may have no access to the history.
+    }
   }
 
   private boolean hasSecret(Bytes prefix) {

@@ -1,6 +1,6 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.core.util.LogText;
+import io.replistore.api.internal.MessageText;
 import io.replistore.spring.internal.jobs.ownership.JobKind;
 import io.replistore.spring.internal.jobs.ownership.JobScope;
 import io.replistore.spring.internal.jobs.ownership.Ownership;
@@ -121,7 +121,7 @@ final class JobCatalog {
     if (added.stream().anyMatch(method -> ownershipOf(method).isEmpty())) {
       log.warn(
           "@OnPartitions and @OnLeader methods do not run because replistore.enabled is false names={}",
-          LogText.of(names.toString(), 1_000));
+          MessageText.line(names.toString(), 1_000));
     }
     for (Method method : added) {
       if (!isDisabled(method)) {

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.clones;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.util.LogText;
+import io.replistore.api.internal.MessageText;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;
@@ -132,7 +132,7 @@ public final class NameCheck {
             conflict = new Conflict(text, false, context.ticker().nanos());
             log.warn(
                 "duplicate member name: {} store={} member={}",
-                LogText.of(text, 1_000),
+                MessageText.line(text, 1_000),
                 members.cluster(),
                 members.self());
           }

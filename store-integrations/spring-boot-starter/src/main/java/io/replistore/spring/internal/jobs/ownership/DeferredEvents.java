@@ -1,7 +1,7 @@
 package io.replistore.spring.internal.jobs.ownership;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.util.LogText;
+import io.replistore.api.internal.MessageText;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,8 @@ final class DeferredEvents implements ApplicationEventPublisher {
       try {
         target.publishEvent(event);
       } catch (RuntimeException e) {
-        log.warn("a leadership listener failed event={}", LogText.of(event.toString(), 1_000), e);
+        log.warn(
+            "a leadership listener failed event={}", MessageText.line(event.toString(), 1_000), e);
       }
     }
   }

@@ -1,6 +1,6 @@
 package io.replistore.spring.internal.jobs.ownership;
 
-import io.replistore.core.util.LogText;
+import io.replistore.api.internal.MessageText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,7 @@ public final class JobRegistry implements SmartLifecycle, DisposableBean {
             log.warn(
                 "a job or a leadership listener has not returned, and may overlap with the next"
                     + " owner once the store closes names={} waited={}",
-                LogText.of(byName.keySet().toString(), 1_000),
+                MessageText.line(byName.keySet().toString(), 1_000),
                 timeout));
   }
 

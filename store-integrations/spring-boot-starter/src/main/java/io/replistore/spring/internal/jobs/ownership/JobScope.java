@@ -1,8 +1,8 @@
 package io.replistore.spring.internal.jobs.ownership;
 
 import io.replistore.api.KeyRange;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.session.RecipeKind;
-import io.replistore.core.util.LogText;
 
 /** An election or a partition group. The jobs of one scope have the same owners. */
 public record JobScope(JobKind kind, String name, int count) {
@@ -25,6 +25,6 @@ public record JobScope(JobKind kind, String name, int count) {
   /** As a field of a log line. */
   @Override
   public String toString() {
-    return kind.noun() + "=" + LogText.of(name, 300);
+    return kind.noun() + "=" + MessageText.line(name, 300);
   }
 }

@@ -1,8 +1,8 @@
 package io.replistore.spring.internal.jobs.schedule;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.time.LogThrottle;
-import io.replistore.core.util.LogText;
 import io.replistore.spring.internal.jobs.ownership.JobScope;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ public final class JobEvents {
   private volatile @Nullable String problem;
 
   JobEvents(String name, JobScope scope) {
-    this.job = "job=" + LogText.of(name, 300) + " " + scope;
+    this.job = "job=" + MessageText.line(name, 300) + " " + scope;
   }
 
   public long count(Count what) {
@@ -107,7 +107,7 @@ public final class JobEvents {
   }
 
   void onUnrecorded(Throwable cause) {
-    String reason = LogText.of(StoreException.describe(cause), 300);
+    String reason = MessageText.line(StoreException.describe(cause), 300);
     if (problem == null) {
       log.warn(
           "cannot record the runs of a job, so its next owner may miss or repeat one {} reason=\"{}\"",

@@ -5,6 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
@@ -18,7 +19,6 @@ import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.util.Futures;
-import io.replistore.core.util.LogText;
 import io.replistore.spring.internal.jobs.ownership.JobHost;
 import io.replistore.spring.internal.jobs.ownership.JobKind;
 import io.replistore.spring.internal.jobs.ownership.JobScope;
@@ -193,7 +193,8 @@ public final class JobStore {
     removed.forEach(
         id ->
             log.info(
-                "deleted the records of a job that no longer runs job={}", LogText.of(id, 300)));
+                "deleted the records of a job that no longer runs job={}",
+                MessageText.line(id, 300)));
     // No owner deletes the rerun requests of a removed job.
     store().kv().stream(RecipeKind.JOB.all(), RangeOptions::keysOnly)
         .map(key -> RecipeKind.JOB.nameOf(key.key()))
