@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param isPartitioned whether {@code scope} is a partition group
  * @param lastRun of several partitions, the one with the worst outcome
  * @param lastFailure the latest run that did not succeed, until it is repeated successfully; then
- *     the one before it. Each partition keeps its last 8 series of equally spaced failures, and up
- *     to 1,000 ticks of one outage
+ *     the one before it. A tick that was missed within a day precedes failures that a success has
+ *     followed. Each partition keeps its last 8 series of equally spaced failures, and up to 1,000
+ *     ticks of one outage
  * @param lastSuccess of several partitions, the oldest; empty until each has succeeded
  * @param nextRun in the past if the job is overdue
  * @since 0.5.0

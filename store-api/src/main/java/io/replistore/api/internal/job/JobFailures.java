@@ -29,7 +29,8 @@ public final class JobFailures {
                     || (isRecent(run, now) && run.outcome() != Outcome.INTERRUPTED));
   }
 
-  private static boolean isRecent(Run failure, Instant now) {
+  /** Whether {@code failure} is less than a day before {@code now}. */
+  public static boolean isRecent(Run failure, Instant now) {
     return time(failure).isAfter(now.minus(RECENT));
   }
 

@@ -37,6 +37,13 @@ public record Failures(List<FailureSeries> series, long rerun, boolean isRerunni
         : Optional.of(series.get(series.size() - 1).latest());
   }
 
+  Optional<LastRun> latestMissed() {
+    return series.stream()
+        .map(FailureSeries::latest)
+        .filter(run -> run.outcome() == Outcome.MISSED)
+        .reduce((earlier, later) -> later);
+  }
+
   boolean contains(Instant due) {
     return series.stream().anyMatch(one -> one.contains(due.toEpochMilli()));
   }

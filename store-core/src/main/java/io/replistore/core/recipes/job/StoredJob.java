@@ -2,6 +2,7 @@ package io.replistore.core.recipes.job;
 
 import io.replistore.api.KeyValue;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.internal.job.JobFailures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +24,11 @@ import java.util.stream.Stream;
  * @param requests oldest first
  */
 public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRequest> requests) {
+  private static final Comparator<JobSummary.Run> BY_OUTCOME =
+      Comparator.comparing(JobSummary.Run::outcome);
+  private static final Comparator<JobSummary.Run> BY_DUE =
+      Comparator.comparing(JobSummary.Run::due);
+
   public StoredJob {
     records = Collections.unmodifiableMap(new TreeMap<>(records).headMap(count));
   }
@@ -73,22 +79,34 @@ public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRe
     if (!parts.matches()) {
       return Optional.empty();
     }
-    Comparator<JobSummary.Run> byOutcome = Comparator.comparing(JobSummary.Run::outcome);
-    Comparator<JobSummary.Run> byDue = Comparator.comparing(JobSummary.Run::due);
+
     return Optional.of(
         new JobSummary(
             id,
             parts.group("name"),
             parts.group("scope"),
             parts.group("group") != null,
-            lastRuns().min(byOutcome.thenComparing(byDue)),
-            runs(record -> record.failures().latest())
-                .min(byDue.reversed().thenComparing(byOutcome)),
+            lastRuns().min(BY_OUTCOME.thenComparing(BY_DUE)),
+            lastFailure(),
             lastSuccess(),
             records.values().stream()
                 .map(JobRecord::next)
                 .filter(Times.NEVER::isAfter)
                 .reduce(Times::min)));
+  }
+
+  /** A failure that a success has followed raises no alert, so it must not hide a missed tick. */
+  private Optional<JobSummary.Run> lastFailure() {
+    Optional<JobSummary.Run> latest =
+        runs(record -> record.failures().latest()).min(BY_DUE.reversed().thenComparing(BY_OUTCOME));
+    Instant success = lastSuccess().orElse(Instant.EPOCH);
+    if (latest.filter(run -> run.due().isBefore(success)).isEmpty()) {
+      return latest;
+    }
+    return runs(record -> record.failures().latestMissed())
+        .filter(run -> JobFailures.isRecent(run, success))
+        .max(BY_DUE)
+        .or(() -> latest);
   }
 
   /** The last run of each partition that has had one. */

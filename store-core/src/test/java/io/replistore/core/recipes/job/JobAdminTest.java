@@ -76,6 +76,20 @@ class JobAdminTest {
   }
 
   @Test
+  void jobs_laterFailureWasFollowedByASuccess_showsTheMissedTick() {
+    JobRecord failed =
+        JobRecord.first(at(0))
+            .withFailures(
+                missed(10).after(new LastRun(at(20), at(20), null, Outcome.INTERRUPTED, "a")));
+    store.kv().put(JobKeys.record(KEYS, 0), failed.encode());
+    assertThat(admin.jobs(o -> o).items().get(0).lastFailure().orElseThrow().due())
+        .isEqualTo(at(20));
+    store.kv().put(JobKeys.record(KEYS, 0), failed.withSuccess(at(30)).encode());
+    assertThat(admin.jobs(o -> o).items().get(0).lastFailure().orElseThrow().due())
+        .isEqualTo(at(10));
+  }
+
+  @Test
   void jobs_partitionHasNoRecord_showsNoSuccess() {
     put(0, 1, 2, Failures.NONE);
 
