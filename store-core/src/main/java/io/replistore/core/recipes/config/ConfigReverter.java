@@ -27,7 +27,7 @@ record ConfigReverter(AdminScope scope, HistoryKeys keys, List<StoreConfig<?>> v
       throw new InvalidArgumentException(
           "prefix",
           keys.prefix().toString(),
-          "must have an open view on this instance to validate the values; revert on an instance that uses the configuration");
+          "must have an open view on this instance to validate the values; check the prefix, including a final slash, or revert on an instance that uses the configuration");
     }
     ConflictRetry retry = ConflictRetry.ofTransactions(LockSupport::parkNanos);
     KeyValueStore kv = scope.store().kv();

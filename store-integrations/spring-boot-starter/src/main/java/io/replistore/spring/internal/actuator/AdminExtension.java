@@ -16,7 +16,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.lang.Nullable;
 
 /**
- * Serves {@link Admin} over HTTP. A failure is returned as {@code {"error": reason}}. Spring Boot
+ * Serves the admin API over HTTP. A failure is returned as {@code {"error": reason}}. Spring Boot
  * omits the reason from its own error responses, so all parameters are nullable text, and are
  * checked here. Spring Boot 3.5 only recognizes Spring's {@link Nullable}.
  */
