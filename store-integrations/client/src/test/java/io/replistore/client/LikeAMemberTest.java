@@ -21,6 +21,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.topic.Topic;
+import io.replistore.core.FaultyProxy;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.recipes.request.ReserveAccess;

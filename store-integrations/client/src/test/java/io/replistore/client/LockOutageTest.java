@@ -9,6 +9,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.FaultyProxy;
 import io.replistore.core.NeedsSockets;
 import java.time.Duration;
 import java.util.List;

@@ -25,6 +25,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.FaultyProxy;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.util.Closer;
 import java.net.ConnectException;

@@ -1,6 +1,7 @@
 package io.replistore.client;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.FaultyProxy;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.raft.testing.TestCluster;

@@ -33,6 +33,7 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.FaultyProxy;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.recipes.election.RecordingCandidate;
 import io.replistore.core.util.Closer;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.core.LoopDisk;
 import io.replistore.history.Report;
 import io.replistore.raft.fault.DiskFaults.Kind;
 import io.replistore.raft.testing.TestCluster;

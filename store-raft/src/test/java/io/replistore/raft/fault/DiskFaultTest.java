@@ -3,6 +3,7 @@ package io.replistore.raft.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.LoopDisk;
 import io.replistore.core.NeedsPrograms;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -15,6 +15,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.Backup;
+import io.replistore.core.LoopDisk;
 import io.replistore.core.NeedsPrograms;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.LoopDisk;
 import io.replistore.core.NeedsPrograms;
 import io.replistore.history.Report;
 import java.io.IOException;

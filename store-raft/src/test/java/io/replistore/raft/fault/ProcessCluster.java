@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.LoopDisk;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.history.Operation.Incarnation;
 import io.replistore.history.traffic.Endpoint;

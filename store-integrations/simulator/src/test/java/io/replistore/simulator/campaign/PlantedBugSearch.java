@@ -2,6 +2,7 @@ package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.PlantedBug;
 import io.replistore.simulator.worker.Outcome;
 import io.replistore.simulator.worker.WorkerProcess;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.replistore.raft.fault;
+package io.replistore.core;
 
 import static org.awaitility.Awaitility.await;
 
@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * A file system that can lose power: ext4 on a loop device. Its shutdown ioctl fails all further
  * I/O, and does not even flush the journal. Unsynced data is gone after a remount.
  */
-final class LoopDisk implements AutoCloseable {
+public final class LoopDisk implements AutoCloseable {
   private static final long BYTES = 256L << 20;
   private static final long COMMAND_SECONDS_MAX = 60;
   private static final Duration UNMOUNT_MAX = Duration.ofSeconds(20);
@@ -37,7 +37,7 @@ final class LoopDisk implements AutoCloseable {
   }
 
   /** Why such a disk cannot be created on this machine; empty if it can. */
-  static String obstacle() {
+  public static String obstacle() {
     if (!System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("linux")) {
       return "only Linux has loop devices";
     }
@@ -56,7 +56,7 @@ final class LoopDisk implements AutoCloseable {
   }
 
   /** Creates a disk in {@code directory}, and mounts it there. */
-  static LoopDisk create(Path directory) throws IOException {
+  public static LoopDisk create(Path directory) throws IOException {
     return create(directory.resolve("image"), directory.resolve("disk"));
   }
 
@@ -64,10 +64,14 @@ final class LoopDisk implements AutoCloseable {
    * Creates a disk in the file {@code image}, and mounts it at the new directory {@code
    * mountPoint}.
    */
-  static LoopDisk create(Path image, Path mountPoint) throws IOException {
+  public static LoopDisk create(Path image, Path mountPoint) throws IOException {
+    return create(image, mountPoint, BYTES);
+  }
+
+  public static LoopDisk create(Path image, Path mountPoint, long bytes) throws IOException {
     Files.createDirectories(mountPoint);
     try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
-      file.setLength(BYTES);
+      file.setLength(bytes);
     }
     run("mkfs.ext4", "-q", "-F", image.toString());
     LoopDisk disk = new LoopDisk(image, mountPoint);
@@ -75,12 +79,12 @@ final class LoopDisk implements AutoCloseable {
     return disk;
   }
 
-  Path root() {
+  public Path root() {
     return mountPoint;
   }
 
   /** Fills the free space with a file, and returns that file. */
-  Path fill() throws IOException {
+  public Path fill() throws IOException {
     Path ballast = mountPoint.resolve("ballast");
     // At once, so that no member sees the space run out and creates a reserve.
     long length = ballast.toFile().length() + mountPoint.toFile().getUsableSpace();
@@ -96,12 +100,12 @@ final class LoopDisk implements AutoCloseable {
   }
 
   /** Makes all further reads and writes fail. */
-  void losePower() {
+  public void losePower() {
     run("perl", "-e", SHUTDOWN, mountPoint.toString());
   }
 
   /** Remounts the disk. All processes that used it must have exited. */
-  void restorePower() {
+  public void restorePower() {
     unmount();
     // Containers that were started meanwhile keep the old file system in their own mounts. The same
     // file would map to the same device, and bring back the file system that was shut down.

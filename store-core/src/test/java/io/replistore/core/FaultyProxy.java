@@ -1,4 +1,4 @@
-package io.replistore.client;
+package io.replistore.core;
 
 import io.replistore.core.util.DaemonThreadFactory;
 import java.io.Closeable;
@@ -12,16 +12,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /** A TCP proxy on loopback that can go silent, lose responses, or be pointed elsewhere. */
-final class FaultyProxy implements AutoCloseable {
+public final class FaultyProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-  private volatile int target;
+  private volatile IntSupplier target;
   private volatile CompletableFuture<Void> flowing = CompletableFuture.completedFuture(null);
   private volatile BooleanSupplier losesResponse = () -> false;
 
-  FaultyProxy(int target) {
+  public FaultyProxy(int target) {
+    this(() -> target);
+  }
+
+  /** A load balancer: {@code target} picks the port for each connection, or 0 to close it. */
+  public FaultyProxy(IntSupplier target) {
     this.target = target;
     try {
       listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -31,32 +37,32 @@ final class FaultyProxy implements AutoCloseable {
     start(this::accept);
   }
 
-  String url() {
+  public String url() {
     return "127.0.0.1:" + listener.getLocalPort();
   }
 
   /** Closes the open connections, and sends new ones to {@code port}. */
-  void redirect(int port) {
-    target = port;
+  public void redirect(int port) {
+    target = () -> port;
     sockets.forEach(FaultyProxy::close);
   }
 
   /** Closes the open connections, and each new one until {@link #redirect}. */
-  void disconnect() {
+  public void disconnect() {
     redirect(0);
   }
 
   /** Like a paused process: connections stay open, and nothing moves. */
-  void pause() {
+  public void pause() {
     flowing = flowing.isDone() ? new CompletableFuture<>() : flowing;
   }
 
-  void resume() {
+  public void resume() {
     flowing.complete(null);
   }
 
   /** Closes the connection instead of forwarding a response, whenever {@code when} is true. */
-  void loseResponses(BooleanSupplier when) {
+  public void loseResponses(BooleanSupplier when) {
     losesResponse = when;
   }
 
@@ -75,12 +81,13 @@ final class FaultyProxy implements AutoCloseable {
   }
 
   private void connect(Socket client) {
-    if (target == 0) {
+    int port = target.getAsInt();
+    if (port == 0) {
       close(client);
       return;
     }
     try {
-      Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
+      Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
       for (Socket socket : List.of(client, server)) {
         socket.setTcpNoDelay(true);
         sockets.add(socket);

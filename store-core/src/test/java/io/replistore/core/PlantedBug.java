@@ -1,4 +1,4 @@
-package io.replistore.simulator.campaign;
+package io.replistore.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,16 +19,16 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * An entry of the catalogue in {@code src/test/planted-bugs}: small changes to the store's sources,
- * which are compiled apart from the build.
+ * An entry of the catalogue in a module's {@code src/test/planted-bugs}: small changes to the
+ * store's sources, which are compiled apart from the build.
  *
  * @param name its file and its own name, such as {@code reads/joins-round}
  * @param lines the paths of sources, each followed by pairs of a text and its replacement
  */
-record PlantedBug(String name, List<String> lines) {
+public record PlantedBug(String name, List<String> lines) {
   private static final Path CATALOGUE = Path.of("src/test/planted-bugs");
 
-  static List<PlantedBug> all() throws IOException {
+  public static List<PlantedBug> all() throws IOException {
     List<PlantedBug> bugs = new ArrayList<>();
     try (Stream<Path> files = Files.list(CATALOGUE)) {
       for (Path file : files.sorted().toList()) {
@@ -44,7 +44,7 @@ record PlantedBug(String name, List<String> lines) {
   }
 
   /** Writes the changed classes into {@code directory}. */
-  void compile(Path directory) throws IOException {
+  public void compile(Path directory) throws IOException {
     List<JavaFileObject> units = new ArrayList<>();
     changedSources()
         .forEach(
@@ -83,12 +83,20 @@ record PlantedBug(String name, List<String> lines) {
         sources.put(
             path, replace(sources.get(path), line.substring(1).strip(), replacement.substring(1)));
       } else {
-        String module = "store-" + line.substring(0, line.indexOf('/'));
+        String module = moduleOf(line.substring(0, line.indexOf('/')));
         path = Path.of("../..", module, "src/main/java/io/replistore", line + ".java");
         sources.putIfAbsent(path, Files.readString(path));
       }
     }
     return sources;
+  }
+
+  private static String moduleOf(String topPackage) {
+    return switch (topPackage) {
+      case "client", "gateway" -> "store-integrations/" + topPackage;
+      case "spring" -> "store-integrations/spring-boot-starter";
+      default -> "store-" + topPackage;
+    };
   }
 
   private String replace(String source, String text, String replacement) {
