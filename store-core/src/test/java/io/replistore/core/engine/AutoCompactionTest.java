@@ -8,6 +8,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidDurationException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.InMemoryStore;
@@ -189,7 +190,7 @@ class AutoCompactionTest {
       assertThatThrownBy(() -> AutoCompaction.keepFor(bad))
           .isInstanceOf(InvalidDurationException.class)
           .hasMessageContaining("keepFor")
-          .hasMessageContaining(bad.toString());
+          .hasMessageContaining(MessageText.duration(bad));
     }
   }
 }
