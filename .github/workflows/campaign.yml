@@ -44,6 +44,25 @@ jobs:
           ./mvnw -B -pl store-integrations/spring-boot-starter -am test -Dtest=JobCampaignTest
           -Dsurefire.failIfNoSpecifiedTests=false -Dtest.boot4.phase=test -Dreplistore.minutes=15
 
+  soak:
+    runs-on: ubuntu-latest
+    timeout-minutes: 280
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      # Long enough to judge the disk, which grows until the first hour of history is compacted.
+      - run: sudo env "JAVA_HOME=$JAVA_HOME" .ci/soak 240
+      - if: always()
+        run: mkdir soak && cp store-examples/orders/target/soak/{*.log,report.txt,plot.svg} soak
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: soak
+          path: soak
+
   planted-bugs:
     runs-on: ubuntu-latest
     timeout-minutes: 150

@@ -95,4 +95,27 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For .ci/soak. -->
+    <profile>
+      <id>soak</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <test>Soak</test>
+              <!-- Each step of the soak has a timeout of its own. -->
+              <forkedProcessTimeoutInSeconds>0</forkedProcessTimeoutInSeconds>
+              <systemPropertyVariables>
+                <soak.jar>${project.build.directory}/${project.build.finalName}-boot.jar</soak.jar>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

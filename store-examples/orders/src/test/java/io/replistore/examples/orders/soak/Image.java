@@ -1,0 +1,117 @@
+package io.replistore.examples.orders.soak;
+
+import io.replistore.core.LoopbackPorts;
+import io.replistore.core.PlantedBug;
+import io.replistore.examples.orders.OrderService;
+import java.io.File;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.jks.JksSslStoreBundle;
+import org.springframework.boot.ssl.jks.JksSslStoreDetails;
+
+/** What all instances share: the unpacked service, its class-data archive and a certificate. */
+final class Image {
+  static final int HEAP_MIB = 256;
+  private static final String PASSWORD = "changeit";
+
+  private final Path directory;
+  private final Path log;
+  private final Path keyStore;
+  private final List<String> classPath = new ArrayList<>();
+
+  /** Builds it from Spring Boot's executable {@code jar}. */
+  Image(Path directory, Path jar, Optional<PlantedBug> bug) throws IOException {
+    this.directory = Files.createDirectories(directory);
+    log = directory.resolve("build.log");
+    keyStore = directory.resolve("tls.p12");
+    if (bug.isPresent()) {
+      plant(bug.get());
+    }
+    Path unpacked = directory.resolve("service");
+    Programs.run(
+        log,
+        List.of(
+            Programs.ofJdk("java"),
+            "-Djarmode=tools",
+            "-jar",
+            jar.toString(),
+            "extract",
+            "--destination",
+            unpacked.toString()));
+    classPath.add(unpacked.resolve(jar.getFileName()).toString());
+    createCertificate();
+    train();
+  }
+
+  private void plant(PlantedBug bug) throws IOException {
+    Path classes = Files.createDirectory(directory.resolve("bug"));
+    bug.compile(classes);
+    Programs.run(
+        log, List.of(Programs.ofJdk("jar"), "cf", classes + ".jar", "-C", classes.toString(), "."));
+    classPath.add(classes + ".jar");
+  }
+
+  private void createCertificate() {
+    List<String> command = new ArrayList<>(List.of(Programs.ofJdk("keytool"), "-genkeypair"));
+    command.addAll(List.of("-keyalg", "EC", "-dname", "CN=orders", "-ext", "san=ip:127.0.0.1"));
+    command.addAll(List.of("-keystore", keyStore.toString(), "-storepass", PASSWORD));
+    Programs.run(log, command);
+  }
+
+  /** One instance serves an order, and writes the archive when it exits. */
+  private void train() {
+    int gateway = LoopbackPorts.free();
+    List<String> command = command("-XX:ArchiveClassesAtExit=");
+    command.addAll(Fleet.memberOptions(LoopbackPorts.free(), gateway, directory.resolve("data")));
+    command.add("--orders.ledger=" + directory.resolve("ledger.txt"));
+    Instance training = new Instance("training", directory, gateway, command);
+    training.start();
+    try {
+      training.awaitReady();
+      Http.PLAIN.send("PUT", training.url("/orders/training?amount=1"), "");
+      Http.PLAIN.send("GET", training.url("/actuator/prometheus"), "");
+      secureHttp().send("POST", training.gatewayUrl("/v3/maintenance/status"), "{}");
+    } finally {
+      training.stop();
+    }
+  }
+
+  /** A mutable command line, without the options of one instance. */
+  List<String> command() {
+    return command("-XX:SharedArchiveFile=");
+  }
+
+  private List<String> command(String archiveOption) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(Programs.ofJdk("java"), archiveOption + directory.resolve("classes.jsa")));
+    // The whole heap is resident, so that the rest of the RSS is native memory.
+    command.addAll(
+        List.of("-Xms" + HEAP_MIB + "m", "-Xmx" + HEAP_MIB + "m", "-XX:+AlwaysPreTouch"));
+    // As in a small container. The optimizing JIT would not pay off between two deployments.
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(
+        List.of("-cp", String.join(File.pathSeparator, classPath), OrderService.class.getName()));
+    for (String store : List.of("keystore", "truststore")) {
+      command.add("--spring.ssl.bundle.jks.store." + store + ".location=" + keyStore.toUri());
+      command.add("--spring.ssl.bundle.jks.store." + store + ".password=" + PASSWORD);
+    }
+    command.add("--management.endpoint.replistore.admin-operations=true");
+    return command;
+  }
+
+  /** For the gateways, which require the certificate. */
+  Http secureHttp() {
+    JksSslStoreDetails file =
+        JksSslStoreDetails.forLocation(keyStore.toUri().toString()).withPassword(PASSWORD);
+    return new Http(
+        HttpClient.newBuilder()
+            .sslContext(SslBundle.of(new JksSslStoreBundle(file, file)).createSslContext()));
+  }
+}

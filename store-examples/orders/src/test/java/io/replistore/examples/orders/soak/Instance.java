@@ -1,0 +1,106 @@
+package io.replistore.examples.orders.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.core.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One instance of the service, which is started and stopped as Kubernetes does it with a pod. */
+final class Instance {
+  /** Lets the requests arrive that were routed here before it left the load balancer. */
+  private static final Duration PRE_STOP = Duration.ofSeconds(1);
+
+  final String name;
+  final int port = LoopbackPorts.free();
+
+  /** 0 for a client. */
+  final int gatewayPort;
+
+  private final Path log;
+  private final List<String> command;
+  private volatile Process process;
+  private volatile boolean isInService;
+
+  Instance(String name, Path logs, int gatewayPort, List<String> command) {
+    this.name = name;
+    this.log = logs.resolve(name + ".log");
+    this.gatewayPort = gatewayPort;
+    this.command = new ArrayList<>(command);
+    this.command.addAll(
+        List.of(
+            "--replistore.member=" + name, "--server.address=127.0.0.1", "--server.port=" + port));
+  }
+
+  String url(String path) {
+    return "http://127.0.0.1:" + port + path;
+  }
+
+  String gatewayUrl(String path) {
+    return "https://127.0.0.1:" + gatewayPort + path;
+  }
+
+  boolean isInService() {
+    return isInService;
+  }
+
+  long pid() {
+    return process.pid();
+  }
+
+  void start() {
+    process = Programs.start(log, command);
+  }
+
+  void awaitReady() {
+    Timeline.eventually(
+        name + " is ready",
+        () -> {
+          assertThat(process.isAlive()).as("%s is running; see %s", name, log).isTrue();
+          return Http.PLAIN.send("GET", url("/actuator/health/readiness"), "").status() == 200;
+        });
+    isInService = true;
+  }
+
+  void stop() {
+    isInService = false;
+    Timeline.sleep(PRE_STOP);
+    process.destroy();
+    Timeline.eventually(name + " exits", () -> !process.isAlive());
+  }
+
+  void kill() {
+    if (process != null) {
+      process.destroyForcibly().onExit().join();
+    }
+    isInService = false;
+  }
+
+  void pause(Duration duration) {
+    signal("STOP");
+    isInService = false;
+    Timeline.sleep(duration);
+    signal("CONT");
+    awaitReady();
+  }
+
+  private void signal(String signal) {
+    Programs.run(log, List.of("sh", "-c", "kill -" + signal + " " + pid()));
+  }
+
+  void judgeLog(Timeline timeline, Verdict verdict) throws IOException {
+    try (Stream<String> lines = Files.lines(log)) {
+      lines
+          .filter(line -> line.matches("\\d{4}-\\S+ +ERROR .*"))
+          .filter(
+              line -> !timeline.isInFault(OffsetDateTime.parse(line.split(" ", 2)[0]).toInstant()))
+          .forEach(line -> verdict.fail("an error was logged without a fault", name + " " + line));
+    }
+  }
+}

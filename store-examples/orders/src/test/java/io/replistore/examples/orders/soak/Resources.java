@@ -1,0 +1,88 @@
+package io.replistore.examples.orders.soak;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Samples what the instances use. Each curve has the highest value of any instance. */
+final class Resources implements AutoCloseable {
+  private static final double MIB = 1 << 20;
+
+  /** Twice the TTL of the idempotency keys. */
+  private static final Duration WARM_UP = Duration.ofMinutes(10);
+
+  /** The default retention, for which the data grows by design. */
+  private static final Duration HISTORY = Duration.ofHours(1);
+
+  private final Fleet fleet;
+  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+  private final NavigableMap<Instant, Double> nativeMemory = new ConcurrentSkipListMap<>();
+  private final NavigableMap<Instant, Double> threads = new ConcurrentSkipListMap<>();
+  private final NavigableMap<Instant, Double> disk = new ConcurrentSkipListMap<>();
+
+  Resources(Fleet fleet) {
+    this.fleet = fleet;
+    Future<?> unused = clock.scheduleAtFixedRate(this::sample, 0, 10, TimeUnit.SECONDS);
+  }
+
+  private void sample() {
+    Instant now = Instant.now();
+    disk.put(now, fleet.diskBytesMax() / MIB);
+    for (Instance instance : fleet.inService()) {
+      try {
+        String status = Files.readString(Path.of("/proc/" + instance.pid() + "/status"));
+        nativeMemory.merge(now, field(status, "RssAnon") / 1024 - Image.HEAP_MIB, Math::max);
+        threads.merge(now, field(status, "Threads"), Math::max);
+      } catch (IOException e) {
+        // It has just exited.
+      }
+    }
+  }
+
+  private static double field(String status, String name) {
+    Matcher field = Pattern.compile(name + ":\\s*(\\d+)").matcher(status);
+    return field.find() ? Double.parseDouble(field.group(1)) : 0;
+  }
+
+  List<Curve> curves(Prometheus prometheus, Traffic traffic, Timeline timeline) {
+    NavigableMap<Instant, Double> p99 = new TreeMap<>();
+    traffic.callsWithoutFault().stream()
+        .collect(Collectors.groupingBy(call -> call.end().truncatedTo(ChronoUnit.MINUTES)))
+        .forEach((end, calls) -> p99.put(end, (double) Traffic.quantile(calls, 0.99)));
+    return List.of(
+        new Curve(
+            "old heap, MiB",
+            prometheus.series(
+                "max(jvm_memory_used_bytes{id='Tenured Gen'}) / " + MIB, timeline.start),
+            WARM_UP,
+            1.3),
+        new Curve("native memory, MiB", nativeMemory, WARM_UP, 1.3),
+        new Curve("threads", threads, WARM_UP, 1.3),
+        new Curve(
+            "descriptors",
+            prometheus.series("max(process_files_open_files)", timeline.start),
+            WARM_UP,
+            1.3),
+        new Curve("disk, MiB", disk, HISTORY, 1.3),
+        new Curve("p99 outside faults, ms", p99, WARM_UP, 2));
+  }
+
+  @Override
+  public void close() {
+    clock.shutdownNow();
+  }
+}
