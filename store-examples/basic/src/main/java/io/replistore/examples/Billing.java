@@ -9,7 +9,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
@@ -31,7 +30,6 @@ public class Billing {
                     "billing-1=127.0.0.1:7431",
                     "billing-2=127.0.0.1:7432")
                 .dataDirectory(Path.of("data", name))
-                .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1)))
                 .build());
 
     Candidacy candidacy =

@@ -2,7 +2,6 @@ package io.replistore.examples;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.ClusterHealth;
-import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
@@ -25,7 +24,6 @@ final class DeploymentExample {
                     Path.of("/etc/orders/node-a.key.pem"),
                     Path.of("/etc/orders/ca.pem")))
             .dataDirectory(Path.of("/data/orders"))
-            .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1)))
             .build();
     ReplicatedStore store = RaftStore.open(config);
     return store;

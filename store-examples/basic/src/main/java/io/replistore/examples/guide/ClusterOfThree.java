@@ -1,7 +1,6 @@
 package io.replistore.examples.guide;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
@@ -31,7 +30,6 @@ public final class ClusterOfThree {
             .self(name, address) // for example "a" and "127.0.0.1:7400"
             .peers("a=127.0.0.1:7400", "b=127.0.0.1:7401", "c=127.0.0.1:7402")
             .dataDirectory(directory)
-            .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1)))
             .build());
   }
 }

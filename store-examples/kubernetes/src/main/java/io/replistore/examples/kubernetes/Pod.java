@@ -1,7 +1,6 @@
 package io.replistore.examples.kubernetes;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;
@@ -28,7 +27,6 @@ record Pod(UnaryOperator<String> environment) {
             .autopilotGracePeriod(
                 Duration.parse(text("STORE_GRACE_PERIOD", text("STORE_PATIENCE", "PT15M"))))
             .electionTimeout(Duration.ofSeconds(1)) // containers may get little CPU time
-            .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1)))
             .dataDirectory(Path.of(text("STORE_DATA", "/data/store")))
             .tls(tls(Path.of(text("STORE_CERTIFICATES", CERTIFICATES))));
     return text("STORE_VOTERS", "").isEmpty() ? voter(builder) : reader(builder);
