@@ -44,6 +44,16 @@ public interface Monitoring {
     return OptionalLong.empty();
   }
 
+  /**
+   * The part of {@link StoreStatus#liveBytes} that the store frees by itself near its quota: the
+   * history with the default compaction, and otherwise 0.
+   *
+   * @since 0.5.0
+   */
+  default long reclaimableBytes() {
+    return 0;
+  }
+
   /** The number of leases. */
   default int leases() {
     return 0;

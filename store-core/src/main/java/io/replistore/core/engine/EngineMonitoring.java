@@ -10,6 +10,7 @@ import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.config.ConfigRejection;
+import io.replistore.core.codec.StoreSize;
 import io.replistore.core.engine.backup.BackupJobs;
 import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.engine.state.LocalState;
@@ -52,6 +53,12 @@ record EngineMonitoring(
   @Override
   public OptionalLong diskFreeBytes() {
     return state.host().diskFreeBytes();
+  }
+
+  @Override
+  public long reclaimableBytes() {
+    StoreSize size = state.store().meta().size();
+    return state.reclaimsHistory() ? size.liveBytes() - size.latestBytes() : 0;
   }
 
   @Override

@@ -230,4 +230,17 @@ class FullStoreTest implements CandidateListener {
 
     assertThat(store.kv().range(KeyRange.prefix("/coordination/")).count()).isZero();
   }
+
+  @Test
+  void history_isReclaimable_onlyIfItIsCompactedNearTheQuota() {
+    try (ReplicatedStore retaining = open(AutoCompaction.off())) {
+      for (ReplicatedStore each : List.of(store, retaining)) {
+        each.kv().put("k", "1");
+        each.kv().put("k", "2");
+      }
+
+      assertThat(store.monitoring().reclaimableBytes()).isEqualTo(store.status().liveBytes() / 2);
+      assertThat(retaining.monitoring().reclaimableBytes()).isZero();
+    }
+  }
 }

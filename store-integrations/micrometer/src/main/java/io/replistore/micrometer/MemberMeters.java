@@ -155,6 +155,8 @@ final class MemberMeters {
     applied("put", Reading::puts);
     applied("delete", Reading::deletes);
     bytes("data.size", "data size, as counted against the quota", r -> r.status().liveBytes());
+    bytes(
+        "data.reclaimable", "history that is compacted near the quota", Reading::reclaimableBytes);
     bytes("data.quota", "the quota; 0 if there is none", r -> r.status().quotaBytes());
     bytes(
         "storage.size",

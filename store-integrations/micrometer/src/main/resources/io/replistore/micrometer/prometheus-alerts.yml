@@ -96,9 +96,11 @@ groups:
           summary: The alarm {{ $labels.alarm }} is raised
           runbook: docs/operations/on-call.md
 
+      # With the default compaction, the history of a busy store always approaches the quota.
       - alert: ReplistoreQuotaFilling
         expr: |
-          max by (cluster) (replistore_data_size_bytes / (replistore_data_quota_bytes > 0)) > 0.8
+          max by (cluster) (
+            (replistore_data_size_bytes - replistore_data_reclaimable_bytes) / (replistore_data_quota_bytes > 0)) > 0.8
           unless max by (cluster) (replistore_alarm{alarm="no_space"}) == 1
         for: 10m
         labels:

@@ -83,10 +83,15 @@ class AlertRulesTest {
         "RedundancyLost",
         new Input("voters_spare", "", ZERO, ZERO),
         new Input("voters", "", "3x30", ONE));
-    problem("QuotaFilling", new Input("data_size_bytes", "", "81x30", "79x30"), quota);
+    problem(
+        "QuotaFilling",
+        new Input("data_size_bytes", "", "81x30", "95x30"),
+        new Input("data_reclaimable_bytes", "", ZERO, "16x30"),
+        quota);
     problem(
         "QuotaFilling",
         new Input("data_size_bytes", "", ONE, ONE),
+        new Input("data_reclaimable_bytes", "", ZERO, ZERO),
         new Input("data_quota_bytes", "", ONE, ZERO));
   }
 

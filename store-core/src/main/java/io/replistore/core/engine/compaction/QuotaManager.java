@@ -41,6 +41,7 @@ public final class QuotaManager implements AutoCloseable {
           new QuotaCompactor(state, new Quota(heapBytes), proposer, barrier, isLeader, timeout);
       closer.add(compactor::close);
       state.observe(compactor::pollIfNear);
+      state.onReclaimingHistory();
       writes = compactor;
     } else {
       writes = proposer;
@@ -48,10 +49,7 @@ public final class QuotaManager implements AutoCloseable {
     closer.add(AutoCompactor.start(scheduled, state, proposer, isLeader, timeout)::close);
     QuotaWarning warning =
         new QuotaWarning(
-            state.quota(),
-            rule instanceof AutoCompaction.NearQuota,
-            state.ticker(),
-            text -> warn(state, text));
+            state.quota(), state.reclaimsHistory(), state.ticker(), text -> warn(state, text));
     state.observe(() -> warning.check(state.store().meta().size()));
   }
 

@@ -66,6 +66,7 @@ public final class LocalState implements AutoCloseable {
   private final LatencyRecorder timings;
   private final Quota quota;
   private final QuotaAlarm quotaAlarm;
+  private volatile boolean reclaimsHistory;
   private final StoredAges ages;
   private final MemberTableFlush tableFlush;
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
@@ -240,6 +241,15 @@ public final class LocalState implements AutoCloseable {
 
   public Quota quota() {
     return quota;
+  }
+
+  /** Whether the history is compacted before it fills the quota. */
+  public boolean reclaimsHistory() {
+    return reclaimsHistory;
+  }
+
+  public void onReclaimingHistory() {
+    reclaimsHistory = true;
   }
 
   /** Whether the store has exceeded its quota, and has not shrunk enough since. */

@@ -29,7 +29,7 @@ const rerun = ({ id, name, lastFailure: { due } }) => ({
   label: "Rerun",
   question: `Rerun “${label(name)}”?`,
   effect: `Its owner runs it for the due time ${due}. A failed run may already have done a part of that work.`,
-  outcome: isDone => (isDone ? `Requested a rerun of “${label(name)}”.` : "Nothing has changed: that run is being repeated, or is no longer the last failure."),
+  outcome: isDone => (isDone ? `Requested a rerun of “${label(name)}”.` : "Nothing has changed: that run is being repeated, or has been repaired."),
 });
 
 async function list(visit) {

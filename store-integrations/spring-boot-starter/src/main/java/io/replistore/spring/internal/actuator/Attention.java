@@ -102,8 +102,9 @@ final class Attention {
     }
   }
 
-  void quota(StoreStatus status) {
-    long percent = status.quotaBytes() > 0 ? 100 * status.liveBytes() / status.quotaBytes() : 0;
+  void quota(StoreStatus status, long reclaimableBytes) {
+    long bytes = status.liveBytes() - reclaimableBytes;
+    long percent = status.quotaBytes() > 0 ? 100 * bytes / status.quotaBytes() : 0;
     if (percent >= QUOTA_PERCENT_MAX) {
       list("the store uses " + percent + " % of its quota", "usage");
     }

@@ -64,7 +64,7 @@ final class Overview {
     read("partitions", List.of(admin), Admin::partitionGroups).forEach(attention::group);
     read("configurations", List.of(admin), Admin::configurations).forEach(attention::configuration);
     read("usage", List.of(store), (one, o) -> new Page<>(List.of(one.status()), Optional.empty()))
-        .forEach(attention::quota);
+        .forEach(status -> attention.quota(status, store.monitoring().reclaimableBytes()));
     state.put("queues", queues.stream().map(RecipeJson::queue).toList());
     state.put("attention", attention.problems());
   }
