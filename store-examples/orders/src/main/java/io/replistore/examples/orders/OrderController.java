@@ -41,6 +41,9 @@ class OrderController {
   @PutMapping("/orders/{id:[\\w-]{1,64}}")
   ResponseEntity<Void> place(@PathVariable String id, @RequestParam long amount)
       throws InterruptedException {
+    if (amount < 0) {
+      return ResponseEntity.badRequest().build();
+    }
     Order order = new Order(id, amount);
     try (HeldLock held = store.coordination().lock("order/" + id).lock(LOCK_TIMEOUT)) {
       partners.reserveStock(order);

@@ -16,7 +16,8 @@ import org.springframework.stereotype.Component;
 /**
  * Stands for the systems outside the store, by appending each message to the file {@code
  * orders.ledger}. No guard can fence these, so a crash can repeat a message. The receiver
- * recognizes that by its ID.
+ * recognizes that by its ID. A restore repeats the work since its backup with new IDs, so a real
+ * receiver also checks the order or the period.
  */
 @Component
 class Partners {

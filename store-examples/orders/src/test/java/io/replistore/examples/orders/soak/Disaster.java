@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** All members lose their disks, and restore the newest scheduled backup by themselves. */
-record Disaster(Fleet fleet, Operator operator, Timeline timeline) {
+record Disaster(Fleet fleet, Operator operator, Timeline timeline, Duration backupInterval) {
   private static final int ORDERS_CHECKED = 100;
 
   void run(Map<String, Instant> accepted, Verdict verdict) throws IOException {
@@ -23,6 +23,9 @@ record Disaster(Fleet fleet, Operator operator, Timeline timeline) {
     fleet.loseAllDisks();
     Instant lost = Instant.now();
     Instant backup = newestBackup();
+    if (backup.plus(backupInterval.multipliedBy(3)).isBefore(lost)) {
+      verdict.fail("the newest backup is over 3 intervals old", timeline.at(backup));
+    }
     fleet.restore();
     Duration outage = Duration.between(lost, Instant.now());
 

@@ -59,6 +59,7 @@ final class Incidents {
     Timeline.Span fault =
         timeline.fault(
             "pausing the Raft leader " + leader.name, () -> leader.pause(Duration.ofSeconds(20)));
+    Timeline.sleep(Duration.ofSeconds(10)); // for a scrape, before a deployment resets the counter
     alerts.forEvent("ReplistoreSessionLost", fault, true);
     alerts.forEvent(LOCK_TIMEOUTS, fault, false);
   }

@@ -1,6 +1,7 @@
 package io.replistore.examples.orders.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.LoopbackPorts;
 import java.io.IOException;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 final class Instance {
   /** Lets the requests arrive that were routed here before it left the load balancer. */
   private static final Duration PRE_STOP = Duration.ofSeconds(1);
+
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
+  private static final int TERMINATED = 143;
 
   final String name;
   final int port = LoopbackPorts.free();
@@ -72,7 +76,8 @@ final class Instance {
     isInService = false;
     Timeline.sleep(PRE_STOP);
     process.destroy();
-    Timeline.eventually(name + " exits", () -> !process.isAlive());
+    await(name + " exits").atMost(GRACE_PERIOD).until(() -> !process.isAlive());
+    assertThat(process.exitValue()).as("exit code of %s", name).isEqualTo(TERMINATED);
   }
 
   void kill() {

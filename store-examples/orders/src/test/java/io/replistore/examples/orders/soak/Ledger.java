@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /** The messages that the service's partners have received, by order or by period. */
 record Ledger(Map<String, List<Message>> shipped, Map<String, List<Message>> settled) {
   private static final Duration TICK = Duration.ofSeconds(30);
+  private static final Duration CATCH_UP = Duration.ofMinutes(1);
 
   record Message(Instant time, String id) {}
 
@@ -46,6 +47,12 @@ record Ledger(Map<String, List<Message>> shipped, Map<String, List<Message>> set
             .map(Instant::toString)
             .toList();
     judge("tick", ticks, settled, isInFault, verdict);
+    settled.forEach(
+        (due, messages) -> {
+          if (messages.get(0).time().isAfter(Instant.parse(due).plus(CATCH_UP))) {
+            verdict.fail("tick: late", due + " " + messages);
+          }
+        });
   }
 
   /** A fault may repeat a message, but two IDs mean that the work itself was done twice. */

@@ -21,6 +21,8 @@ import org.springframework.util.FileSystemUtils;
  */
 class Soak {
   private final Duration length = Duration.ofMinutes(Long.getLong("replistore.minutes", 5));
+  private final Duration backupInterval =
+      Collections.max(List.of(Duration.ofMinutes(1), length.dividedBy(12)));
   private final Path directory = Path.of("target/soak").toAbsolutePath();
   private final Verdict verdict = new Verdict();
 
@@ -31,7 +33,7 @@ class Soak {
     Image image =
         new Image(directory.resolve("image"), Path.of(System.getProperty("soak.jar")), bug());
     try (Fleet fleet = new Fleet(directory)) {
-      fleet.provision(image, Collections.max(List.of(Duration.ofMinutes(1), length.dividedBy(12))));
+      fleet.provision(image, backupInterval);
       try (Prometheus prometheus = new Prometheus(directory.resolve("prometheus"), fleet.all())) {
         Runtime.getRuntime()
             .addShutdownHook(
@@ -91,7 +93,7 @@ class Soak {
       Files.writeString(
           directory.resolve("plot.svg"), new Plot(run, timeline.faults()).draw(curves));
 
-      new Disaster(fleet, operator, timeline).run(traffic.accepted(), verdict);
+      new Disaster(fleet, operator, timeline, backupInterval).run(traffic.accepted(), verdict);
     }
   }
 }
