@@ -221,7 +221,8 @@ final class BackupJob implements ScheduledBackups {
         CompletableFuture<?> unused = check.thenRun(() -> ticker.schedule(WAKE_DELAY, this::wake));
       }
     }
-    if (!check.isDone() && ticker.nanos() - checkDeadlineNanos < 0) {
+    // Each leader begins the wait again, so frequent deployments could otherwise prevent backups.
+    if (!check.isDone() && ticker.nanos() - checkDeadlineNanos < 0 && !status().isLate()) {
       return false;
     }
     check = null;
@@ -241,15 +242,16 @@ final class BackupJob implements ScheduledBackups {
     changes.resumeAfter(files);
     Optional<Instant> newest =
         files.stream().filter(ArchiveFile::isFull).findFirst().map(ArchiveFile::time);
-    Duration age = newest.map(time -> age(time, schedule.every())).orElse(Duration.ZERO);
+    Duration age = newest.map(this::age).orElse(Duration.ZERO);
     progress = progress.inCharge(now, newest, age, schedule.every());
   }
 
   /**
-   * The age of a backup, at most {@code longest}. A backup dated far in the future counts as old;
+   * The age of a backup, capped once it is late. A backup dated far in the future counts as due;
    * otherwise every new leader would postpone the next one.
    */
-  private Duration age(Instant begun, Duration longest) {
+  private Duration age(Instant begun) {
+    Duration longest = schedule.every().multipliedBy(begun.isAfter(time()) ? 1 : 3);
     Duration age = Duration.between(begun, time()).abs();
     return age.compareTo(longest) < 0 ? age : longest;
   }

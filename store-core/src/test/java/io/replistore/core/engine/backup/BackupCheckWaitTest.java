@@ -64,7 +64,7 @@ class BackupCheckWaitTest {
     state.close();
   }
 
-  private void schedule(BackupFolder folder) {
+  private BackupJob schedule(BackupFolder folder) {
     Map<String, Object> values =
         Map.of(
             "role",
@@ -82,7 +82,10 @@ class BackupCheckWaitTest {
 
     BackupCreator creator = new BackupCreator(state, reader, leader, SECOND);
     BackupSchedule schedule = BackupSchedule.DEFAULT.every(EVERY);
-    new BackupJob(creator, leader, clock, folder, schedule, Runnable::run, () -> {}).start();
+    BackupJob job =
+        new BackupJob(creator, leader, clock, folder, schedule, Runnable::run, () -> {});
+    job.start();
+    return job;
   }
 
   @Test
@@ -100,6 +103,18 @@ class BackupCheckWaitTest {
     assertThat(checks).isEqualTo(2);
     assertThat(folder.list()).hasSize(1);
     clock.advance(SECOND);
+    assertThat(folder.list()).hasSize(2);
+  }
+
+  @Test
+  void leadersChangeFasterThanTheWait_stillBackUp() throws IOException {
+    BackupFolder folder = new BackupFolder(directory);
+    for (int leaders = 0; leaders < 25; leaders++) {
+      BackupJob job = schedule(folder);
+      clock.advance(Duration.ofMinutes(10));
+      job.close();
+    }
+
     assertThat(folder.list()).hasSize(2);
   }
 }
