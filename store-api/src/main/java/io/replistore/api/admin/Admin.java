@@ -65,7 +65,7 @@ public interface Admin {
    * Makes the owner of a job run it for a due time that was missed or has failed.
    *
    * @param job a {@link JobSummary#id}
-   * @param due the due time of its {@link JobSummary#lastFailure}
+   * @param due the due time of its {@link JobSummary#lastFailure}, or of an earlier failure
    * @return false if the job has no such run, or it is already being repeated; nothing has changed
    */
   boolean rerun(String job, Instant due);
