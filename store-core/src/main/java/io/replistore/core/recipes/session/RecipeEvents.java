@@ -21,6 +21,7 @@ public final class RecipeEvents {
   static final int LINES_MAX = 20;
   static final Duration WINDOW = Duration.ofMinutes(1);
 
+  private static final Duration SUMMARY_DELAY = Duration.ofSeconds(10);
   private static final Logger log = LoggerFactory.getLogger(RecipeEvents.class);
 
   private final RequestTimings timings;
@@ -71,7 +72,7 @@ public final class RecipeEvents {
         return true;
       }
       if (suppressed.getAndIncrement() == 0) {
-        ticker.schedule(WINDOW, this::summarize);
+        ticker.schedule(SUMMARY_DELAY, this::summarize);
       }
       return false;
     }
