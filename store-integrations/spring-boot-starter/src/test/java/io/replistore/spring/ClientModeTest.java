@@ -242,6 +242,7 @@ class ClientModeTest {
                       "config.unread",
                       "healthy",
                       "job.overdue",
+                      "job.unrepaired",
                       "queue.claims",
                       "queue.dead.letters",
                       "queue.depth",
