@@ -12,6 +12,8 @@ public final class CodeHooks {
   private static final String LOG_FORMATTER = "org.slf4j.helpers.MessageFormatter";
   private static final String SHARED_EXECUTOR =
       "io.replistore.raft.internal.io.jraft.SharedExecutor";
+  private static final String POOLED_BUFFER =
+      "io.replistore.raft.internal.common.wire.HessianWriter$Buffer";
 
   private CodeHooks() {}
 
@@ -58,6 +60,17 @@ public final class CodeHooks {
 
   @Hook(value = AFTER, type = SHARED_EXECUTOR, methods = "register", anyArguments = true)
   public static void endRegistration() {
+    endQuiet();
+  }
+
+  /** Whether a buffer is kept depends on how it has grown, also in earlier runs. */
+  @Hook(value = BEFORE, type = POOLED_BUFFER, methods = "release", anyArguments = true)
+  public static void beginRelease() {
+    beginQuiet();
+  }
+
+  @Hook(value = AFTER, type = POOLED_BUFFER, methods = "release", anyArguments = true)
+  public static void endRelease() {
     endQuiet();
   }
 
