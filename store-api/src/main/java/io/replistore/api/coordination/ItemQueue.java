@@ -20,7 +20,8 @@ import java.util.function.UnaryOperator;
  * <p><b>Order.</b> A consumer receives the first unclaimed item, as far as its member knows at that
  * moment. So a single consumer receives the items strictly in order, except for items that return
  * to the queue. Parallel consumers may finish items out of order, and may also start neighbouring
- * items out of order.
+ * items out of order. Workers that compete with another process for a backlog pick among its first
+ * 64 items of one priority.
  *
  * <p><b>Cost.</b> Adding, claiming and completing an item take one write each. A consumer that has
  * to wait joins a FIFO list of waiting consumers, which takes one write as well. Only the first of

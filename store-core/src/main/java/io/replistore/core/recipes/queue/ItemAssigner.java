@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ final class ItemAssigner {
   private final Isolation isolation;
   private final Ticker ticker;
   private final Runnable onAlarm;
+  private final Spread spread = new Spread();
 
   /** The waiting threads, in arrival order. */
   private final Map<Long, QueueWaiter> waiting = new TreeMap<>();
@@ -95,6 +97,10 @@ final class ItemAssigner {
     }
   }
 
+  void onWorkerClaim(boolean isWon) {
+    spread.onClaim(isWon);
+  }
+
   void onClaimEnded() {
     if (isHoldingBack) {
       match();
@@ -112,7 +118,7 @@ final class ItemAssigner {
     while (!waiting.isEmpty()) {
       Matching matching = new Matching();
       matching.run();
-      matching.gifts.forEach(this::give);
+      matching.gifts.forEach((turn, item) -> give(turn, matching.spreadOut(turn, item)));
       isHoldingBack = !matching.heldBack.isEmpty();
       if (matching.isCutShort) {
         continue;
@@ -188,6 +194,16 @@ final class ItemAssigner {
           return;
         }
       }
+    }
+
+    /** {@code item}, or for a worker another one of the backlog. New items follow the line. */
+    Item spreadOut(QueueWaiter turn, Item item) {
+      Predicate<Item> isBacklog =
+          one -> one.dueMillis() <= nowMillis && leftNanos(one) <= 0 && !turn.suspects(one);
+      return spread.isActive() && turn.isWorker() && isBacklog.test(item)
+          ? spread.pick(
+              item, index.following(item), isBacklog.and(one -> !gifts.containsValue(one)))
+          : item;
     }
 
     private boolean isEveryoneServed() {

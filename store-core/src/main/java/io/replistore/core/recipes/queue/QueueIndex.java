@@ -15,6 +15,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -349,6 +350,12 @@ final class QueueIndex {
   /** The items that can be claimed, in their order; those that are not due yet are the last. */
   Iterable<Item> free() {
     return free;
+  }
+
+  /** The claimable items after {@code item} that have its priority. */
+  Stream<Item> following(Item item) {
+    String priority = order == ItemOrder.PRIORITY ? order.prefix(item.mark()) : "";
+    return free.tailSet(item, false).stream().takeWhile(next -> next.mark().startsWith(priority));
   }
 
   /** The first one that can be claimed now. */

@@ -80,6 +80,10 @@ final class QueueWaiter implements AutoCloseable {
     return number;
   }
 
+  boolean isWorker() {
+    return patience.isWorker();
+  }
+
   ConsumerThreads threads() {
     return threads;
   }

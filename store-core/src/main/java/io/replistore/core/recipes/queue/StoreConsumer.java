@@ -80,6 +80,9 @@ final class StoreConsumer implements QueueConsumer {
         if (step instanceof ConsumerStep.Take take) {
           Claimer claimer = new Claimer(storage, monitor, session, timing, take.item(), piggyback);
           Optional<StoreClaim> claim = claimer.claim(turn.leaving());
+          if (turn.isWorker()) {
+            monitor.run(() -> monitor.assigner().onWorkerClaim(claim.isPresent()));
+          }
           if (claim.isPresent()) {
             turn.hasLeft();
             if (!claim.get().releaseIfOverLimit()) {
