@@ -49,7 +49,7 @@ record Operator(Fleet fleet, Http gateways) {
           if (queue("deadLetters") == 0) {
             return true;
           }
-          repair("/dead-letters/redrive", Map.of("name", "payments", "limit", 50));
+          repair("/dead-letters/redrive", Map.of("name", "payments", "limit", 10));
           Timeline.sleep(Duration.ofSeconds(1)); // The view may lag behind the repair.
           return false;
         });
