@@ -14,18 +14,13 @@ import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.coordination.Candidacy;
-import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.HeldLock;
-import io.replistore.api.coordination.HeldPartition;
-import io.replistore.api.coordination.Leadership;
-import io.replistore.api.coordination.LossReason;
-import io.replistore.api.coordination.PartitionListener;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
-import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.IdleListener;
 import io.replistore.core.recipes.RecipeContract;
 import io.replistore.core.recipes.job.Failures;
 import io.replistore.core.recipes.job.JobKeys;
@@ -37,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -106,9 +100,9 @@ public abstract class AdminContract extends RecipeContract {
   @Test
   void release_ofALeadership_makesTheLeaderTheLastCandidate() {
     try (Session session = recipes().openSession()) {
-      session.election("e").join(Bytes.utf8("first"), new Idle());
+      session.election("e").join(Bytes.utf8("first"), new IdleListener());
       awaitQueue("election/e", 1);
-      Candidacy second = session.election("e").join(Bytes.utf8("second"), new Idle());
+      Candidacy second = session.election("e").join(Bytes.utf8("second"), new IdleListener());
       awaitQueue("election/e", 2);
 
       admin()
@@ -163,7 +157,7 @@ public abstract class AdminContract extends RecipeContract {
   @Test
   void partitionGroups_showTheShares() {
     try (Session session = recipes().openSession()) {
-      session.partitions("p", 3).join("owner", new Idle());
+      session.partitions("p", 3).join("owner", new IdleListener());
       awaitQueue("partitions/p/owners", 3);
 
       assertThat(admin().partitionGroups(o -> o).items())
@@ -239,27 +233,5 @@ public abstract class AdminContract extends RecipeContract {
       next = page.next();
     }
     return items;
-  }
-
-  private static final class Idle implements CandidateListener, PartitionListener {
-    @Override
-    public void onElected(Leadership leadership) {}
-
-    @Override
-    public void onAssigned(HeldPartition held) {}
-
-    @Override
-    public void onRevoked(LossReason reason) {}
-
-    @Override
-    public CompletionStage<?> onRevoked(HeldPartition held) {
-      return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public void onLost(HeldPartition held, LossReason reason) {}
-
-    @Override
-    public void onJoinRejected(StoreException cause) {}
   }
 }

@@ -9,25 +9,18 @@ import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Candidacy;
-import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.HeldLock;
-import io.replistore.api.coordination.HeldPartition;
-import io.replistore.api.coordination.Leadership;
-import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Participation;
-import io.replistore.api.coordination.PartitionListener;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
-import io.replistore.api.error.StoreException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.engine.state.LatencyRecorder;
+import io.replistore.core.recipes.IdleListener;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -50,28 +43,6 @@ class RecipeEventsTest {
         }
       };
 
-  private static final class Idle implements CandidateListener, PartitionListener {
-    @Override
-    public void onElected(Leadership leadership) {}
-
-    @Override
-    public void onAssigned(HeldPartition held) {}
-
-    @Override
-    public void onRevoked(LossReason reason) {}
-
-    @Override
-    public CompletionStage<?> onRevoked(HeldPartition held) {
-      return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public void onLost(HeldPartition held, LossReason reason) {}
-
-    @Override
-    public void onJoinRejected(StoreException cause) {}
-  }
-
   @BeforeEach
   void listen() {
     store.monitoring().addTimingListener(listener);
@@ -84,8 +55,8 @@ class RecipeEventsTest {
 
   private List<AutoCloseable> holdEverything() {
     session.queue(NAME).add("item");
-    Participation group = session.partitions(NAME, 2).join("a", new Idle());
-    Candidacy candidacy = session.election(NAME).join("a", new Idle());
+    Participation group = session.partitions(NAME, 2).join("a", new IdleListener());
+    Candidacy candidacy = session.election(NAME).join("a", new IdleListener());
     await().until(() -> group.partitions().size() == 2 && candidacy.leadership().isPresent());
     assertThat(events.poll()).isEqualTo(RecipeEvent.LEADERSHIP_GAINED);
     return List.of(
