@@ -207,7 +207,7 @@ class RepairedRecipesTest {
 
     assertThat(config.rejected()).isPresent();
     assertThat(config.current().value()).isEqualTo(1);
-    assertThat(store.kv().range(KeyRange.prefix("/coordination/config/%2F")).count()).isOne();
+    assertThat(store.kv().range(KeyRange.prefix("/coordination/config/")).count()).isOne();
   }
 
   @Test

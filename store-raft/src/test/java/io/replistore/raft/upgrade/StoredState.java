@@ -166,7 +166,7 @@ enum StoredState {
         await()
             .until(
                 () ->
-                    kv.range(KeyRange.prefix("/coordination/config/c%2F")).keyValues().stream()
+                    kv.range(KeyRange.prefix("/coordination/config/")).keyValues().stream()
                         .anyMatch(copy -> copy.modRevision().value() > changed));
       }
     }
