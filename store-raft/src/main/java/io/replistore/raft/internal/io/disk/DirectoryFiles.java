@@ -120,7 +120,7 @@ final class DirectoryFiles {
   private static long bytes(Path tree, Set<Object> seen) {
     try {
       BasicFileAttributes file = Files.readAttributes(tree, BasicFileAttributes.class);
-      if (file.fileKey() != null && !seen.add(file.fileKey())) {
+      if (!seen.add(contentKey(tree, file))) {
         return 0;
       }
       if (!file.isDirectory()) {
@@ -132,5 +132,14 @@ final class DirectoryFiles {
     } catch (IOException | UncheckedIOException e) {
       return 0; // Files come and go.
     }
+  }
+
+  /** Equal for hard links. Windows has no file keys, but a linked table keeps its name and size. */
+  private static Object contentKey(Path path, BasicFileAttributes file) {
+    Object fileKey = file.fileKey();
+    if (fileKey != null) {
+      return fileKey;
+    }
+    return path.toString().endsWith(".sst") ? path.getFileName() + " " + file.size() : path;
   }
 }
