@@ -223,8 +223,9 @@ class RaftStoreBackupTest {
   }
 
   @Test
-  void scheduledBackup_fails_isReportedInClusterHealth() {
-    BackupTarget missing = new BackupFolder(Path.of("/dev/null/nowhere"));
+  void scheduledBackup_fails_isReportedInClusterHealth() throws IOException {
+    Path file = Files.createFile(directory.resolve("file"));
+    BackupTarget missing = new BackupFolder(file.resolve("nowhere"));
     try (TestCluster cluster = TestCluster.open()) {
       cluster
           .members()
