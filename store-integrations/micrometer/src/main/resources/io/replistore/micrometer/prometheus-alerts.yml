@@ -118,8 +118,9 @@ groups:
           summary: The volume of a member is low on space
           runbook: docs/operations/on-call.md
 
+      # The range bridges the minute that a new leader needs to raise the alarm again.
       - alert: ReplistoreBackupFailing
-        expr: max by (cluster) (replistore_alarm{alarm="no_backup"}) == 1
+        expr: max by (cluster) (max_over_time(replistore_alarm{alarm="no_backup"}[2m])) == 1
         for: 15m
         labels:
           severity: warning
