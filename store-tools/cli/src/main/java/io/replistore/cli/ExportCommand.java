@@ -37,7 +37,7 @@ final class ExportCommand implements Callable<Integer> {
       names = "--disable-auth",
       description =
           "Export users and roles, but with authentication disabled. Required if the password of"
-              + " root was set in Replistore, or if only a namespace has authentication enabled.")
+              + " root was set in Replistore.")
   private boolean disablesAuth;
 
   private final Output out;
