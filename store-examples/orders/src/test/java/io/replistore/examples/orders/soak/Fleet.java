@@ -46,7 +46,7 @@ final class Fleet implements AutoCloseable {
           LoopDisk.create(
               directory.resolve(name + ".image"), directory.resolve(name), VOLUME_BYTES));
       int gateway = LoopbackPorts.free();
-      List<String> command = command(image);
+      List<String> command = command(image, Image.Mode.MEMBER);
       command.addAll(memberOptions(ports.get(i), gateway, dataOn(volumes.get(i))));
       command.add("--replistore.voters=" + VOTERS);
       command.add("--replistore.backup.directory=" + backups());
@@ -58,18 +58,14 @@ final class Fleet implements AutoCloseable {
       members.add(new Instance(name, directory, gateway, command));
     }
     for (int i = 0; i <= CLIENTS; i++) {
-      List<String> command = command(image);
-      command.addAll(
-          List.of(
-              "--replistore.mode=client",
-              "--replistore.client.tls.bundle=store",
-              "--replistore.client.endpoints=" + balancer.url()));
+      List<String> command = command(image, Image.Mode.CLIENT);
+      command.addAll(clientOptions(balancer.url()));
       clients.add(new Instance("client-" + i, directory, 0, command));
     }
   }
 
-  private List<String> command(Image image) {
-    List<String> command = image.command();
+  private List<String> command(Image image, Image.Mode mode) {
+    List<String> command = image.command(mode);
     command.add("--orders.ledger=" + ledger());
     return command;
   }
@@ -81,6 +77,13 @@ final class Fleet implements AutoCloseable {
         "--replistore.tls.bundle=store",
         "--replistore.gateway.listen=127.0.0.1:" + gatewayPort,
         "--replistore.gateway.tls.bundle=store");
+  }
+
+  static List<String> clientOptions(String endpoint) {
+    return List.of(
+        "--replistore.mode=client",
+        "--replistore.client.tls.bundle=store",
+        "--replistore.client.endpoints=" + endpoint);
   }
 
   private static Path dataOn(LoopDisk volume) {

@@ -10,12 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 
-/** What all instances share: the unpacked service, its class-data archive and a certificate. */
+/** What all instances share: the unpacked service, its class-data archives and a certificate. */
 final class Image {
   static final int HEAP_MIB = 256;
   private static final String PASSWORD = "changeit";
@@ -24,6 +25,12 @@ final class Image {
   private final Path log;
   private final Path keyStore;
   private final List<String> classPath = new ArrayList<>();
+
+  /** Each has its own archive. */
+  enum Mode {
+    MEMBER,
+    CLIENT
+  }
 
   /** Builds it from Spring Boot's executable {@code jar}. */
   Image(Path directory, Path jar, Optional<PlantedBug> bug) throws IOException {
@@ -64,33 +71,50 @@ final class Image {
     Programs.run(log, command);
   }
 
-  /** One instance serves an order, and writes the archive when it exits. */
+  /**
+   * A member and its client serve an order, and write the archives when they exit. Without the
+   * client, a new member would load gRPC while the first clients fail over to it.
+   */
   private void train() {
     int gateway = LoopbackPorts.free();
-    List<String> command = command("-XX:ArchiveClassesAtExit=");
-    command.addAll(Fleet.memberOptions(LoopbackPorts.free(), gateway, directory.resolve("data")));
-    command.add("--orders.ledger=" + directory.resolve("ledger.txt"));
-    Instance training = new Instance("training", directory, gateway, command);
-    training.start();
+    Instance member =
+        trainee(
+            Mode.MEMBER,
+            gateway,
+            Fleet.memberOptions(LoopbackPorts.free(), gateway, directory.resolve("data")));
+    Instance client = trainee(Mode.CLIENT, 0, Fleet.clientOptions("127.0.0.1:" + gateway));
     try {
-      training.awaitReady();
-      Http.PLAIN.send("PUT", training.url("/orders/training?amount=1"), "");
-      Http.PLAIN.send("GET", training.url("/actuator/prometheus"), "");
-      secureHttp().send("POST", training.gatewayUrl("/v3/maintenance/status"), "{}");
+      for (Instance instance : List.of(member, client)) {
+        instance.start();
+        instance.awaitReady();
+        Http.PLAIN.send("PUT", instance.url("/orders/" + instance.name + "?amount=1"), "");
+        Http.PLAIN.send("GET", instance.url("/actuator/prometheus"), "");
+      }
+      secureHttp().send("POST", member.gatewayUrl("/v3/maintenance/status"), "{}");
+      client.stop();
+      member.stop();
     } finally {
-      training.stop();
+      client.kill();
+      member.kill();
     }
   }
 
-  /** A mutable command line, without the options of one instance. */
-  List<String> command() {
-    return command("-XX:SharedArchiveFile=");
+  private Instance trainee(Mode mode, int gatewayPort, List<String> options) {
+    List<String> command = command("-XX:ArchiveClassesAtExit=", mode);
+    command.addAll(options);
+    command.add("--orders.ledger=" + directory.resolve("ledger.txt"));
+    return new Instance(mode.name().toLowerCase(Locale.ROOT), directory, gatewayPort, command);
   }
 
-  private List<String> command(String archiveOption) {
+  /** A mutable command line, without the options of one instance. */
+  List<String> command(Mode mode) {
+    return command("-XX:SharedArchiveFile=", mode);
+  }
+
+  private List<String> command(String archiveOption, Mode mode) {
     List<String> command =
         new ArrayList<>(
-            List.of(Programs.ofJdk("java"), archiveOption + directory.resolve("classes.jsa")));
+            List.of(Programs.ofJdk("java"), archiveOption + directory.resolve(mode + ".jsa")));
     // The whole heap is resident, so that the rest of the RSS is native memory.
     command.addAll(
         List.of("-Xms" + HEAP_MIB + "m", "-Xmx" + HEAP_MIB + "m", "-XX:+AlwaysPreTouch"));
