@@ -11,13 +11,17 @@ import io.replistore.api.codec.Codec;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.Proxies;
 import io.replistore.core.standalone.LocalStore;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.core.time.ManualTicker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,7 +85,7 @@ class KeepForRestartTest {
     LocalState crashed =
         TestState.open(RocksDbStorage.open(directory, RocksDbOptions.DEFAULT), ticker);
     assertThat(crashed.ages().newestOlderThan(UPTIME)).isZero();
-    ticker.advance(UPTIME);
+    ticker.advance(UPTIME.multipliedBy(8)); // About an eighth of the uptime is saved.
     crashed.abandon();
 
     try (LocalState state =
@@ -100,6 +104,29 @@ class KeepForRestartTest {
     try (LocalState state =
         TestState.open(RocksDbStorage.open(directory, RocksDbOptions.DEFAULT), ticker)) {
       assertThat(state.ages().ageOf(2)).isEqualTo(UPTIME);
+    }
+  }
+
+  @Test
+  void savingTheAges_flushesRarelyAfterAStart() {
+    ManualTicker ticker = new ManualTicker();
+    OrderedStorage storage = new InMemoryStorage();
+    AtomicInteger flushes = new AtomicInteger();
+    OrderedStorage counting =
+        Proxies.of(
+            OrderedStorage.class,
+            storage,
+            (method, args) -> {
+              if (method.getName().equals("flush")) {
+                flushes.incrementAndGet();
+              }
+              return Proxies.call(storage, method, args);
+            });
+    try (LocalState state = TestState.open(counting, ticker)) {
+      assertThat(state.ages().newestOlderThan(UPTIME)).isZero();
+      flushes.set(0);
+      ticker.advance(Duration.ofMinutes(5));
+      assertThat(flushes).hasValueBetween(1, 3);
     }
   }
 }

@@ -15,13 +15,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Persists a member's {@link RevisionAges}. They are saved on close. Once they have been queried or
- * loaded, they are also saved at doubling intervals, so that a process that keeps crashing early
+ * loaded, they are also saved at growing intervals, so that a process that keeps crashing early
  * still makes progress.
  */
 final class StoredAges {
   private static final Logger log = LoggerFactory.getLogger(StoredAges.class);
   private static final Duration INTERVAL_MIN = Duration.ofSeconds(1);
   private static final Duration INTERVAL_MAX = Duration.ofMinutes(10);
+
+  /**
+   * Each save flushes, which leaves a file of revisions that stays open until they are compacted.
+   */
+  private static final int INTERVAL_GROWTH = 8;
 
   private final MvccStore store;
   private final Ticker ticker;
@@ -61,8 +66,8 @@ final class StoredAges {
 
   private void onDue(Duration interval) {
     if (!stopped) {
-      Duration doubled = interval.multipliedBy(2);
-      schedule(doubled.compareTo(INTERVAL_MAX) < 0 ? doubled : INTERVAL_MAX);
+      Duration longer = interval.multipliedBy(INTERVAL_GROWTH);
+      schedule(longer.compareTo(INTERVAL_MAX) < 0 ? longer : INTERVAL_MAX);
       boolean unused = Tasks.isTaken(executor, this::saveDurably);
     }
   }
