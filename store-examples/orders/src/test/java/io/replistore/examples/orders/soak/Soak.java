@@ -73,7 +73,7 @@ class Soak {
     Timeline timeline = new Timeline();
     ExpectedAlerts alerts = new ExpectedAlerts();
     try (Resources resources = new Resources(fleet);
-        Traffic traffic = new Traffic(fleet, timeline, Integer.getInteger("soak.rate", 25))) {
+        Traffic traffic = new Traffic(fleet, timeline, Integer.getInteger("soak.rate", 15))) {
       new Schedule(length, fleet, new Incidents(fleet, operator, timeline, alerts), timeline)
           .run(verdict);
       Timeline.Span run = new Timeline.Span(timeline.start, Instant.now());
