@@ -85,7 +85,7 @@ class KeepForRestartTest {
     LocalState crashed =
         TestState.open(RocksDbStorage.open(directory, RocksDbOptions.DEFAULT), ticker);
     assertThat(crashed.ages().newestOlderThan(UPTIME)).isZero();
-    ticker.advance(UPTIME.multipliedBy(8)); // About an eighth of the uptime is saved.
+    ticker.advance(UPTIME.multipliedBy(8)); // At worst, about an eighth of it is saved.
     crashed.abandon();
 
     try (LocalState state =
