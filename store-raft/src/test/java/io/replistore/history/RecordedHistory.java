@@ -88,11 +88,14 @@ final class RecordedHistory {
       for (Workload workload : Workload.values()) {
         traffic.start(workload, 2);
       }
-      await()
-          .pollInterval(Duration.ofMillis(5))
-          .atMost(TIMEOUT)
-          .until(() -> recorder.responded() >= operations && recorder.hasHoldings());
-      traffic.stop();
+      try {
+        await()
+            .pollInterval(Duration.ofMillis(5))
+            .atMost(TIMEOUT)
+            .until(() -> recorder.responded() >= operations && recorder.hasHoldings());
+      } finally {
+        traffic.stop();
+      }
       new Ending(members, recorder, wholeWatches, timeout).conclude("end");
       return recorder.history();
     } catch (InterruptedException e) {

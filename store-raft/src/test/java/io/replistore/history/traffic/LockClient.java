@@ -31,13 +31,19 @@ final class LockClient extends RecipeClient {
   /** Long enough to detect a waiter that is never notified. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
+  /** A starved JVM loses a session with a much shorter TTL before it gets the lock. */
+  private static final Duration SAFE_TTL = Duration.ofSeconds(1);
+
+  private Duration ttl = Duration.ZERO;
+
   LockClient(Traffic traffic, String workload, int number) {
     super(traffic, workload, number);
   }
 
   @Override
   void use(Incarnation incarnation, Coordination recipes) {
-    Session session = recipes.openSession(o -> o.ttl(traffic().ttl()));
+    ttl = nextTtl();
+    Session session = recipes.openSession(o -> o.ttl(ttl));
     List<Wait> waits = new ArrayList<>();
     try (session) {
       FencedLock lock = session.lock(LOCK.name());
@@ -52,6 +58,14 @@ final class LockClient extends RecipeClient {
       long left = traffic().recorder().now();
       traffic().recorder().stay(new Stay(LOCK, session.lease(), session.ttl(), waits, left));
     }
+  }
+
+  /** Doubles until any client has held the lock. */
+  private Duration nextTtl() {
+    if (ttl.isZero() || traffic().recorder().hasHoldings()) {
+      return traffic().ttl();
+    }
+    return ttl.compareTo(SAFE_TTL) < 0 ? ttl.multipliedBy(2) : ttl;
   }
 
   private Optional<HeldLock> take(FencedLock lock) {
