@@ -316,7 +316,8 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
 
   @Override
   public boolean isDiskTight() {
-    return assembly().space().isTight();
+    // A state on the heap has no room for a second copy.
+    return disk.heapBytes() > 0 || assembly().space().isTight();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.SmallHeap;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +28,9 @@ class HistoryInSmallHeapTest {
       try (ReplicatedStore store = InMemoryStore.create()) {
         overwrite(store, 64);
       }
-      try (TestCluster cluster = TestCluster.open()) {
+      // A corruption check keeps the versions that are compacted while it runs.
+      try (TestCluster cluster =
+          TestCluster.open(o -> o.config(c -> c.corruptionCheckInterval(Duration.ofMillis(500))))) {
         overwrite(cluster.members().get(0).store(), 16);
       }
     }
