@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AutoCompactor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(AutoCompactor.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   private final LocalState state;
   private final Proposer proposer;
@@ -30,7 +31,7 @@ public final class AutoCompactor implements AutoCloseable {
   private final @Nullable CompactionPolicy policy;
   private final long originNanos;
 
-  /** The last proposal. Only used by {@link #check}. */
+  /** The last proposal. Only used by {@link #proposeOnceInCharge}. */
   private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
 
   /** When the last successful compaction was proposed; zero once the policy has been notified. */
@@ -38,6 +39,14 @@ public final class AutoCompactor implements AutoCloseable {
 
   private volatile Ticker.@Nullable Timer next;
   private volatile boolean closed;
+
+  /** A compaction at {@code target}, which became due when the store was at {@code revision}. */
+  private record Due(long target, long revision, long checkedNanos) {
+    /** Another member may have compacted since, or a repair may have discarded revisions. */
+    boolean appliesTo(StoreMeta meta) {
+      return target > meta.compactRevision() && revision <= meta.revision();
+    }
+  }
 
   private AutoCompactor(
       AutoCompaction rule,
@@ -91,9 +100,26 @@ public final class AutoCompactor implements AutoCloseable {
     StoreMeta meta = state.store().meta();
     long now = state.ticker().nanos() - originNanos;
     long target = Math.min(kept.check(now, meta.revision()), meta.revision());
-    boolean isDue = target > meta.compactRevision() && target > 0;
-    if (isDue && proposed.isDone() && inCharge.getAsBoolean()) {
-      proposed = compact(target, now);
+    if (target > 0) {
+      proposeOnceInCharge(new Due(target, meta.revision(), now), kept.interval());
+    }
+  }
+
+  /**
+   * Waits up to {@code untilNextCheck} to be in charge. No member leads at its first check, and
+   * with frequent restarts, none lives until its second.
+   */
+  private void proposeOnceInCharge(Due due, Duration untilNextCheck) {
+    if (closed || !due.appliesTo(state.store().meta())) {
+      return;
+    }
+    if (proposed.isDone() && inCharge.getAsBoolean()) {
+      proposed = compact(due.target(), due.checkedNanos());
+    } else if (untilNextCheck.compareTo(POLL_INTERVAL) > 0) {
+      state
+          .ticker()
+          .schedule(
+              POLL_INTERVAL, () -> proposeOnceInCharge(due, untilNextCheck.minus(POLL_INTERVAL)));
     }
   }
 
