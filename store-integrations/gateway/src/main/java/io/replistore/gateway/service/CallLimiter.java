@@ -135,6 +135,9 @@ public final class CallLimiter implements AutoCloseable {
         caller.needsLeader() ? absence.onAbsence(() -> responses.fail(noLeader())) : () -> {};
     Call.Requests<Q> requests = call.opener().open(responses, caller);
     open.add(responses);
+    if (closed) { // since it was admitted, so close() may have missed it
+      responses.fail(EtcdStatus.STOPPED.exception());
+    }
     return new Admitted<>(requests, responses, caller, List.of(place, need), running);
   }
 
