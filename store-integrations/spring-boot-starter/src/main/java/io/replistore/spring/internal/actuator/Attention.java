@@ -6,6 +6,7 @@ import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.cluster.StoreStatus;
+import io.replistore.api.internal.job.JobDelays;
 import io.replistore.api.internal.job.JobFailures;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +22,6 @@ import java.util.Set;
 final class Attention {
   /** Shorter waits are normal during a failover or a deployment. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(1);
-
-  /** How long a run may delay the next one, as in the alert rules. */
-  private static final Duration OVERRUN_MAX = Duration.ofMinutes(15);
 
   private static final int QUOTA_PERCENT_MAX = 80;
 
@@ -72,10 +70,7 @@ final class Attention {
     JobFailures.toShow(job, now)
         .ifPresent(
             run -> add(subject + " due at " + run.due() + ": " + run.outcome(), "jobs", query));
-    boolean isRunning =
-        job.lastRun().filter(run -> run.outcome() == JobSummary.Outcome.RUNNING).isPresent();
-    job.nextRun()
-        .filter(due -> due.isBefore(now.minus(isRunning ? OVERRUN_MAX : WAIT_MAX)))
+    JobDelays.overdueSince(job, now)
         .ifPresent(due -> add(subject + " is overdue since " + due, "jobs", query));
   }
 
