@@ -33,7 +33,7 @@ final class Fleet implements AutoCloseable {
     this.directory = directory;
   }
 
-  void provision(Image image, Duration backupInterval) throws IOException {
+  void provision(Image image, Duration backupInterval, Retention retention) throws IOException {
     Files.createDirectory(backups());
     List<Integer> ports = LoopbackPorts.free(VOTERS + 1);
     String peers =
@@ -48,6 +48,7 @@ final class Fleet implements AutoCloseable {
       int gateway = LoopbackPorts.free();
       List<String> command = command(image, Image.Mode.MEMBER);
       command.addAll(memberOptions(ports.get(i), gateway, dataOn(volumes.get(i))));
+      command.addAll(retention.memberOptions());
       command.add("--replistore.voters=" + VOTERS);
       command.add("--replistore.backup.directory=" + backups());
       command.add("--replistore.backup.every=" + backupInterval.toSeconds() + "s");

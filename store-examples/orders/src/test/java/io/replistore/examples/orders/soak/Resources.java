@@ -25,17 +25,16 @@ final class Resources implements AutoCloseable {
   /** Twice the TTL of the idempotency keys. */
   private static final Duration WARM_UP = Duration.ofMinutes(10);
 
-  /** The default retention, for which the data grows by design. */
-  private static final Duration HISTORY = Duration.ofHours(1);
-
   private final Fleet fleet;
+  private final Duration diskWarmUp;
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
   private final NavigableMap<Instant, Double> nativeMemory = new ConcurrentSkipListMap<>();
   private final NavigableMap<Instant, Double> threads = new ConcurrentSkipListMap<>();
   private final NavigableMap<Instant, Double> disk = new ConcurrentSkipListMap<>();
 
-  Resources(Fleet fleet) {
+  Resources(Fleet fleet, Retention retention) {
     this.fleet = fleet;
+    this.diskWarmUp = Duration.ofMinutes(Math.max(WARM_UP.toMinutes(), retention.minutes()));
     Future<?> unused = clock.scheduleAtFixedRate(this::sample, 0, 10, TimeUnit.SECONDS);
   }
 
@@ -77,7 +76,7 @@ final class Resources implements AutoCloseable {
             prometheus.series("max(process_files_open_files)", timeline.start),
             WARM_UP,
             1.3),
-        new Curve("disk, MiB", disk, HISTORY, 1.3),
+        new Curve("disk, MiB", disk, diskWarmUp, 1.3),
         new Curve("p99 outside faults, ms", p99, WARM_UP, 2));
   }
 

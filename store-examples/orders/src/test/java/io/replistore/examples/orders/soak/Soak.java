@@ -23,6 +23,7 @@ class Soak {
   private final Duration length = Duration.ofMinutes(Long.getLong("replistore.minutes", 5));
   private final Duration backupInterval =
       Collections.max(List.of(Duration.ofMinutes(1), length.dividedBy(12)));
+  private final Retention retention = Retention.configured();
   private final Path directory = Path.of("target/soak").toAbsolutePath();
   private final Verdict verdict = new Verdict();
 
@@ -33,7 +34,7 @@ class Soak {
     Image image =
         new Image(directory.resolve("image"), Path.of(System.getProperty("soak.jar")), bug());
     try (Fleet fleet = new Fleet(directory)) {
-      fleet.provision(image, backupInterval);
+      fleet.provision(image, backupInterval, retention);
       try (Prometheus prometheus = new Prometheus(directory.resolve("prometheus"), fleet.all())) {
         Runtime.getRuntime()
             .addShutdownHook(
@@ -72,7 +73,7 @@ class Soak {
   private void run(Fleet fleet, Operator operator, Prometheus prometheus) throws IOException {
     Timeline timeline = new Timeline();
     ExpectedAlerts alerts = new ExpectedAlerts();
-    try (Resources resources = new Resources(fleet);
+    try (Resources resources = new Resources(fleet, retention);
         Traffic traffic = new Traffic(fleet, timeline, Integer.getInteger("soak.rate", 15))) {
       new Schedule(length, fleet, new Incidents(fleet, operator, timeline, alerts), timeline)
           .run(verdict);
