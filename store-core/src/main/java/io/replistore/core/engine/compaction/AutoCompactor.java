@@ -131,6 +131,11 @@ public final class AutoCompactor implements AutoCloseable {
               if (outcome instanceof Outcome.Done) {
                 compactedNanos.set(now);
                 log.debug("auto-compaction completed revision={}", target);
+              } else if (failure != null) {
+                log.debug(
+                    "auto-compaction failed; the next check retries it revision={}",
+                    target,
+                    failure);
               }
             });
   }
