@@ -691,6 +691,20 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>api-0.5.0</id>
+              <phase>${api.phase}</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/released/${project.artifactId}-0.5.0-api.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
 

@@ -171,6 +171,17 @@
             </excludes>
           </parameter>
         </configuration>
+        <executions>
+          <execution>
+            <id>api-0.5.0</id>
+            <configuration>
+              <parameter>
+                <!-- This release has those elements. -->
+                <excludes combine.self="override"/>
+              </parameter>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -78,6 +78,9 @@ final class ReleasedBackup {
     store.coordination().queue("work").add("first");
     store.kv().put("/ttl", "expires", o -> o.ttl(Duration.ofHours(2)));
     addDeadLetter(store);
+    // Only its key version has the TTL of a lease that has ended.
+    store.kv().put("/ended", "expires", o -> o.ttl(Duration.ofHours(3)));
+    store.kv().delete("/ended");
   }
 
   private static void addDeadLetter(ReplicatedStore store) {

@@ -3,6 +3,7 @@ package io.replistore.core.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.Backup;
 import io.replistore.core.BackupArchive;
@@ -30,10 +31,17 @@ class ReleasedBackupTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"backup-1, 1", "backup-0.2.0, 1", "backup-0.3.0, 1", "backup-0.4.0, 2"})
-  void backup_ofEachFormat_isRead(String name, int leases) throws Exception {
+  @CsvSource({
+    "backup-1, 1, 1",
+    "backup-0.2.0, 1, 1",
+    "backup-0.3.0, 1, 1",
+    "backup-0.4.0, 1, 2",
+    "backup-0.5.0, 2, 2"
+  })
+  void backup_ofEachFormat_isRead(String name, int format, int leases) throws Exception {
     Backup backup = Backup.open(copied(name));
 
+    assertThat(backup.header().format()).isEqualTo(format);
     assertThat(backup.verify().leases()).isEqualTo(leases);
     assertThat(ReleasedBackup.content(backup)).isEqualTo(Files.readAllLines(copied(name + ".txt")));
     try (ReplicatedStore store = InMemoryStore.restore(backup)) {
@@ -43,7 +51,7 @@ class ReleasedBackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "backup-0.4.0")
+  @ValueSource(strings = {"backup-0.4.0", "backup-0.5.0"})
   void restore_keepsKeyTtlsAndDeadLetters(String name) throws Exception {
     try (ReplicatedStore store = InMemoryStore.restore(Backup.open(copied(name)))) {
       LeaseId lease = store.kv().get("/ttl").find().orElseThrow().lease();
@@ -54,8 +62,26 @@ class ReleasedBackupTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = "backup-0.5.0")
+  void restore_revisionBeforeALeaseEnded_keepsItsTtl(String name) throws Exception {
+    Backup backup = Backup.open(copied(name));
+    Revision before = Revision.of(backup.header().revision().value() - 1);
+
+    try (ReplicatedStore store = InMemoryStore.restore(backup, r -> r.atRevision(before), o -> o)) {
+      LeaseId lease = store.kv().get("/ended").find().orElseThrow().lease();
+
+      assertThat(store.leases().timeToLive(lease).granted()).isEqualTo(Duration.ofHours(3));
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(
-      strings = {"backup-0.2.0-scheduled", "backup-0.3.0-scheduled", "backup-0.4.0-scheduled"})
+      strings = {
+        "backup-0.2.0-scheduled",
+        "backup-0.3.0-scheduled",
+        "backup-0.4.0-scheduled",
+        "backup-0.5.0-scheduled"
+      })
   void assemble_scheduledBackupOfARelease_includesItsChanges(String name) throws Exception {
     Path folder = Path.of(getClass().getResource("/released/" + name).toURI());
     Path assembled = directory.resolve("assembled");

@@ -50,7 +50,7 @@ class ReleasedUsersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
   void passwordsAndTokens_authenticate(String release) throws IOException {
     try (Served served = Served.open(restore(release), o -> o.auth(AUTH))) {
       Channel channel = served.channel();
@@ -69,7 +69,7 @@ class ReleasedUsersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
   void roles_authorize_andCanBeChanged(String release) {
     try (Served served = Served.open(restore(release), o -> o.auth(AUTH))) {
       Login user = Login.of(served.channel(), "u", "p");
@@ -89,7 +89,7 @@ class ReleasedUsersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
   void memberRecords_areRead(String release) throws IOException {
     ReplicatedStore store = restore(release);
     try (Served served = Served.open(withMember(store, "d"), o -> o.auth(AUTH))) {

@@ -9,7 +9,9 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.WriteCondition;
+import io.replistore.api.admin.JobSummary;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
@@ -18,12 +20,18 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.recipes.job.Failures;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +47,8 @@ public final class ReleasedData {
   static final String TYPED = "/typed/";
   static final String TTL_IN_SNAPSHOT = "/ttl/snapshot";
   static final String TTL_IN_LOG = "/ttl/log";
+  static final String CONFIG = "/config/";
+  static final String JOB = "election:billing:Billing.settle";
 
   /** Few enough that members have snapshots and truncated logs. */
   private static final int SNAPSHOT_ENTRIES = 100;
@@ -57,6 +67,9 @@ public final class ReleasedData {
       ReplicatedStore store = cluster.leader().store();
       store.kv().put(TTL_IN_SNAPSHOT, "expires", o -> o.ttl(CENTURY));
       failDeliveries(store);
+      changeConfig(store);
+      recordJob(store, "a");
+      store.coordination().admin().rerun(JOB, Instant.ofEpochSecond(10));
       fill(store);
       writeConditionally(store);
       store.kv().put(TTL_IN_LOG, "expires", o -> o.ttl(CENTURY));
@@ -134,6 +147,37 @@ public final class ReleasedData {
         consumer.poll().orElseThrow().release();
       }
     }
+  }
+
+  /** Leaves two versions, which only the configuration's history has after the compaction. */
+  private static void changeConfig(ReplicatedStore store) {
+    try (ConfigView<Integer> view = config(store)) {
+      view.change(edit -> edit.put("limit", "1"));
+      view.change(edit -> edit.put("limit", "2"));
+    }
+  }
+
+  static ConfigView<Integer> config(ReplicatedStore store) {
+    ConfigView<Integer> view =
+        store.coordination().config(CONFIG, values -> values.integer("limit", 0));
+    view.ready().join();
+    return view;
+  }
+
+  /** Stores what the Spring starter does for a job that has missed two runs and then succeeded. */
+  static void recordJob(ReplicatedStore store, String instance) {
+    List<Instant> missed = List.of(Instant.ofEpochSecond(10), Instant.ofEpochSecond(20));
+    Instant due = Instant.ofEpochSecond(30);
+    Instant end = due.plusSeconds(2);
+    JobRecord record =
+        JobRecord.first(Instant.EPOCH)
+            .adopted(7, 1, due)
+            .withFailures(Failures.NONE.withMissed(missed, instance))
+            .withLast(
+                new LastRun(due, due.plusSeconds(1), end, JobSummary.Outcome.SUCCEEDED, instance))
+            .withSuccess(end)
+            .withNext(due.plusSeconds(10), end);
+    store.kv().put(JobKeys.record(RecipeKind.JOB.keys(JOB), 0), record.encode());
   }
 
   /** The newest revision, and two historical ones. */

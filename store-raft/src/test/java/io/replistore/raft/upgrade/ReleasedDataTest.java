@@ -3,8 +3,12 @@ package io.replistore.raft.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.JobSummary;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
@@ -17,6 +21,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -29,7 +34,7 @@ class ReleasedDataTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
   void open_dataOfARelease_isCompleteAndWritable(String version) throws IOException {
     unpack(version);
     List<String> written = Files.readAllLines(directory.resolve("content.txt"));
@@ -50,6 +55,11 @@ class ReleasedDataTest {
         assertOwnsItsLease(leader, ReleasedData.TTL_IN_SNAPSHOT);
         assertOwnsItsLease(leader, ReleasedData.TTL_IN_LOG);
         assertDeliveriesResume(leader);
+      }
+      if (written.stream().anyMatch(line -> line.contains(ReleasedData.CONFIG))) { // since 0.5.0
+        assertJobResumes(leader.coordination().admin());
+        assertConfigReverts(leader);
+        assertThat(leader.cluster().rollbackWindow()).isEmpty();
       }
     }
     try (TestCluster again = ReleasedData.open(directory)) {
@@ -90,6 +100,28 @@ class ReleasedDataTest {
       assertThat(claim.utf8()).isEqualTo("retried");
       assertThat(claim.deliveries()).isEqualTo(2);
       assertThat(deadLetters.peek().orElseThrow().utf8()).isEqualTo("dead");
+    }
+  }
+
+  private static void assertJobResumes(Admin admin) {
+    JobSummary job = admin.jobs(o -> o).items().get(0);
+
+    assertThat(job.lastRun().map(JobSummary.Run::due)).contains(Instant.ofEpochSecond(30));
+    assertThat(job.lastSuccess()).contains(Instant.ofEpochSecond(32));
+    assertThat(job.nextRun()).contains(Instant.ofEpochSecond(40));
+    assertThat(admin.rerun(job.id(), Instant.ofEpochSecond(10))).as("requested before").isFalse();
+    assertThat(admin.rerun(job.id(), Instant.ofEpochSecond(20))).isTrue();
+  }
+
+  private static void assertConfigReverts(ReplicatedStore store) {
+    Admin admin = store.coordination().admin();
+    Bytes prefix = Bytes.utf8(ReleasedData.CONFIG);
+    try (ConfigView<Integer> view = ReleasedData.config(store)) {
+      assertThat(view.value()).isEqualTo(2);
+
+      admin.revert(prefix, admin.history(prefix).get(1).revision());
+
+      assertThat(store.kv().get(ReleasedData.CONFIG + "limit").utf8()).isEqualTo("1");
     }
   }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.JobSummary;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Claim;
@@ -168,6 +171,43 @@ enum StoredState {
                 () ->
                     kv.range(KeyRange.prefix("/coordination/config/")).keyValues().stream()
                         .anyMatch(copy -> copy.modRevision().value() > changed));
+      }
+    }
+  },
+  /** Leaves 0 as the value, and the turn's number plus 1 only in the history. */
+  CONFIG_HISTORY {
+    @Override
+    void advance(Turn turn) {
+      if (!turn.hasAdmin()) {
+        return;
+      }
+      KeyValueStore kv = turn.store().kv();
+      Admin admin = turn.recipes().admin();
+      Bytes prefix = Bytes.utf8(ReleasedData.CONFIG);
+      String limit = Integer.toString(turn.number() + 1);
+      try (ConfigView<Integer> view = ReleasedData.config(turn.store())) {
+        if (kv.get("last").exists()) {
+          admin.revert(prefix, admin.history(prefix).get(1).revision());
+          assertThat(kv.get(ReleasedData.CONFIG + "limit").utf8()).isEqualTo(kv.get("last").utf8());
+        }
+        view.change(edit -> edit.put("limit", limit));
+        view.change(edit -> edit.put("limit", "0"));
+      }
+      kv.put("last", limit);
+    }
+  },
+  /** Only this version writes, because that takes internal classes. */
+  JOB_RECORD {
+    @Override
+    void advance(Turn turn) {
+      KeyValueStore kv = turn.store().kv();
+      if (turn.hasAdmin() && kv.get("last").exists()) {
+        JobSummary job = turn.recipes().admin().jobs(o -> o).items().get(0);
+        assertThat(job.lastFailure().orElseThrow().instance()).isEqualTo(kv.get("last").utf8());
+      }
+      if (turn.upgraded()) {
+        ReleasedData.recordJob(turn.store(), turn.value());
+        kv.put("last", turn.value());
       }
     }
   },

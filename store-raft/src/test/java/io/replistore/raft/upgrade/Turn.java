@@ -6,6 +6,7 @@ import io.replistore.api.coordination.Session;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Stream;
 
 /** One use of a feature by one member. Turns are numbered from 0 across all members. */
 final class Turn implements AutoCloseable {
@@ -47,6 +48,11 @@ final class Turn implements AutoCloseable {
   /** Whether the member runs this version, rather than the previous release. */
   boolean upgraded() {
     return upgraded;
+  }
+
+  /** Whether the member runs at least 0.5.0. */
+  boolean hasAdmin() {
+    return Stream.of(Coordination.class.getMethods()).anyMatch(m -> m.getName().equals("admin"));
   }
 
   int number() {
