@@ -61,6 +61,8 @@ class ArchitectureTest {
         .definedBy("io.replistore.core.time..")
         .layer("threads")
         .definedBy("io.replistore.core.threads..")
+        .layer("duty")
+        .definedBy("io.replistore.core.duty..")
         .layer("storage")
         .definedBy("io.replistore.core.storage..")
         .layer("members")
@@ -125,11 +127,21 @@ class ArchitectureTest {
         .mayOnlyBeAccessedByLayers("codec", "mvcc", "command", "apply", "backup", "engine")
         .whereLayer("storage")
         .mayOnlyBeAccessedByLayers("mvcc", "backup", "engine", "standalone", "core")
+        .whereLayer("duty")
+        .mayOnlyBeAccessedByLayers("recipes", "engine")
         .whereLayer("threads")
-        .mayOnlyBeAccessedByLayers("watch", "recipes", "engine", "standalone")
+        .mayOnlyBeAccessedByLayers("duty", "watch", "recipes", "engine", "standalone")
         .whereLayer("time")
         .mayOnlyBeAccessedByLayers(
-            "threads", "watch", "lease", "recipes", "health", "engine", "standalone", "core")
+            "threads",
+            "duty",
+            "watch",
+            "lease",
+            "recipes",
+            "health",
+            "engine",
+            "standalone",
+            "core")
         .check(CLASSES);
   }
 
@@ -145,7 +157,7 @@ class ArchitectureTest {
                 name.equals(CORE)
                     || name.matches(
                         "io\\.replistore\\.core\\.(util|memory|time|threads|storage|members|codec|mvcc|command|watch|lease"
-                            + "|recipes|apply|backup|health|tls|engine|standalone)(\\..*)?"));
+                            + "|duty|recipes|apply|backup|health|tls|engine|standalone)(\\..*)?"));
   }
 
   @Test
@@ -165,6 +177,7 @@ class ArchitectureTest {
                     resideOutsideOfPackages(
                         "io.replistore.core.recipes..",
                         "io.replistore.core.memory..",
+                        "io.replistore.core.duty..",
                         "io.replistore.core.threads..",
                         "io.replistore.core.time..",
                         "io.replistore.core.util..")))

@@ -65,8 +65,9 @@ public enum Alarm {
    */
   CLUSTER_ID_MISMATCH(true),
   /**
-   * The corruption check has not verified this member's data for three check intervals, and for at
-   * least 5 minutes. Time without a leader does not count. The alarm ends with the next check that
+   * A corruption check of this member's data has been due for two check intervals, and for at least
+   * 5 minutes. A check is due after a start, and one interval after the last one. The time adds up
+   * over restarts; time without a leader does not count. The alarm ends with the next check that
    * compares this member with a majority of voters.
    *
    * @since 0.3.0
@@ -133,7 +134,16 @@ public enum Alarm {
    *
    * @since 0.5.0
    */
-  SLOW_NETWORK(false);
+  SLOW_NETWORK(false),
+
+  /**
+   * Background work of this member or client, such as a compaction, keeps failing or does not
+   * finish. {@link LocalHealth#reason} names the work, its last success and the cause. The alarm
+   * ends when the work succeeds or is no longer needed.
+   *
+   * @since 0.6.0
+   */
+  DUTY_OVERDUE(false);
 
   private final boolean isCritical;
 

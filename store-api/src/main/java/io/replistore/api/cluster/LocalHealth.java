@@ -19,7 +19,8 @@ package io.replistore.api.cluster;
  * @param reason a human-readable reason why it is not healthy; empty if it is, unless it has the
  *     alarm {@link Alarm#DATA_SET_ASIDE}, {@link Alarm#LOW_DISK_SPACE}, {@link
  *     Alarm#DUPLICATE_NAME}, {@link Alarm#SLOW_DISK}, {@link Alarm#SLOW_NETWORK}, {@link
- *     Alarm#TOO_MANY_LEASES} or {@link Alarm#RECIPE_BLOCKED}
+ *     Alarm#TOO_MANY_LEASES}, {@link Alarm#DATA_UNVERIFIED}, {@link Alarm#DUTY_OVERDUE} or {@link
+ *     Alarm#RECIPE_BLOCKED}
  * @since 0.3.0
  */
 public record LocalHealth(String state, boolean ready, boolean healthy, String reason) {}

@@ -176,7 +176,8 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 () -> state.serving().now().isSuspended() ? 0 : state.store().revision(),
                 () -> state.serving().now().epoch(),
                 state.serving()::stalledFor,
-                state.alarmSources().blockedRecipes()),
+                state.alarmSources().blockedRecipes(),
+                state.duties()),
             settings.sessions());
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);

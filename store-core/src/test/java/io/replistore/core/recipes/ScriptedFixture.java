@@ -73,7 +73,8 @@ public abstract class ScriptedFixture {
         () -> revision().value(),
         epoch::get,
         () -> stall.get(),
-        plain.blocked());
+        plain.blocked(),
+        plain.duties());
   }
 
   @AfterEach

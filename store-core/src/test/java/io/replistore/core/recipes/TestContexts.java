@@ -1,6 +1,7 @@
 package io.replistore.core.recipes;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.core.duty.Duties;
 import io.replistore.core.engine.state.LatencyRecorder;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.AsyncCalls;
@@ -38,6 +39,7 @@ public final class TestContexts {
         () -> 0,
         () -> 0,
         () -> Duration.ZERO,
-        new BlockedRecipes());
+        new BlockedRecipes(),
+        new Duties("test", ticker));
   }
 }

@@ -43,7 +43,8 @@ class DocumentedLogLinesTest {
           .map(Pattern::compile)
           .toList();
 
-  private static final Pattern LOGS = Pattern.compile("\\blog\\.\\w+\\(|class \\w+Log\\b");
+  private static final Pattern LOGS =
+      Pattern.compile("\\blog\\.\\w+\\(|class \\w+Log\\b|enum DutyKind");
   private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
   private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"");
 

@@ -42,7 +42,8 @@ final class MemberMeters {
             Alarm.CERTIFICATE_EXPIRING,
             Alarm.CERTIFICATE_EXPIRED,
             Alarm.CONFIG_REJECTED,
-            Alarm.RECIPE_BLOCKED),
+            Alarm.RECIPE_BLOCKED,
+            Alarm.DUTY_OVERDUE),
         List.of("client"));
   }
 

@@ -4,6 +4,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.util.Closer;
@@ -130,6 +131,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               counts.apply(disk.newestSnapshotIndex()),
               node,
               () -> state.store().flush(),
+              state.duties().get(DutyKind.SNAPSHOT),
               threads.snapshots());
       snapshotReads = new SnapshotReads(threads.snapshots());
       protection = new DataProtection(config, base);

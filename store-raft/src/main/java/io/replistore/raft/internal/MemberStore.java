@@ -8,6 +8,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.StoreSettings;
 import io.replistore.core.engine.compaction.QuotaManager;
@@ -43,6 +44,7 @@ import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.disk.DamagedDirectory;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -323,6 +325,22 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   @Override
   public Optional<NoSpaceException> diskFull() {
     return assembly().space().rejection();
+  }
+
+  /** Follows the disk, which a repair or a reopen replaces. */
+  @Override
+  public DutyStorage dutyStorage() {
+    return new DutyStorage() {
+      @Override
+      public String load() {
+        return disk.duties().load();
+      }
+
+      @Override
+      public void save(String text) throws IOException {
+        disk.duties().save(text);
+      }
+    };
   }
 
   @Override

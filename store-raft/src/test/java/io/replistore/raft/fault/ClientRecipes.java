@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.duty.Duties;
 import io.replistore.core.engine.state.LatencyRecorder;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.coordination.Recipes;
@@ -74,6 +75,7 @@ final class ClientRecipes {
       case "LongSupplier" -> (LongSupplier) () -> 0;
       case "Duration" -> Duration.ofSeconds(5);
       case "AsyncCalls", "BlockedRecipes", "RecipeEvents" -> create(type, listeners, ticker);
+      case "Duties" -> new Duties("client", ticker);
       case "Runnable" -> (Runnable) () -> {};
       case "boolean" -> false;
       case "RequestTimings" -> new LatencyRecorder(ticker);

@@ -1,9 +1,12 @@
 package io.replistore.core.engine.compaction;
 
+import io.replistore.api.error.CompactedException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.duty.Duty;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.time.Ticker;
@@ -24,14 +27,21 @@ public final class AutoCompactor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(AutoCompactor.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
+  /** For a process that may not live for a whole {@link #POLL_INTERVAL}. */
+  private static final Duration FIRST_POLL_INTERVAL = Duration.ofSeconds(1);
+
   private final LocalState state;
   private final Proposer proposer;
   private final BooleanSupplier inCharge;
   private final Duration timeout;
   private final @Nullable CompactionPolicy policy;
   private final long originNanos;
+  private final Duty duty;
 
-  /** The last proposal. Only used by {@link #proposeOnceInCharge}. */
+  /** The compact revision at the last poll. */
+  private long seenCompactRevision;
+
+  /** The last proposal. Only used by {@link #poll}. */
   private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
 
   /** When the last successful compaction was proposed; zero once the policy has been notified. */
@@ -44,7 +54,7 @@ public final class AutoCompactor implements AutoCloseable {
   private record Due(long target, long revision, long checkedNanos) {
     /** Another member may have compacted since, or a repair may have discarded revisions. */
     boolean appliesTo(StoreMeta meta) {
-      return target > meta.compactRevision() && revision <= meta.revision();
+      return target > 0 && target > meta.compactRevision() && revision <= meta.revision();
     }
   }
 
@@ -61,6 +71,8 @@ public final class AutoCompactor implements AutoCloseable {
     this.policy =
         rule instanceof AutoCompaction.Off ? null : CompactionPolicy.of(rule, state.ages());
     this.originNanos = state.ticker().nanos();
+    this.duty = state.duties().get(DutyKind.AUTO_COMPACTION);
+    this.seenCompactRevision = state.store().meta().compactRevision();
   }
 
   /**
@@ -100,26 +112,42 @@ public final class AutoCompactor implements AutoCloseable {
     StoreMeta meta = state.store().meta();
     long now = state.ticker().nanos() - originNanos;
     long target = Math.min(kept.check(now, meta.revision()), meta.revision());
-    if (target > 0) {
-      proposeOnceInCharge(new Due(target, meta.revision(), now), kept.interval());
-    }
+    poll(new Due(target, meta.revision(), now), kept.interval(), /* mayPropose= */ true);
   }
 
   /**
-   * Waits up to {@code untilNextCheck} to be in charge. No member leads at its first check, and
-   * with frequent restarts, none lives until its second.
+   * Follows {@code due} until the next check, and proposes it once when this member is in charge.
+   * No member leads at its first check, and with frequent restarts, none lives until its second.
    */
-  private void proposeOnceInCharge(Due due, Duration untilNextCheck) {
-    if (closed || !due.appliesTo(state.store().meta())) {
+  private void poll(Due due, Duration untilNextCheck, boolean mayPropose) {
+    if (closed) {
       return;
     }
-    if (proposed.isDone() && inCharge.getAsBoolean()) {
+    StoreMeta meta = state.store().meta();
+    if (meta.compactRevision() > seenCompactRevision) {
+      duty.onSuccess(); // Possibly that of another leader.
+    }
+    seenCompactRevision = meta.compactRevision();
+    if (!due.appliesTo(meta)) {
+      duty.onIdle();
+      return;
+    }
+    boolean isInCharge = inCharge.getAsBoolean();
+    if (isInCharge) {
+      duty.onDue();
+    } else {
+      duty.onPaused(); // The leader may be configured to retain more.
+    }
+    boolean proposes = mayPropose && isInCharge && proposed.isDone();
+    if (proposes) {
       proposed = compact(due.target(), due.checkedNanos());
-    } else if (untilNextCheck.compareTo(POLL_INTERVAL) > 0) {
+    }
+    boolean isYoung = state.ticker().nanos() - originNanos < POLL_INTERVAL.toNanos();
+    Duration pause = isYoung ? FIRST_POLL_INTERVAL : POLL_INTERVAL;
+    if (untilNextCheck.compareTo(pause) > 0) {
       state
           .ticker()
-          .schedule(
-              POLL_INTERVAL, () -> proposeOnceInCharge(due, untilNextCheck.minus(POLL_INTERVAL)));
+          .schedule(pause, () -> poll(due, untilNextCheck.minus(pause), mayPropose && !proposes));
     }
   }
 
@@ -130,12 +158,13 @@ public final class AutoCompactor implements AutoCloseable {
             (outcome, failure) -> {
               if (outcome instanceof Outcome.Done) {
                 compactedNanos.set(now);
+                duty.onSuccess();
                 log.debug("auto-compaction completed revision={}", target);
               } else if (failure != null) {
-                log.debug(
-                    "auto-compaction failed; the next check retries it revision={}",
-                    target,
-                    failure);
+                duty.onFailure(failure);
+              } else if (outcome instanceof Outcome.Rejected rejected
+                  && !(rejected.reason() instanceof CompactedException)) {
+                duty.onFailure(rejected.reason());
               }
             });
   }

@@ -3,6 +3,7 @@ package io.replistore.core.engine.state;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.duty.Duties;
 import io.replistore.core.health.CertificateMonitor;
 import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.ClusterVersion.Feature;
@@ -25,6 +26,7 @@ public final class AlarmSources {
   private final LeaseMemory leases;
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs;
+  private final Duties duties;
   private final BlockedRecipes blockedRecipes = new BlockedRecipes();
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
 
@@ -33,7 +35,9 @@ public final class AlarmSources {
       QuotaAlarm quota,
       LeaseMemory leases,
       CertificateMonitor certificates,
-      RejectedConfigs rejectedConfigs) {
+      RejectedConfigs rejectedConfigs,
+      Duties duties) {
+    this.duties = duties;
     this.host = host;
     this.quota = quota;
     this.leases = leases;
@@ -49,6 +53,7 @@ public final class AlarmSources {
   /** {@code health} with the explanations of {@code alarms} added to its reason. */
   public LocalHealth explained(LocalHealth health, Set<Alarm> alarms) {
     Map<Alarm, String> texts = new HashMap<>(host.alarms());
+    texts.putAll(duties.alarms());
     texts.put(Alarm.RECIPE_BLOCKED, blockedRecipes.describe());
     texts.put(Alarm.TOO_MANY_LEASES, leases.describe());
     Stream<String> added = alarms.stream().sorted().map(alarm -> texts.getOrDefault(alarm, ""));
@@ -71,6 +76,7 @@ public final class AlarmSources {
     Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
     alarms.addAll(certificates.alarms());
     alarms.addAll(host.alarms().keySet());
+    alarms.addAll(duties.alarms().keySet());
     if (host.availability().isRepairing() || dataCheck().isDisputed()) {
       alarms.add(Alarm.CORRUPT);
     }

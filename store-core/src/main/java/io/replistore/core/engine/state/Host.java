@@ -3,6 +3,7 @@ package io.replistore.core.engine.state;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.health.DataCheck;
 import java.time.Duration;
 import java.util.Map;
@@ -55,6 +56,11 @@ public interface Host {
   /** The rejection of writes that need space, while the data volume is full. */
   default Optional<NoSpaceException> diskFull() {
     return Optional.empty();
+  }
+
+  /** Where the state of duties outlives the process. */
+  default DutyStorage dutyStorage() {
+    return DutyStorage.NONE;
   }
 
   /** The check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */

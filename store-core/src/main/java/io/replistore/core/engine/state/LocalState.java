@@ -15,6 +15,8 @@ import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.apply.MvccStateMachine;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.duty.Duties;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.health.CertificateMonitor;
 import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.memory.MemoryBudget;
@@ -73,6 +75,7 @@ public final class LocalState implements AutoCloseable {
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
   private final AlarmSources alarmSources;
+  private final Duties duties;
   private final AtomicBoolean hasEnded = new AtomicBoolean();
 
   /** Opens the state with the default memory budget, except for the size of the key cache. */
@@ -120,8 +123,9 @@ public final class LocalState implements AutoCloseable {
     this.timings = new LatencyRecorder(ticker);
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
+    this.duties = new Duties(self.name(), ticker, host.dutyStorage(), threads.background());
     this.alarmSources =
-        new AlarmSources(host, quotaAlarm, leaseMemory, certificates, rejectedConfigs);
+        new AlarmSources(host, quotaAlarm, leaseMemory, certificates, rejectedConfigs, duties);
     Commits commits = new Commits();
     this.store = openStore(storage, commits, memory.cacheBytes());
     try {
@@ -140,7 +144,8 @@ public final class LocalState implements AutoCloseable {
       this.machine =
           new MvccStateMachine(
               self, store, leases, compactor, leaseListener, responses.changeBytesMax());
-      this.ages = new StoredAges(store, ticker, threads.compaction());
+      this.ages =
+          new StoredAges(store, ticker, threads.compaction(), duties.get(DutyKind.REVISION_AGES));
       this.tableFlush = new MemberTableFlush(store, ticker, threads.compaction());
       Runnable unused = machine.members().addListener(table -> tableFlush.schedule());
       compactor.start();
@@ -321,6 +326,11 @@ public final class LocalState implements AutoCloseable {
     return alarmSources.raised(meta, members().table());
   }
 
+  /** Where background work reports its progress. */
+  public Duties duties() {
+    return duties;
+  }
+
   /** Where other components register the conditions of their alarms. */
   public AlarmSources alarmSources() {
     return alarmSources;
@@ -442,6 +452,7 @@ public final class LocalState implements AutoCloseable {
     compactor.stop();
     endServing();
     try {
+      duties.save();
       ages.save();
       machine.flush();
     } finally {

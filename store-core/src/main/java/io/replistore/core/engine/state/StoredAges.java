@@ -1,6 +1,7 @@
 package io.replistore.core.engine.state;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.duty.Duty;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.threads.Tasks;
@@ -10,8 +11,6 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Persists a member's {@link RevisionAges}. They are saved on close. Once they have been queried or
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * still makes progress.
  */
 final class StoredAges {
-  private static final Logger log = LoggerFactory.getLogger(StoredAges.class);
+
   private static final Duration INTERVAL_MIN = Duration.ofSeconds(1);
   private static final Duration INTERVAL_MAX = Duration.ofMinutes(10);
 
@@ -31,13 +30,15 @@ final class StoredAges {
   private final MvccStore store;
   private final Ticker ticker;
   private final Executor executor;
+  private final Duty duty;
   private final RevisionAges ages;
   private final AtomicBoolean isUsed = new AtomicBoolean();
   private volatile Ticker.@Nullable Timer next;
   private volatile boolean stopped;
 
   /** Loads the ages from {@code store}; {@code executor} may block on the disk. */
-  StoredAges(MvccStore store, Ticker ticker, Executor executor) {
+  StoredAges(MvccStore store, Ticker ticker, Executor executor, Duty duty) {
+    this.duty = duty;
     this.store = store;
     this.ticker = ticker;
     this.executor = executor;
@@ -68,6 +69,7 @@ final class StoredAges {
     if (!stopped) {
       Duration longer = interval.multipliedBy(INTERVAL_GROWTH);
       schedule(longer.compareTo(INTERVAL_MAX) < 0 ? longer : INTERVAL_MAX);
+      duty.onDue();
       boolean unused = Tasks.isTaken(executor, this::saveDurably);
     }
   }
@@ -82,8 +84,9 @@ final class StoredAges {
       try (ReadView unused = store.read()) {
         store.flush();
       }
+      duty.onSuccess();
     } catch (StoreException e) {
-      log.debug("cannot save the ages of revisions", e);
+      duty.onFailure(e);
       store.onFailure(e);
     }
   }

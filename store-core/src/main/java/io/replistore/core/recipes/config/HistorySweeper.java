@@ -8,23 +8,23 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
+import io.replistore.core.duty.Duty;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.session.RecipeKind;
 import java.time.Duration;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Deletes the histories of deleted configurations, also if no view has seen the deletion. */
 record HistorySweeper(AdminScope scope) {
-  private static final Logger log = LoggerFactory.getLogger(HistorySweeper.class);
 
   /** How long the deletion of all values can be undone. */
   static final Duration RETENTION = Duration.ofDays(1);
 
   /** Visits all histories of the namespace. Blocks. */
   void sweep() {
+    Duty duty = scope.sessions().context().duties().get(DutyKind.CONFIG_HISTORY);
     try {
       Optional<String> after = Optional.of("");
       while (after.isPresent()) {
@@ -36,8 +36,11 @@ record HistorySweeper(AdminScope scope) {
         page.items().forEach(this::visit);
         after = page.next();
       }
+      duty.onSuccess();
+    } catch (NotPermittedException e) {
+      duty.onIdle(); // Roles need not include the history.
     } catch (StoreException e) {
-      log.debug("cannot delete obsolete configuration histories until the next sweep", e);
+      duty.onFailure(e);
     }
   }
 

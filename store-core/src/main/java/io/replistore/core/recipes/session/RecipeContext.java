@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.session;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.core.duty.Duties;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.BlockedRecipes;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
  * @param epoch increases when a repair begins; revisions of different epochs are not comparable
  * @param stall how long this member has been unable to apply writes; zero if it can
  * @param blocked where long-lived recipes report that they cannot work
+ * @param duties where recipes report their cleanup
  * @param events where recipes report losses and other events
  */
 public record RecipeContext(
@@ -42,6 +44,7 @@ public record RecipeContext(
     LongSupplier epoch,
     Supplier<Duration> stall,
     BlockedRecipes blocked,
+    Duties duties,
     RecipeEvents events) {
 
   /** A context that reports its events to the timings of {@code async}. */
@@ -57,7 +60,8 @@ public record RecipeContext(
       LongSupplier revision,
       LongSupplier epoch,
       Supplier<Duration> stall,
-      BlockedRecipes blocked) {
+      BlockedRecipes blocked,
+      Duties duties) {
     this(
         listeners,
         own,
@@ -71,6 +75,7 @@ public record RecipeContext(
         epoch,
         stall,
         blocked,
+        duties,
         new RecipeEvents(async.timings(), ticker));
   }
 

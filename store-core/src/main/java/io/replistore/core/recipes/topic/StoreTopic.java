@@ -52,7 +52,7 @@ public final class StoreTopic<T> implements Topic<T> {
     this.keys = new TopicKeys(RecipeKind.TOPIC.keys(name).directory());
     this.codec = Objects.requireNonNull(codec, "codec");
     this.context = context;
-    this.retention = new TopicRetention(store, keys, options, context);
+    this.retention = new TopicRetention(name, store, keys, options, context);
   }
 
   @Override

@@ -6,11 +6,14 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.topic.TopicOptions;
+import io.replistore.core.duty.Duty;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.time.Ages;
@@ -21,15 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes the oldest messages of a topic. The same transaction records up to which revision
  * messages were removed, so that subscribers can always detect that they have missed some.
  */
 final class TopicRetention {
-  private static final Logger log = LoggerFactory.getLogger(TopicRetention.class);
 
   /** The number of messages from this publisher between checks. */
   private static final int CHECK_INTERVAL = 32;
@@ -55,6 +55,8 @@ final class TopicRetention {
   private final int stepMax;
   private final Ticker ticker;
   private final Ages ages;
+  private final Duty duty;
+  private final String subject;
 
   /** Held during a check. Other publishers do not wait for it, but skip the check. */
   private final ReentrantLock lock = new ReentrantLock();
@@ -80,12 +82,18 @@ final class TopicRetention {
   private long nextByAgeNanos;
 
   TopicRetention(
-      ReplicatedStore store, TopicKeys keys, TopicOptions options, RecipeContext context) {
+      String name,
+      ReplicatedStore store,
+      TopicKeys keys,
+      TopicOptions options,
+      RecipeContext context) {
     this.store = store;
     this.keys = keys;
     this.options = options;
     this.ticker = context.ticker();
     this.ages = context.ages();
+    this.duty = context.duties().get(DutyKind.TOPIC_RETENTION);
+    this.subject = "topic " + MessageText.quoted(name);
     this.stepMax = Math.max(1, Math.min(STEP_MESSAGES_MAX, context.limits().txnOpsMax() - 1));
     this.checksAtFirst = ThreadLocalRandom.current().nextInt(scanInterval()) == 0;
     this.nextByAgeNanos = ticker.nanos();
@@ -139,9 +147,10 @@ final class TopicRetention {
           nextByAgeNanos =
               nanos + options.keepFor().map(Nanos::of).orElse(0L) / RevisionAges.RESOLUTION;
         }
+        duty.onSuccess(subject);
       }
     } catch (StoreException e) {
-      log.debug("failed to remove old topic messages; will retry", e); // the next publish retries
+      duty.onFailure(subject, e); // A later publish retries.
     } finally {
       lock.unlock();
     }

@@ -3,6 +3,7 @@ package io.replistore.core.engine.compaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
@@ -90,6 +91,34 @@ class AutoCompactorTest {
     outcome.completeExceptionally(new IndeterminateException("the leader has changed"));
     ticker.advance(Duration.ofMinutes(5));
     assertThat(proposals).containsExactly(new Command.Compact(20), new Command.Compact(20));
+  }
+
+  @Test
+  void follower_raisesNoAlarm() {
+    ticker.advance(Duration.ofHours(2));
+    assertThat(state.alarms()).isEmpty();
+  }
+
+  @Test
+  void proposalThatNeverEnds_raisesTheAlarm_untilAnotherLeaderCompacts() {
+    lead();
+    ticker.advance(Duration.ofMinutes(28));
+    assertThat(state.alarms()).isEmpty();
+    ticker.advance(Duration.ofMinutes(2));
+    isLeader = false;
+    ticker.advance(Duration.ofHours(1));
+    assertThat(state.alarms()).containsExactly(Alarm.DUTY_OVERDUE);
+    apply(new Command.Compact(15));
+    ticker.advance(BEFORE_NEXT_CHECK);
+    assertThat(state.alarms()).isEmpty();
+  }
+
+  @Test
+  void failingProposals_areNamedInTheAlarm() {
+    outcome.completeExceptionally(new IndeterminateException("the leader has changed"));
+    lead();
+    ticker.advance(Duration.ofMinutes(30));
+    assertThat(state.duties().alarms().get(Alarm.DUTY_OVERDUE)).contains("the leader has changed");
   }
 
   private void lead() {

@@ -31,6 +31,7 @@ import io.replistore.client.internal.transport.Loop;
 import io.replistore.client.internal.transport.Target;
 import io.replistore.client.internal.transport.Transport;
 import io.replistore.client.internal.watch.Watchers;
+import io.replistore.core.duty.Duties;
 import io.replistore.core.engine.CloseOnce;
 import io.replistore.core.engine.StoreSettings;
 import io.replistore.core.engine.request.Callbacks;
@@ -80,6 +81,7 @@ public final class Client {
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
   private final BlockedRecipes blockedRecipes = new BlockedRecipes();
+  private final Duties duties;
   private final RemoteCluster cluster;
   private final OpenViews views;
   private final SessionRegistry sessions;
@@ -126,9 +128,10 @@ public final class Client {
     calls = new Calls(loop, router, login, position, limits, memory);
     timings = new LatencyRecorder(loop);
     certificates = new CertificateMonitor(settings.name(), threads.ticker(), blocking);
+    duties = new Duties(settings.name().name(), threads.ticker());
     cluster =
         new RemoteCluster(
-            settings.name(), position, threads.events(), this::alarms, blockedRecipes);
+            settings.name(), position, threads.events(), this::alarms, blockedRecipes, duties);
     var unused =
         new ClusterFollower(
             settings.name(), loop, router, login, calls, position, cluster::publish);
@@ -193,7 +196,8 @@ public final class Client {
                 position::revision,
                 position::epoch,
                 () -> Duration.ZERO,
-                blockedRecipes),
+                blockedRecipes,
+                duties),
             settings.store().sessions());
     sessions.common(RejectedConfigs.class, () -> rejectedConfigs);
     position.onReset(() -> Tasks.executeOrRun(threads.dispatch(), sessions::loseAll));
@@ -234,6 +238,7 @@ public final class Client {
 
   private Set<Alarm> alarms() {
     Set<Alarm> alarms = new HashSet<>(certificates.alarms());
+    alarms.addAll(duties.alarms().keySet());
     if (!rejectedConfigs.byPrefix().isEmpty()) {
       alarms.add(Alarm.CONFIG_REJECTED);
     }

@@ -17,6 +17,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.client.internal.route.Position;
+import io.replistore.core.duty.Duties;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.scope.Restriction;
@@ -51,6 +52,7 @@ final class RemoteCluster implements Cluster {
   private final Executor events;
   private final Supplier<Set<Alarm>> alarms;
   private final BlockedRecipes blockedRecipes;
+  private final Duties duties;
   private final List<ListenerNotifier> listeners = new CopyOnWriteArrayList<>();
   private volatile ClusterFollower.State state;
   private volatile CompletableFuture<Void> changed = new CompletableFuture<>();
@@ -65,7 +67,9 @@ final class RemoteCluster implements Cluster {
       Position position,
       Executor events,
       Supplier<Set<Alarm>> alarms,
-      BlockedRecipes blockedRecipes) {
+      BlockedRecipes blockedRecipes,
+      Duties duties) {
+    this.duties = duties;
     this.self = self;
     this.position = position;
     this.events = events;
@@ -168,7 +172,8 @@ final class RemoteCluster implements Cluster {
     String reason =
         Stream.of(
                 isAlarmed ? "it has the alarm " + critical.get() : local.reason(),
-                blockedRecipes.describe())
+                blockedRecipes.describe(),
+                String.join("; ", duties.alarms().values()))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; "));
     return new LocalHealth(local.state(), local.ready(), local.healthy() && !isAlarmed, reason);

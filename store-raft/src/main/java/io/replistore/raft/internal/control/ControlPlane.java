@@ -8,6 +8,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Command;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.members.ClusterVersion;
@@ -140,7 +141,13 @@ public final class ControlPlane implements ControlLoop.Round {
     directory = new DirectoryWatch(context, base.disk(), state, stalls);
     replication = new JRaftReplication(node, requests.transfer(), this::proposeNoOp);
     leader = new MembershipLeader(context, proposer, requests, prober, replication);
-    upgrade = new UpgradeClock(context, peers, base.disk().upgrade(), loop);
+    upgrade =
+        new UpgradeClock(
+            context,
+            peers,
+            base.disk().upgrade(),
+            state.duties().get(DutyKind.UPGRADE_PROGRESS),
+            loop);
     finalizer =
         new UpgradeFinalizer(context, prober, proposer::proposeInTerm, requests, this::rejection);
     driver =
@@ -364,9 +371,7 @@ public final class ControlPlane implements ControlLoop.Round {
     if (corruptionCheck.isDisputed()) {
       alarms.put(Alarm.CORRUPT, corruptionCheck.describeDispute());
     }
-    if (corruptionCheck.isOverdue()) {
-      alarms.put(Alarm.DATA_UNVERIFIED, "");
-    }
+
     protection.keptDataAlarm().ifPresent(text -> alarms.put(Alarm.DATA_SET_ASIDE, text));
     names.alarm().ifPresent(text -> alarms.put(Alarm.DUPLICATE_NAME, text));
     slowDisk.alarm().ifPresent(text -> alarms.put(Alarm.SLOW_DISK, text));

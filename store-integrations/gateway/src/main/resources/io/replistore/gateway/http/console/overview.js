@@ -16,6 +16,7 @@ const ALARMS = {
   DUPLICATE_NAME: "Two instances have the same member name",
   SLOW_DISK: "The disk is slow",
   SLOW_NETWORK: "Other members respond late, as with packet loss",
+  DUTY_OVERDUE: "Background work, such as a compaction, is overdue",
   RECIPE_BLOCKED: "A recipe of the application cannot work",
   CONFIG_REJECTED: "The application rejects a stored configuration",
   CLUSTER_ID_MISMATCH: "Another cluster with this name is running",

@@ -6,6 +6,8 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.duty.Duty;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.ClusterVersion.Feature;
@@ -62,7 +64,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final LocalState state;
   private final Duration interval;
   private final CheckCoordinator leader;
-  private final UnverifiedAlarm unverified;
+  private final Duty duty;
   private final Standing standing;
   private final Executor loop;
 
@@ -70,6 +72,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private volatile @Nullable Result dispute;
 
   // Only used by the control loop.
+  private boolean isVerified;
   private long dueNanos;
   private long copiedIndex;
   private long requestedTerm;
@@ -94,7 +97,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.state = state;
     this.interval = context.config().corruptionCheckInterval();
     this.leader = new CheckCoordinator(context, this, loop);
-    this.unverified = new UnverifiedAlarm(log, ticker, members.cluster(), members.self(), interval);
+    this.duty = state.duties().get(DutyKind.CORRUPTION_CHECK);
+    duty.setInterval(interval);
     this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
   }
 
@@ -117,12 +121,22 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
     LeaderTracker.View view = context.leadership().view();
     MemberId target = view.leader();
-    // A dispute has its own alarm.
-    unverified.observe(isEnabled() && !isDisputed(), target != null);
+    reportDuty(target != null);
     if (target != null && isEnabled() && shouldQuery(view.term())) {
       CompletableFuture<?> unused = send(target, new CheckCodec.Due());
     }
     leader.startIfRequested();
+  }
+
+  private void reportDuty(boolean hasLeader) {
+    if (!hasLeader || !context.lifecycle().isActive() || members.table().isEmpty()) {
+      // Only a pause, or frequent restarts and failovers would hide that no check finishes.
+      duty.onPaused();
+    } else if (!isEnabled() || isDisputed() || (isVerified && ticker.nanos() - dueNanos < 0)) {
+      duty.onIdle(); // A dispute has its own alarm.
+    } else {
+      duty.onDue();
+    }
   }
 
   private boolean shouldQuery(long term) {
@@ -169,11 +183,6 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     return isDisputed() && context.lifecycle().isActive()
         ? "members hold different data" + details + "; " + REMEDY
         : "";
-  }
-
-  /** Whether this member's data has not been verified for several intervals. */
-  public boolean isOverdue() {
-    return unverified.isRaised();
   }
 
   /** Handles a request of the leader or of a member that is due, and returns the response. */
@@ -248,10 +257,10 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     if (verdict.kind() == Verdict.Kind.DISPUTED) {
       onDispute(result);
     } else if (!verdict.isConclusive()) {
-      onMissed(
+      duty.setReason(
           "too few members delivered a hash: " + result.hashes().keySet() + describeCopies(result));
     } else if (hashedIndex.isEmpty()) {
-      onMissed("this member was left out, because it lagged or its scan failed");
+      duty.setReason("this member was left out, because it lagged or its scan failed");
     } else {
       onMajority(result, verdict, hashedIndex.getAsLong());
     }
@@ -320,8 +329,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
     // The mark makes a repair keep the data, even after a restart: a majority can be wrong.
     standing.setDisputed(isOutvoted);
-    loop.execute(unverified::onVerified);
     dueIn(interval.toNanos());
+    loop.execute(this::onVerified);
     if (isOutvoted) {
       state.fail(
           new CorruptionException(
@@ -343,8 +352,9 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
   }
 
-  private void onMissed(String reason) {
-    loop.execute(() -> unverified.onMissed(reason));
+  private void onVerified() {
+    isVerified = true;
+    duty.onSuccess();
   }
 
   private void dueIn(long nanos) {

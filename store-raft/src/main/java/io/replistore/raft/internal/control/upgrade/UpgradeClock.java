@@ -2,6 +2,7 @@ package io.replistore.raft.internal.control.upgrade;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.RollbackWindow;
+import io.replistore.core.duty.Duty;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberTable;
@@ -48,6 +49,7 @@ public final class UpgradeClock {
   private final KnownPeers peers;
   private final UpgradeStorage storage;
   private final Executor loop;
+  private final Duty duty;
   private final AtomicBoolean isSaving = new AtomicBoolean();
   private volatile UpgradeProgress progress;
   private volatile boolean hasSeenOlderRelease;
@@ -62,7 +64,8 @@ public final class UpgradeClock {
 
   /** {@code loop} is the thread that calls {@link #onRound}. */
   public UpgradeClock(
-      MemberContext context, KnownPeers peers, UpgradeStorage storage, Executor loop) {
+      MemberContext context, KnownPeers peers, UpgradeStorage storage, Duty duty, Executor loop) {
+    this.duty = duty;
     this.context = context;
     this.members = context.members();
     this.peers = peers;
@@ -110,6 +113,8 @@ public final class UpgradeClock {
     if (window().isPresent()) {
       advance(context.leadership().view());
       saveIfDue();
+    } else {
+      duty.onIdle();
     }
     window().ifPresentOrElse(this::logOpen, this::logEnd);
   }
@@ -161,6 +166,9 @@ public final class UpgradeClock {
 
   /** Saves on another thread, because the loop must notice a disk that hangs. */
   private void saveIfDue() {
+    if (isSaving.get()) {
+      duty.onDue();
+    }
     Duration unsaved = progress.elapsed().minus(storage.elapsed());
     if ((unsaved.isNegative() || unsaved.toSeconds() >= saveSeconds)
         && isSaving.compareAndSet(false, true)) {
@@ -173,8 +181,9 @@ public final class UpgradeClock {
   private void save() {
     try {
       storage.save(progress.elapsed());
+      duty.onSuccess();
     } catch (IOException e) {
-      log.debug("cannot save the progress of the rollback window; will retry", e);
+      duty.onFailure(e);
     } finally {
       isSaving.set(false);
     }

@@ -2,11 +2,13 @@ package io.replistore.raft.internal.data.snapshot;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.duty.Duty;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -29,6 +31,7 @@ public final class MemberSnapshots {
   private final SnapshotCounts counts;
   private final Supplier<@Nullable JRaftNode> node;
   private final Runnable flush;
+  private final Duty duty;
   private final SnapshotPolicy policy;
 
   /**
@@ -45,7 +48,9 @@ public final class MemberSnapshots {
       SnapshotCounts counts,
       Supplier<@Nullable JRaftNode> node,
       Runnable flush,
+      Duty duty,
       Executor executor) {
+    this.duty = duty;
     this.config = config;
     this.disk = disk;
     this.counts = counts;
@@ -138,6 +143,11 @@ public final class MemberSnapshots {
   private void onTaken(Status status) {
     policy.onFinished();
     counts.onSaved(status);
+    if (status.isOk()) {
+      duty.onSuccess();
+    } else if (SnapshotCounts.isFailure(status)) {
+      duty.onFailure(new IOException("cannot save a snapshot: " + status));
+    }
     record(counts.read().lastIndex());
     log.debug(
         "snapshot finished store={} member={} status={}",

@@ -77,7 +77,7 @@ public class SnapshotCounts {
    * Whether {@code status} is a real failure. It is normal that none is saved while another one is
    * installed or the node is being closed.
    */
-  private static boolean isFailure(Status status) {
+  static boolean isFailure(Status status) {
     RaftError error = status.getRaftError();
     return !status.isOk()
         && error != RaftError.EBUSY

@@ -4,6 +4,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.DurableFiles;
@@ -33,12 +34,14 @@ public final class DirectoryDisk implements MemberDisk {
   private final DataDirectory directory;
   private final long rocksDbMemoryBytes;
   private final DirectoryFiles files;
+  private final DutyFile duties;
   private volatile @Nullable RocksDbStorage state;
   private volatile @Nullable LogCheck log;
 
   private DirectoryDisk(DataDirectory directory, long rocksDbMemoryBytes) {
     this.directory = directory;
     this.files = new DirectoryFiles(directory);
+    this.duties = new DutyFile(directory.stagingDirectory());
     this.rocksDbMemoryBytes = rocksDbMemoryBytes;
   }
 
@@ -217,6 +220,7 @@ public final class DirectoryDisk implements MemberDisk {
 
   @Override
   public void abandon() {
+    duties.close();
     directory.abandon();
   }
 
@@ -303,6 +307,11 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public DutyStorage duties() {
+    return duties;
+  }
+
+  @Override
   public UpgradeStorage upgrade() {
     return directory.upgrade();
   }
@@ -365,6 +374,7 @@ public final class DirectoryDisk implements MemberDisk {
 
   @Override
   public void close() {
+    duties.close();
     directory.close();
   }
 }

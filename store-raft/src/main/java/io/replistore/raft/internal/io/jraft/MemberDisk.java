@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
@@ -85,6 +86,10 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
    * block; any thread.
    */
   default void recordVersion(ClusterVersion version) {}
+
+  default DutyStorage duties() {
+    return DutyStorage.NONE;
+  }
 
   default UpgradeStorage upgrade() {
     return UpgradeStorage.NONE;

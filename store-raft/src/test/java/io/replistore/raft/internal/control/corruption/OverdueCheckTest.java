@@ -3,6 +3,7 @@ package io.replistore.raft.internal.control.corruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.engine.state.LocalState;
@@ -71,8 +72,16 @@ class OverdueCheckTest {
   }
 
   private void pass(Duration time) {
-    context.ticker.advance(time);
+    Duration step = time.dividedBy(60);
     check.onRound();
+    for (int i = 0; i < 60; i++) {
+      context.ticker.advance(step);
+      check.onRound();
+    }
+  }
+
+  private boolean isOverdue() {
+    return state.alarms().contains(Alarm.DATA_UNVERIFIED);
   }
 
   /** Runs a check in which only {@code delivering} report a hash, all the same. */
@@ -118,17 +127,18 @@ class OverdueCheckTest {
   @Test
   void leftOutOrInconclusive_isOverdue_untilVerified() {
     open(ClusterVersion.CURRENT, HOUR);
+    compare(A, B);
     pass(HOUR);
     compare(B, C);
     pass(HOUR);
     compare(A);
-    assertThat(check.isOverdue()).isFalse();
+    assertThat(isOverdue()).isFalse();
 
     pass(HOUR);
-    assertThat(check.isOverdue()).isTrue();
+    assertThat(isOverdue()).isTrue();
 
     compare(A, B);
-    assertThat(check.isOverdue()).isFalse();
+    assertThat(isOverdue()).isFalse();
   }
 
   @Test
@@ -138,7 +148,7 @@ class OverdueCheckTest {
       MemberId leader = term % 2 == 0 ? C : B;
       context.leadership.follow(leader, term);
       pass(HOUR);
-      assertThat(check.isOverdue()).isFalse();
+      assertThat(isOverdue()).isFalse();
       compare(A, leader);
     }
   }
@@ -151,7 +161,7 @@ class OverdueCheckTest {
     context.leadership.follow(C, 3);
     pass(Duration.ofSeconds(1));
 
-    assertThat(check.isOverdue()).isFalse();
+    assertThat(isOverdue()).isFalse();
   }
 
   @Test
@@ -159,7 +169,7 @@ class OverdueCheckTest {
     open(ClusterVersion.V0_2, HOUR);
     pass(Duration.ofHours(10));
 
-    assertThat(check.isOverdue()).isFalse();
+    assertThat(isOverdue()).isFalse();
   }
 
   @Test
@@ -167,6 +177,6 @@ class OverdueCheckTest {
     open(ClusterVersion.CURRENT, Duration.ZERO);
     pass(Duration.ofHours(10));
 
-    assertThat(check.isOverdue()).isFalse();
+    assertThat(isOverdue()).isFalse();
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.RollbackWindow;
+import io.replistore.core.duty.Duties;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
@@ -54,7 +56,12 @@ class UpgradeClockTest {
           new Lifecycle(MemberId.of("a"), new ThreadFailures()));
   private final Prober prober = FakeHealth.prober(context, () -> 1);
   private final UpgradeClock clock =
-      new UpgradeClock(context, prober.known(), UpgradeStorage.NONE, Runnable::run);
+      new UpgradeClock(
+          context,
+          prober.known(),
+          UpgradeStorage.NONE,
+          new Duties("a", context.ticker()).get(DutyKind.UPGRADE_PROGRESS),
+          Runnable::run);
 
   @BeforeEach
   void lead() {
