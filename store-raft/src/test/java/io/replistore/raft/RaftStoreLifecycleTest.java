@@ -179,6 +179,23 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
+  void open_snapshotOfATruncatedLogIsMissing_reportsCorruption() throws IOException {
+    try (TcpCluster cluster = TcpCluster.open(root, 1, o -> o.snapshotEntries(10))) {
+      while (cluster.any().metrics().snapshots().made() < 4) {
+        cluster.any().kv().put("k", "v");
+      }
+      cluster.stop("a");
+      Path snapshots = cluster.directory("a").resolve("snapshot");
+      TestFiles.deleteAll(snapshots);
+      Files.createDirectories(snapshots);
+
+      assertThatThrownBy(() -> cluster.start("a"))
+          .isInstanceOf(CorruptionException.class)
+          .hasMessageContaining("newest snapshot ends at index 0");
+    }
+  }
+
+  @Test
   void open_termIsCorrupt_throwsAndReleasesResources() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       cluster.any().kv().put("k", "v");

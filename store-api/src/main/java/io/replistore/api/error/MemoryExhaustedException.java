@@ -18,14 +18,4 @@ public final class MemoryExhaustedException extends StorageException {
   public MemoryExhaustedException(String what, @Nullable Throwable cause) {
     super(what + ": not enough memory; increase the JVM's memory and reopen the store", cause);
   }
-
-  /** Whether the cause chain of {@code failure} contains an {@link OutOfMemoryError}. */
-  static boolean isBehind(@Nullable Throwable failure) {
-    for (Throwable each = failure; each != null; each = each.getCause()) {
-      if (each instanceof OutOfMemoryError) {
-        return true;
-      }
-    }
-    return false;
-  }
 }

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
  * store that could not write has stopped itself, as {@link
  * io.replistore.api.ReplicatedStore#status()} reports, while the other members continue. After a
  * full disk it reopens by itself; otherwise it can be reopened from its directory once the disk
- * works again.
+ * works again. The subclasses report other failures that leave the data intact.
  */
-public sealed class StorageException extends StoreException permits MemoryExhaustedException {
+public sealed class StorageException extends StoreException
+    permits MemoryExhaustedException, InternalErrorException {
   private static final long serialVersionUID = 1L;
 
   /** Reports the failure described by {@code what}; the message includes that of {@code cause}. */

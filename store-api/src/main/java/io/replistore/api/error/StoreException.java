@@ -1,5 +1,6 @@
 package io.replistore.api.error;
 
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@link UnavailableException}</td><td>no</td><td>retry later</td></tr>
  * <tr><td>{@link IndeterminateException}</td><td>unknown</td><td>read to find out</td></tr>
  * <tr><td>{@link StoreClosedException}</td><td>no</td><td>reopen the store</td></tr>
- * <tr><td>{@link StorageException}</td><td>no</td><td>check the disk, reopen the store</td></tr>
+ * <tr><td>{@link StorageException}</td><td>no</td><td>fix the cause, reopen the store</td></tr>
  * <tr><td>{@link CorruptionException}</td><td>no</td><td>the store has stopped itself</td></tr>
  * </table>
  *
@@ -42,8 +43,9 @@ public abstract sealed class StoreException extends RuntimeException implements 
 
   /**
    * Converts an unexpected failure to the exception to throw: {@code cause} itself if it is a
-   * {@code StoreException}, {@link MemoryExhaustedException} if memory ran out, and otherwise
-   * {@link CorruptionException}, because an invariant of the store is violated.
+   * {@code StoreException}; {@link MemoryExhaustedException}, {@link CorruptionException} or {@link
+   * StorageException} if it was caused by a lack of memory, a failed check of data or an I/O error;
+   * and otherwise {@link InternalErrorException}.
    *
    * @param what a description of what failed
    * @since 0.2.0
@@ -52,9 +54,19 @@ public abstract sealed class StoreException extends RuntimeException implements 
     if (cause instanceof StoreException known) {
       return known;
     }
-    return MemoryExhaustedException.isBehind(cause)
-        ? new MemoryExhaustedException(what, cause)
-        : new CorruptionException(what, cause);
+    if (isCausedBy(OutOfMemoryError.class, cause)) {
+      return new MemoryExhaustedException(what, cause);
+    }
+    if (isCausedBy(CorruptionException.class, cause)) {
+      return new CorruptionException(what, cause);
+    }
+    return isCausedBy(IOException.class, cause)
+        ? new StorageException(what, cause)
+        : new InternalErrorException(what, cause);
+  }
+
+  private static boolean isCausedBy(Class<? extends Throwable> type, @Nullable Throwable failure) {
+    return failure != null && (type.isInstance(failure) || isCausedBy(type, failure.getCause()));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.kv.CompactResult;
+import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
@@ -18,7 +19,7 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.DryRun;
 import io.replistore.core.mvcc.MvccStore;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * Rebuilds the response for a duplicate command. Responses are not stored, because the command is
@@ -30,89 +31,73 @@ record ResponseReplayer(MemberId self, MvccStore store) {
 
   /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
   Outcome replay(LogEntry copy, RememberedOutcome then) {
-    Command command = copy.command().unconditional();
+    // The missing key is not remembered, so only a replay can name it.
+    if (copy.awaited() && (then.kind().isDone() || then.kind() == Kind.KEY_NOT_FOUND)) {
+      return respond(copy.command(), then);
+    }
+    return done(new Outcome.Acknowledged(header(then.revision(), then)), then);
+  }
+
+  private Outcome respond(Command command, RememberedOutcome then) {
     Header header = header(then.revision(), then);
-    if (then.kind() == Kind.KEY_NOT_FOUND && copy.awaited()) {
-      return dryRun(command, then, new Outcome.Rejected(RejectionCodec.reason(then)));
+    return switch (command.kind()) {
+      case CONDITIONAL -> respond(command.unconditional(), then);
+      case PUT -> {
+        Op.Put put = ((Command.Put) command).op();
+        yield then.kind().isDone() && !put.options().previous()
+            ? done(new PutResult(header, null), then)
+            : dryRun(requests -> requests.put(put), then);
+      }
+      case DELETE -> {
+        Command.Delete delete = (Command.Delete) command;
+        yield dryRun(requests -> requests.delete(delete.op(), delete.responseBytesMax()), then);
+      }
+      case TXN -> {
+        Command.Txn txn = (Command.Txn) command;
+        yield dryRun(requests -> requests.txn(txn.request(), txn.responseBytesMax(), true), then);
+      }
+      case COMPACT -> done(new CompactResult(header), then);
+      case LEASE_GRANT -> {
+        Command.LeaseGrant grant = (Command.LeaseGrant) command;
+        yield done(new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis())), then);
+      }
+      case LEASE_REVOKE ->
+          done(new LeaseRevoked(header, ((Command.LeaseRevoke) command).id()), then);
+      // A member of 0.5.0 retries an empty checkpoint, which is its no-op.
+      case LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          done(new Outcome.Acknowledged(header), then);
+    };
+  }
+
+  /** Replays {@code request} on the preceding state, unless that is compacted. */
+  private Outcome dryRun(Function<RequestApplier, Result> request, RememberedOutcome then) {
+    long before = then.kind() == Kind.CHANGED ? then.revision() - 1 : then.revision();
+    try (DryRun past = store.dryRun(before)) {
+      RequestApplier requests =
+          new RequestApplier(
+              past, ttlMillis -> past.leaseOfNextPut(), revision -> header(revision, then), true);
+      return done(request.apply(requests), then);
+    } catch (KeyNotFoundException e) {
+      return new Outcome.Rejected(e);
+    } catch (RequestException e) {
+      return unlessRejected(new Outcome.ResponseLost(header(then.revision(), then)), then);
     }
-    if (!then.kind().isDone()) {
-      return new Outcome.Rejected(RejectionCodec.reason(then));
-    }
-    if (!copy.awaited()) {
-      return new Outcome.Done(new Outcome.Acknowledged(header));
-    }
-    Result known = knownResult(command, header);
-    return known != null
-        ? new Outcome.Done(known)
-        : dryRun(command, then, new Outcome.ResponseLost(header));
+  }
+
+  private static Outcome done(Result result, RememberedOutcome then) {
+    return unlessRejected(new Outcome.Done(result), then);
+  }
+
+  private static Outcome unlessRejected(Outcome outcome, RememberedOutcome then) {
+    return then.kind().isDone() ? outcome : new Outcome.Rejected(RejectionCodec.reason(then));
   }
 
   private Header header(long revision, RememberedOutcome then) {
     return new Header(self, Revision.of(revision), new Term(then.term()));
-  }
-
-  /** The result of a command whose response contains no keys; null for other commands. */
-  private static @Nullable Result knownResult(Command command, Header header) {
-    return switch (command.kind()) {
-      case PUT ->
-          ((Command.Put) command).op().options().previous() ? null : new PutResult(header, null);
-      case COMPACT -> new CompactResult(header);
-      case LEASE_GRANT -> {
-        Command.LeaseGrant grant = (Command.LeaseGrant) command;
-        yield new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis()));
-      }
-      case LEASE_REVOKE -> new LeaseRevoked(header, ((Command.LeaseRevoke) command).id());
-      case CONDITIONAL,
-          DELETE,
-          TXN,
-          LEASE_EXPIRE,
-          LEASE_CHECKPOINT,
-          LEASE_RENEW,
-          LEASE_TICK,
-          BEGIN_MEMBER_CHANGE,
-          SETTLE_MEMBER_CHANGE ->
-          null;
-    };
-  }
-
-  /** Replays {@code command} on the preceding state; {@code otherwise} if that is compacted. */
-  private Outcome dryRun(Command command, RememberedOutcome then, Outcome otherwise) {
-    long before = then.kind() == Kind.CHANGED ? then.revision() - 1 : then.revision();
-    try (DryRun past = store.dryRun(before)) {
-
-      RequestApplier requests =
-          new RequestApplier(
-              past, ttlMillis -> past.leaseOfNextPut(), revision -> header(revision, then), true);
-      return new Outcome.Done(execute(command, requests));
-    } catch (KeyNotFoundException e) {
-      return new Outcome.Rejected(e);
-    } catch (RequestException e) {
-      return otherwise;
-    }
-  }
-
-  private static Result execute(Command command, RequestApplier requests) {
-    return switch (command.kind()) {
-      case PUT -> requests.put(((Command.Put) command).op());
-      case DELETE -> {
-        Command.Delete delete = (Command.Delete) command;
-        yield requests.delete(delete.op(), delete.responseBytesMax());
-      }
-      case TXN -> {
-        Command.Txn txn = (Command.Txn) command;
-        yield requests.txn(txn.request(), txn.responseBytesMax(), true);
-      }
-      case CONDITIONAL,
-          COMPACT,
-          LEASE_GRANT,
-          LEASE_REVOKE,
-          LEASE_EXPIRE,
-          LEASE_CHECKPOINT,
-          LEASE_RENEW,
-          LEASE_TICK,
-          BEGIN_MEMBER_CHANGE,
-          SETTLE_MEMBER_CHANGE ->
-          throw new IllegalStateException("unexpected duplicate of " + command);
-    };
   }
 }

@@ -34,14 +34,34 @@ public sealed interface Command {
     LEASE_RENEW,
     LEASE_TICK,
     BEGIN_MEMBER_CHANGE,
-    SETTLE_MEMBER_CHANGE
+    SETTLE_MEMBER_CHANGE;
+
+    /**
+     * Whether any member may propose and retry it. Only the leader proposes the other kinds, once:
+     * their duplicate stops a leader of 0.5.0 or earlier.
+     */
+    public boolean isClientWrite() {
+      return switch (this) {
+        case CONDITIONAL, PUT, DELETE, TXN, COMPACT, LEASE_GRANT, LEASE_REVOKE -> true;
+        case LEASE_EXPIRE,
+            LEASE_CHECKPOINT,
+            LEASE_RENEW,
+            LEASE_TICK,
+            BEGIN_MEMBER_CHANGE,
+            SETTLE_MEMBER_CHANGE ->
+            false;
+      };
+    }
   }
 
   Kind kind();
 
-  /** A command without effect. The log has no code for one, and all releases read this. */
+  /**
+   * A command without effect. The log has no code for one. An empty transaction is a {@linkplain
+   * Kind#isClientWrite client's write}, so it may be retried on a leader of any release.
+   */
   static Command noOp() {
-    return new LeaseCheckpoint(List.of());
+    return new Txn(TxnRequest.when(), Integer.MAX_VALUE, 0);
   }
 
   /** This command without its condition, if it has one. */
@@ -57,19 +77,9 @@ public sealed interface Command {
    */
   record Conditional(WriteCondition condition, Command write) implements Command {
     public Conditional {
-      boolean isClientWrite =
-          switch (write.kind()) {
-            case PUT, DELETE, TXN, COMPACT, LEASE_GRANT, LEASE_REVOKE -> true;
-            case CONDITIONAL,
-                LEASE_EXPIRE,
-                LEASE_CHECKPOINT,
-                LEASE_RENEW,
-                LEASE_TICK,
-                BEGIN_MEMBER_CHANGE,
-                SETTLE_MEMBER_CHANGE ->
-                false;
-          };
-      require(isClientWrite, "only a client's write can be conditional");
+      require(
+          write.kind().isClientWrite() && write.kind() != Kind.CONDITIONAL,
+          "only a client's write can be conditional");
     }
 
     @Override
@@ -118,7 +128,7 @@ public sealed interface Command {
   }
 
   /**
-   * Executes a transaction with a write in at least one branch.
+   * Executes a transaction with a write in at least one branch, or the {@link #noOp}.
    *
    * @param request the transaction
    * @param responseBytesMax the response size limit; positive

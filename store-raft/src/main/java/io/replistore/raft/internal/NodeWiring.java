@@ -1,6 +1,7 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -74,7 +75,7 @@ record NodeWiring(
               client,
               loaded -> onLoaded(loaded, created, client),
               node.logListener()));
-    } catch (CorruptionException e) {
+    } catch (CorruptionException | InternalErrorException e) {
       // The state may have the root cause. The node only reports that it did not start.
       StoreException cause = context.lifecycle().availability().failure();
       throw cause == null ? e : cause;

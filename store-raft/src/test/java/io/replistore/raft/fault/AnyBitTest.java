@@ -88,7 +88,7 @@ class AnyBitTest {
 
   private static boolean reportsOfDamage(Throwable e) {
     return e instanceof CorruptionException
-        || e instanceof StorageException
+        || e.getClass() == StorageException.class
         || e instanceof DataDirectoryMismatchException
         || e instanceof UnsupportedFormatException;
   }

@@ -3,16 +3,27 @@ package io.replistore.raft.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.WriteCondition;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.core.NeedsPrograms;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.RequestId;
 import io.replistore.history.Check;
 import io.replistore.history.Neighbors;
 import io.replistore.history.Report;
+import io.replistore.raft.internal.common.wire.CommandCodec;
 import io.replistore.raft.upgrade.Application;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -61,6 +72,61 @@ class RollingUpgradeTest {
 
     assertThat(report.violated()).as("from %s: %s", release, report).isEmpty();
     assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
+  }
+
+  static Stream<Path> releasesWithRollback() throws IOException {
+    return releases().filter(release -> !UPWARD_ONLY.matcher(jars(release)).find());
+  }
+
+  /** A member sends a command again when leadership changes before the response. */
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("releasesWithRollback")
+  void releasedLeader_getsEachForwardedCommandTwice_respondsToBoth(Path release) throws Exception {
+    List<Command> commands = forwardedCommands();
+    Path output = directory.resolve("outcomes");
+    Path errors = directory.resolve("errors");
+    ProcessBuilder leader =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            jars(release) + File.pathSeparator + libraries(),
+            "src/test/resources/released/ReleasedLeader.java");
+    for (int i = 0; i < commands.size(); i++) {
+      byte[] sent =
+          CommandCodec.encode(new CommandCodec.Proposed(commands.get(i), new RequestId(1, i, 0)));
+      leader.command().addAll(Collections.nCopies(2, HexFormat.of().formatHex(sent)));
+    }
+
+    int status =
+        leader.redirectOutput(output.toFile()).redirectError(errors.toFile()).start().waitFor();
+
+    assertThat(status).as(Files.readString(errors)).isZero();
+    assertThat(Files.readAllLines(output)).hasSize(2 * commands.size()).containsOnly("Done");
+    assertThat(Command.Kind.values())
+        .filteredOn(Command.Kind::isClientWrite)
+        .hasSameElementsAs(commands.stream().map(Command::kind).toList());
+  }
+
+  /** Without this version's classes, which would stand in for those that a release lacks. */
+  private static String libraries() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(entry -> entry.matches(".*(slf4j|caffeine|jspecify).*\\.jar"))
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static List<Command> forwardedCommands() {
+    Op.Put put = (Op.Put) Op.put("k", "v", o -> o.ttl(Duration.ofHours(1)).withPrevious());
+    WriteCondition condition =
+        new WriteCondition(List.of(Compare.notExists("x")), List.of(), List.of());
+    return List.of(
+        new Command.Put(put, 0),
+        new Command.Conditional(condition, new Command.Put(put, 0)),
+        new Command.Txn(TxnRequest.when().then(put, Op.get("k")), 1 << 20, 0),
+        new Command.Delete((Op.Delete) Op.delete("k"), 1 << 20),
+        new Command.Compact(5),
+        new Command.LeaseGrant(LeaseId.of(5), 5_000, 0),
+        new Command.LeaseRevoke(LeaseId.of(5)),
+        Command.noOp());
   }
 
   private Report run(String jars, Duration pause, Neighbors neighbors, Consumer<Rollout> script)

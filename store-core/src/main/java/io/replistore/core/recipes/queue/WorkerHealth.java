@@ -40,11 +40,9 @@ final class WorkerHealth {
 
   synchronized void onHandlerAbandoned() {
     if (++hung > spareThreads) {
-      handlers.onFailure(
-          StoreException.unexpected(
-              hung
-                  + " handlers hang and ignore their interrupts, and no thread is left to replace them",
-              null));
+      handlers.onBlocked(
+          hung
+              + " handlers hang and ignore their interrupts, and no thread is left to replace them");
     }
   }
 

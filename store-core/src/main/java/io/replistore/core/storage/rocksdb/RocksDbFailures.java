@@ -18,6 +18,10 @@ public final class RocksDbFailures {
   private static final Pattern WINDOWS_LOCKED =
       Pattern.compile("Failed to create lock file: .*(used by another process|Sharing violation)");
 
+  /** The texts for a lost CURRENT file and a truncated manifest, which have no status code. */
+  private static final Pattern INCOMPLETE =
+      Pattern.compile("does not exist \\(create_if_missing|Column family not found");
+
   private RocksDbFailures() {}
 
   /** Translates a failure to open the database in {@code directory}. */
@@ -25,25 +29,38 @@ public final class RocksDbFailures {
     if (isLocked(e)) {
       return new DataDirectoryInUseException(directory);
     }
-    return isDiskFailure(e)
-        ? new StorageException("the storage cannot be opened: " + directory, e)
-        : new CorruptionException("the storage cannot be opened: " + directory, e);
+    String what = "the storage cannot be opened: " + directory;
+    return isDamage(e) ? new CorruptionException(what, e) : withoutDamage(what, e);
   }
 
   /** Translates a failure of the open database in {@code directory}. */
   public static StoreException of(Path directory, Exception e) {
-    if (isOutOfMemory(e)) {
-      return new MemoryExhaustedException("the storage failed: " + directory, e);
-    }
-    return isDiskFailure(e) || cannotCreateFile(e)
-        ? new StorageException("the storage failed: " + directory, e)
-        : new CorruptionException("the storage is corrupt: " + directory, e);
+    return isDamage(e)
+        ? new CorruptionException("the storage is corrupt: " + directory, e)
+        : withoutDamage("the storage failed: " + directory, e);
   }
 
   static StoreException of(Path directory, IOException e) {
     return e instanceof NoSuchFileException
         ? new CorruptionException("the storage is missing a file: " + directory, e)
         : new StorageException("the storage failed: " + directory, e);
+  }
+
+  /** Whether RocksDB has found wrong or missing data. A call that it rejects proves neither. */
+  private static boolean isDamage(Exception e) {
+    return hasCode(e, Status.Code.Corruption)
+        || hasCode(e, Status.Code.NotFound)
+        || (hasCode(e, Status.Code.IOError) && !isDiskFailure(e) && !cannotCreateFile(e))
+        || (hasCode(e, Status.Code.InvalidArgument) && INCOMPLETE.matcher(message(e)).find());
+  }
+
+  private static StoreException withoutDamage(String what, Exception e) {
+    if (isOutOfMemory(e)) {
+      return new MemoryExhaustedException(what, e);
+    }
+    return hasCode(e, Status.Code.IOError)
+        ? new StorageException(what, e)
+        : StoreException.unexpected(what, e);
   }
 
   /**

@@ -14,6 +14,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryInUseException;
+import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.storage.DurableFiles;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -166,6 +169,16 @@ class RocksDbFailureTest {
         .isInstanceOf(StorageException.class);
     assertThat(RocksDbFailures.of(temp, new NoSuchFileException("000007.sst")))
         .isInstanceOf(CorruptionException.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {"InvalidArgument", "NotSupported", "Busy", "Aborted", "TimedOut", "Incomplete"})
+  void failures_ofARejectedCall_areNotCorruption(Status.Code code) {
+    RocksDBException rejected = new RocksDBException(new Status(code, Status.SubCode.None, "no"));
+
+    assertThat(RocksDbFailures.of(temp, rejected)).isInstanceOf(InternalErrorException.class);
+    assertThat(RocksDbFailures.opening(temp, rejected)).isInstanceOf(InternalErrorException.class);
   }
 
   /** A member saves the data of its open files only if they do not count as corrupt. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
@@ -18,6 +19,7 @@ class ErrorMappingTest {
     return Stream.of(
         new StoreClosedException(),
         new StorageException("the log cannot be written", null),
+        new InternalErrorException("apply failed", null),
         new CorruptionException("a checksum is wrong"),
         new UnsupportedFormatException("a command in the log", 9, 1),
         new MemberRemovedException(MemberId.of("a")));

@@ -4,6 +4,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.cluster.TimingListener.LogStep;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
@@ -14,7 +15,6 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.common.wire.CommandCodec;
-import io.replistore.raft.internal.common.wire.MalformedMessageException;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.data.snapshot.SnapshotReads;
 import io.replistore.raft.internal.data.snapshot.SnapshotTransfers;
@@ -32,7 +32,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -281,7 +280,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
     String reported = Objects.requireNonNullElse(e.getStatus().getErrorMsg(), e.getType().name());
     String what = "the Raft node has stopped: " + reported;
     StoreException failure = StoreException.unexpected(what, e.getCause());
-    return DISK_ERRORS.contains(e.getType()) && failure instanceof CorruptionException
+    return DISK_ERRORS.contains(e.getType()) && failure instanceof InternalErrorException
         ? new StorageException(what, e.getCause())
         : failure;
   }
@@ -292,15 +291,9 @@ public final class RaftStateMachine extends StateMachineAdapter {
         || cause instanceof UnsupportedFormatException) {
       return (StoreException) cause;
     }
-    if (cause instanceof MalformedMessageException malformed) {
-      // The entry has passed its checksum, but it is in this member's own log.
-      return new CorruptionException(String.valueOf(malformed.getMessage()), malformed.getCause());
-    }
-    if (cause instanceof IOException) {
-      return new StorageException(what, cause);
-    }
+    // An undecodable entry is a bug too: it has passed its checksum, so all members have the same.
     return cause instanceof StoreException
-        ? new CorruptionException(what, cause)
+        ? new InternalErrorException(what, cause)
         : StoreException.unexpected(what, cause);
   }
 

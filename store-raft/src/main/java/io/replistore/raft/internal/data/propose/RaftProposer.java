@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.data.propose;
 
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Command;
@@ -110,7 +111,11 @@ public final class RaftProposer implements Proposer.WithIds {
             ? id
             : new RequestId(session, sequence.getAndIncrement(), appliedIndex.getAsLong());
     try {
-      return begin(new LocalProposal(this, command, requestId, id != null, timeout), pendingMax);
+      LocalProposal proposal = new LocalProposal(this, command, requestId, id != null, timeout);
+      if (!command.kind().isClientWrite()) {
+        throw new InternalErrorException(command.kind() + " must not be retried", null);
+      }
+      return begin(proposal, pendingMax);
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.data.snapshot;
 
+import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.threads.Tasks;
@@ -107,7 +108,8 @@ public record SnapshotTransfers(
   private boolean loadOpen(SnapshotReader reader) {
     SnapshotMeta meta = reader.load();
     if (meta == null) {
-      onFailure.accept("snapshot metadata is missing", null);
+      onFailure.accept(
+          "cannot load a snapshot", new CorruptionException("snapshot metadata is missing"));
       return false;
     }
     try {

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.io.disk;
 
+import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataLostException;
 import io.replistore.core.storage.rocksdb.NativePaths;
 import io.replistore.core.storage.rocksdb.RocksDbFailures;
@@ -99,6 +100,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
       checkFiles(snapshotIndex);
       boolean ready = super.init(options);
       checkEnd(Math.max(getLastLogIndex(), snapshotIndex));
+      checkStart(getFirstLogIndex(), snapshotIndex);
       LogEntry last = getEntry(getLastLogIndex());
       logTerm = last == null ? 0 : last.getId().getTerm();
       return ready;
@@ -140,6 +142,17 @@ final class LogCheck extends DefaultJRaftServiceFactory {
       }
     } catch (RocksDBException e) {
       throw RocksDbFailures.of(log, e);
+    }
+  }
+
+  /** jraft rejects such a gap too, but does not distinguish it from its other failures. */
+  private static void checkStart(long first, long snapshotIndex) {
+    if (first > snapshotIndex + 1) {
+      throw new CorruptionException(
+          "the Raft log starts at index "
+              + first
+              + ", but the newest snapshot ends at index "
+              + snapshotIndex);
     }
   }
 

@@ -74,16 +74,22 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
   @Override
   public boolean init(@Nullable Void nothing) {
     if (!super.init(null)) {
-      return false;
+      throw new StorageException(
+          "cannot create or clean up the snapshot directory " + directory, whyNot());
     }
-    if (getLastSnapshotIndex() > 0) {
-      SnapshotReader newest = open();
-      if (newest == null) {
-        throw openFailure();
-      }
-      Utils.closeQuietly(newest);
+    if (getLastSnapshotIndex() > 0 && !isNewestReadable()) {
+      throw openFailure();
     }
     return true;
+  }
+
+  private boolean isNewestReadable() {
+    try (SnapshotReader newest = open()) {
+      return newest != null && newest.load() != null;
+    } catch (IOException | RuntimeException e) {
+      // jraft's parser throws several unchecked types for a damaged name, length or message.
+      return false;
+    }
   }
 
   private StoreException openFailure() {

@@ -17,6 +17,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RaftServerService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcClient;
@@ -88,7 +89,7 @@ public final class JRaftNode implements AutoCloseable {
    *
    * @param appliedIndex the last log entry whose effects are in the data of this member
    * @param node what to start
-   * @throws CorruptionException if it cannot start from what is on disk
+   * @throws CorruptionException if what is on disk is damaged
    * @throws StorageException if the disk cannot be read or written
    */
   public static JRaftNode start(
@@ -138,8 +139,11 @@ public final class JRaftNode implements AutoCloseable {
 
   private static StoreException notStarted(
       RaftStoreConfig config, @Nullable RuntimeException cause) {
-    return new CorruptionException(
-        "the Raft node cannot start from the data in " + config.dataDirectory(), cause);
+    String what = "the Raft node cannot start from the data in " + config.dataDirectory();
+    // The storages throw what their own checks find, and jraft verifies the checksums of entries.
+    return cause instanceof LogEntryCorruptedException
+        ? new CorruptionException(what, cause)
+        : StoreException.unexpected(what, cause);
   }
 
   /**

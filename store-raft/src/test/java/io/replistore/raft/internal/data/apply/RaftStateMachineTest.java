@@ -8,6 +8,7 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
@@ -298,6 +299,17 @@ class RaftStateMachineTest {
   }
 
   @Test
+  void onApply_machineHasABug_isNotCorruption() {
+    machine.breaksAt =
+        entry -> {
+          throw new IllegalStateException("on purpose");
+        };
+    adapter.onApply(new FakeIterator(5, commands(1), List.of()));
+
+    assertThat(failures).singleElement().isInstanceOf(InternalErrorException.class);
+  }
+
+  @Test
   void onApply_machineFails_stopsWithTheBatchUnapplied() {
     machine.breaksAt = entry -> entry.index() == 7;
     FakeIterator iterator = new FakeIterator(5, commands(4), List.of());
@@ -325,7 +337,7 @@ class RaftStateMachineTest {
     adapter.onError(new RaftException(ErrorType.ERROR_TYPE_STATE_MACHINE));
 
     assertThat(failures.get(0)).isInstanceOf(StorageException.class);
-    assertThat(failures.get(1)).isInstanceOf(CorruptionException.class);
+    assertThat(failures.get(1)).isInstanceOf(InternalErrorException.class);
   }
 
   @Test
@@ -348,7 +360,7 @@ class RaftStateMachineTest {
     FakeIterator iterator = new FakeIterator(5, entries, List.of());
     adapter.onApply(iterator);
 
-    assertThat(failures).singleElement().isInstanceOf(CorruptionException.class);
+    assertThat(failures).singleElement().isInstanceOf(InternalErrorException.class);
     assertThat(iterator.rolledBack).isEqualTo(3);
     assertThat(machine.batches).isEmpty();
   }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.Bytes;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NoSpaceException;
@@ -50,6 +51,15 @@ class RaftProposerTest {
 
   private CompletableFuture<Outcome> proposeAsLeader() {
     return proposer.proposeAsLeader(List.of(CommandCodec.encode(COMMAND)), TIMEOUT).get(0);
+  }
+
+  @Test
+  void propose_commandOfALeader_isNeverSent() {
+    leadership.follow(OTHER, 3);
+
+    assertThat(Failure.of(proposer.propose(new Command.LeaseCheckpoint(List.of()), TIMEOUT)))
+        .isInstanceOf(InternalErrorException.class);
+    assertThat(calls.calls).isEmpty();
   }
 
   @Test

@@ -73,6 +73,33 @@ class ReportingSnapshotStorageTest {
     assertThat(failures).isEmpty();
   }
 
+  @Test
+  void init_anyByteOfTheMetadataIsDamaged_opensOrReportsCorruption() throws IOException {
+    NodeOptions options = new NodeOptions();
+    options.setSnapshotUri(root.toString());
+    ReportingSnapshotStorage storage = new ReportingSnapshotStorage(options, failures::add);
+    storage.init(null);
+    try (SnapshotWriter writer = storage.create()) {
+      writer.saveMeta(
+          SnapshotMeta.newBuilder().setLastIncludedIndex(5).setLastIncludedTerm(1).build());
+    }
+    Path file = root.resolve("snapshot_5/__raft_snapshot_meta");
+    byte[] intact = Files.readAllBytes(file);
+
+    for (int at = 0; at < intact.length; at++) {
+      byte[] damaged = intact.clone();
+      damaged[at] ^= (byte) 0x80;
+      Files.write(file, damaged);
+      storage = new ReportingSnapshotStorage(options, failures::add);
+      try {
+        assertThat(storage.init(null)).isTrue();
+        assertThat(storage.open().load()).as("byte %d", at).isNotNull();
+      } catch (CorruptionException e) {
+        assertThat(e).hasMessageContaining(file.toString());
+      }
+    }
+  }
+
   /** For example, a full disk. The leader's snapshot is not at fault then. */
   @Test
   void create_localDiskTruncatesTheSnapshot_reportsTheDiskError() throws IOException {
