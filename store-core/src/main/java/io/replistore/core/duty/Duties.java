@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -54,10 +55,12 @@ public final class Duties {
   /** The alarms of the overdue duties, with their texts. */
   public Map<Alarm, String> alarms() {
     Map<Alarm, String> alarms = new EnumMap<>(Alarm.class);
-    all.forEach(
-        (kind, duty) ->
-            duty.warning()
-                .ifPresent(text -> alarms.merge(kind.alarm(), text, (a, b) -> a + "; " + b)));
+    for (DutyKind kind : all.keySet()) {
+      Optional<String> warning = get(kind).warning();
+      if (warning.isPresent()) {
+        kind.alarm().ifPresent(alarm -> alarms.merge(alarm, warning.get(), (a, b) -> a + "; " + b));
+      }
+    }
     return alarms;
   }
 

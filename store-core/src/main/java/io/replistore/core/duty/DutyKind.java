@@ -2,6 +2,7 @@ package io.replistore.core.duty;
 
 import io.replistore.api.cluster.Alarm;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The store's background work. The names are stored on disk, and appear in the log. */
 public enum DutyKind {
@@ -15,6 +16,7 @@ public enum DutyKind {
   REVISION_AGES(30, "the ages of revisions are not saved"),
   TOPIC_RETENTION(30, "old messages of a topic are not removed"),
   CONFIG_HISTORY(180, "the histories of deleted configurations are not removed"),
+  FIRST_BACKUP(5, "the cluster has no scheduled backup yet"),
   CORRUPTION_CHECK(
       5,
       "data is not verified by the corruption check: start the members that are down, fix those"
@@ -37,7 +39,12 @@ public enum DutyKind {
     return problem;
   }
 
-  Alarm alarm() {
-    return this == CORRUPTION_CHECK ? Alarm.DATA_UNVERIFIED : Alarm.DUTY_OVERDUE;
+  Optional<Alarm> alarm() {
+    return switch (this) {
+      case CORRUPTION_CHECK -> Optional.of(Alarm.DATA_UNVERIFIED);
+      // Only the leader sees the backups, so its job raises NO_BACKUP.
+      case FIRST_BACKUP -> Optional.empty();
+      default -> Optional.of(Alarm.DUTY_OVERDUE);
+    };
   }
 }

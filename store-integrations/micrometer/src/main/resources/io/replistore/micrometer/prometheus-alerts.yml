@@ -83,12 +83,13 @@ groups:
           summary: Configured peers have not joined the cluster
           runbook: docs/operations/on-call.md
 
-      # All alarms that have no other rule, including those of later versions.
+      # All alarms that have no other rule, including those of later versions. The range bridges restarts.
       - alert: ReplistoreAlarm
         expr: |
           max by (cluster, alarm) (replistore_alarm{
             alarm!~"no_space|corrupt|cluster_id_mismatch|certificate_expired|peers_missing",
             alarm!~"low_disk_space|no_backup|certificate_expiring|config_rejected"}) == 1
+          or max by (cluster, alarm) (max_over_time(replistore_alarm{alarm=~"duty_overdue|data_unverified"}[2m])) == 1
         for: 10m
         labels:
           severity: warning

@@ -77,6 +77,8 @@ class AlertRulesTest {
     problem("NoLeader", new Input("raft_leader_known", "", ZERO, "1x5 0 1x23"), unready);
     problem("MemberFailed", new Input("failed", "", ONE, ZERO), unready);
     problem("BackupFailing", new Input("alarm", "alarm='no_backup'", "1x9 0 1x9 0 1x8", BRIEF));
+    problem(
+        "Alarm", new Input("alarm", "alarm='duty_overdue'", "1 1 0 ".repeat(10).strip(), BRIEF));
     problem("NotReady", unready);
     problem("NotReady", new Input("ready", "", UNKNOWN, ONE));
     problem("RedundancyLost", noSpare, new Input("voters", "", "3x30", "3x30"));

@@ -15,6 +15,8 @@ import io.replistore.core.backup.format.BackupContent;
 import io.replistore.core.backup.format.BackupHeaders;
 import io.replistore.core.backup.format.BackupWriter;
 import io.replistore.core.backup.format.FileHeader;
+import io.replistore.core.duty.Duty;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.request.BlockingCalls;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.state.ClusterState;
@@ -114,6 +116,10 @@ public final class BackupCreator {
   }
 
   /** The comparison of this member's data with that of the others. */
+  Duty firstBackup() {
+    return state.duties().get(DutyKind.FIRST_BACKUP);
+  }
+
   DataCheck dataCheck() {
     return state.alarmSources().dataCheck();
   }

@@ -11,6 +11,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.backup.ArchiveFile;
 import io.replistore.core.backup.BackupName;
 import io.replistore.core.backup.CheckedFiles;
+import io.replistore.core.duty.Duty;
 import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.threads.Tasks;
@@ -124,6 +125,34 @@ final class BackupJob implements ScheduledBackups {
   /** Starts the periodic check. */
   void start() {
     scheduleCheck(Duration.ZERO);
+    // No member leads at its first check, and with frequent restarts, none lives until its second.
+    for (long seconds = 1; seconds < interval.toSeconds(); seconds *= 2) {
+      ticker.schedule(Duration.ofSeconds(seconds), this::checkEarly);
+    }
+  }
+
+  private void checkEarly() {
+    if (!isClosed) {
+      if (!progress.isInCharge()) {
+        wake();
+      }
+      reportFirstBackup();
+    }
+  }
+
+  /** Until the target has a backup, nothing in it shows a new leader how long one has been due. */
+  private void reportFirstBackup() {
+    BackupProgress now = progress;
+    Duty duty = creator.firstBackup();
+    if (now.newest().isPresent()) {
+      duty.onIdle();
+    } else if (now.isInCharge()) {
+      duty.setInterval(schedule.every());
+      now.lastFailure().ifPresent(duty::setReason);
+      duty.onDue();
+    } else {
+      duty.onPaused();
+    }
   }
 
   private void scheduleCheck(Duration delay) {
@@ -144,6 +173,7 @@ final class BackupJob implements ScheduledBackups {
   private void check() {
     wake();
     scheduleCheck(interval);
+    reportFirstBackup();
   }
 
   private void wake() {
@@ -316,7 +346,7 @@ final class BackupJob implements ScheduledBackups {
 
   @Override
   public BackupStatus status() {
-    return progress.status(ticker.nanos(), schedule.every());
+    return progress.status(ticker.nanos(), schedule.every(), creator.firstBackup().isOverdue());
   }
 
   boolean isClosed() {

@@ -70,8 +70,10 @@ record BackupProgress(
         isInCharge, sinceNanos, dueNanos, newest, made, failed, Optional.empty());
   }
 
-  BackupStatus status(long now, Duration every) {
-    boolean isLate = isInCharge && now - sinceNanos > 2 * every.toNanos();
+  BackupStatus status(long now, Duration every, boolean isFirstOverdue) {
+    boolean isLate =
+        isInCharge
+            && (now - sinceNanos > 2 * every.toNanos() || (newest.isEmpty() && isFirstOverdue));
     return new BackupStatus(isInCharge, isLate, newest, made, failed, lastFailure);
   }
 }

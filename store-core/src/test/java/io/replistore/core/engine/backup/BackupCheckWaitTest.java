@@ -45,6 +45,7 @@ class BackupCheckWaitTest {
             }
           });
   private int checks;
+  private Role role = Role.LEADER;
 
   private final class EndlessCheck implements DataCheck {
     @Override
@@ -66,17 +67,14 @@ class BackupCheckWaitTest {
 
   private BackupJob schedule(BackupFolder folder) {
     Map<String, Object> values =
-        Map.of(
-            "role",
-            Role.LEADER,
-            "name",
-            "orders",
-            "term",
-            new Term(1),
-            "version",
-            ClusterVersion.CURRENT);
+        Map.of("name", "orders", "term", new Term(1), "version", ClusterVersion.CURRENT);
+
     ClusterState leader =
-        Proxies.of(ClusterState.class, null, (method, args) -> values.get(method.getName()));
+        Proxies.of(
+            ClusterState.class,
+            null,
+            (method, args) ->
+                method.getName().equals("role") ? role : values.get(method.getName()));
     LocalReader reader =
         new LocalReader(state, timeout -> CompletableFuture.completedFuture(null), leader, SECOND);
 
@@ -104,6 +102,29 @@ class BackupCheckWaitTest {
     assertThat(folder.list()).hasSize(1);
     clock.advance(SECOND);
     assertThat(folder.list()).hasSize(2);
+  }
+
+  @Test
+  void noLeaderLivesUntilTheFirstBackup_itBecomesLate_andNoLongerWaits() throws IOException {
+    BackupFolder folder = new BackupFolder(directory);
+    for (int leaders = 0; leaders < 1_000 && folder.list().isEmpty(); leaders++) {
+      BackupJob job = schedule(folder);
+      clock.advance(Duration.ofSeconds(30));
+      job.close();
+    }
+
+    assertThat(folder.list()).hasSize(1);
+  }
+
+  @Test
+  void memberThatIsElectedAfterItsStart_takesOverWithinSeconds() {
+    role = Role.FOLLOWER;
+    BackupJob job = schedule(new BackupFolder(directory));
+    clock.advance(SECOND);
+    role = Role.LEADER;
+    clock.advance(SECOND);
+
+    assertThat(job.status().isInCharge()).isTrue();
   }
 
   @Test

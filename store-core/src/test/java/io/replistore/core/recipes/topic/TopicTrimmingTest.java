@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.topic.Topic;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Attempt;
@@ -46,6 +48,24 @@ class TopicTrimmingTest extends ScriptedFixture {
     }
     assertThat(checks() - before).isEqualTo(3);
     assertThat(script.count("kv.stream")).isZero();
+  }
+
+  @Test
+  void failingChecks_raiseTheAlarm_untilThatTopicIsTrimmed() {
+    Topic<String> failing = recipes.topic("t", Codec.utf8(), o -> o.messagesMax(1));
+    Topic<String> working = recipes.topic("other", Codec.utf8(), o -> o.messagesMax(1));
+    for (int minute = 0; minute <= 30; minute++) {
+      assertThat(registry.context().duties().alarms()).isEmpty();
+      script.reject("kv.get", new UnavailableException("injected"));
+      failing.publish("m");
+      working.publish("m");
+      clock.advance(Duration.ofMinutes(1));
+    }
+    assertThat(registry.context().duties().alarms().get(Alarm.DUTY_OVERDUE))
+        .contains("topic \"t\"", "injected");
+
+    failing.publish("m");
+    assertThat(registry.context().duties().alarms()).isEmpty();
   }
 
   @Test

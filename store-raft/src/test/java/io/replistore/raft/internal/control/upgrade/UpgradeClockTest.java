@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.core.duty.Duties;
+import io.replistore.core.duty.Duty;
 import io.replistore.core.duty.DutyKind;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
@@ -25,6 +26,7 @@ import io.replistore.raft.internal.common.wire.ReportResponse;
 import io.replistore.raft.internal.common.wire.RpcCodec;
 import io.replistore.raft.internal.control.health.FakeHealth;
 import io.replistore.raft.internal.io.jraft.UpgradeStorage;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +57,19 @@ class UpgradeClockTest {
                   new RpcCodec.Response.Done(new RpcCodec.Payload(REPORT))),
           new Lifecycle(MemberId.of("a"), new ThreadFailures()));
   private final Prober prober = FakeHealth.prober(context, () -> 1);
+  private final Duty duty = new Duties("a", context.ticker()).get(DutyKind.UPGRADE_PROGRESS);
+  private boolean isDiskFull;
+  private final UpgradeStorage storage =
+      new UpgradeStorage() {
+        @Override
+        public void save(Duration elapsed) throws IOException {
+          if (isDiskFull) {
+            throw new IOException("no space left");
+          }
+        }
+      };
   private final UpgradeClock clock =
-      new UpgradeClock(
-          context,
-          prober.known(),
-          UpgradeStorage.NONE,
-          new Duties("a", context.ticker()).get(DutyKind.UPGRADE_PROGRESS),
-          Runnable::run);
+      new UpgradeClock(context, prober.known(), storage, duty, Runnable::run);
 
   @BeforeEach
   void lead() {
@@ -109,6 +117,16 @@ class UpgradeClockTest {
 
     pass(ROUND);
     assertThat(allowed()).isEqualTo(ClusterVersion.CURRENT);
+  }
+
+  @Test
+  void onRound_savesKeepFailing_isOverdueUntilOneSucceeds() {
+    isDiskFull = true;
+    pass(Duration.ofMinutes(11));
+    assertThat(duty.isOverdue()).isTrue();
+    isDiskFull = false;
+    pass(Duration.ofMinutes(1));
+    assertThat(duty.isOverdue()).isFalse();
   }
 
   @Test

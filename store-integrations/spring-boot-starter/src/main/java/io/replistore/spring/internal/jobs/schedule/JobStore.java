@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
@@ -171,8 +172,10 @@ public final class JobStore {
   private void maintain() {
     try {
       sweep(Instant.now());
+    } catch (StoreClosedException e) {
+      // The next start sweeps again.
     } catch (StoreException e) {
-      log.debug("cannot delete the records of removed jobs", e);
+      log.warn("cannot delete the records of removed jobs; will retry in a day", e);
     }
     if (isAnnounced.get()) {
       host.after(
