@@ -28,7 +28,10 @@ public record MemberHealth(
   public enum Condition {
     /** The member responds, and is at most 1,000 entries behind. */
     HEALTHY,
-    /** It responds, but is joining, catching up, or more than 1,000 entries behind. */
+    /**
+     * It responds, but is empty, joining, catching up, waiting for its vote, or more than 1,000
+     * entries behind.
+     */
     LAGGING,
     /**
      * The member responds, but is behind and has made no progress for a long time. See the leader's

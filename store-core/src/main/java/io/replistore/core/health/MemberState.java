@@ -51,7 +51,7 @@ public enum MemberState {
       BEHIND),
   AWAITING_VOTE(
       false,
-      Condition.HEALTHY,
+      Condition.LAGGING,
       "the member is needed as a voter, and has not been promoted yet",
       HAS_LEADER,
       NEEDED_AS_VOTER),

@@ -48,7 +48,9 @@ record PeerRoutes(
             PeerCall.CHANGE_MEMBERS,
             (request, from) -> control.leader().change(request, from.timeout())),
         Route.immediate(PeerCall.REPORT, (sender, from) -> control.reportTo(sender, from.header())),
-        new Route<>(PeerCall.HEALTH, (none, from) -> isLeading() ? localHealth() : notLeader()),
+        new Route<>(
+            PeerCall.HEALTH,
+            (none, from) -> isLeading() ? control.health().within(from.timeout()) : notLeader()),
         new Route<>(
             PeerCall.RELAYED_HEALTH,
             (none, from) -> isLeading() ? localHealth() : control.health().queryLeader()),

@@ -184,7 +184,7 @@ public final class PendingMembers {
         cluster.health().members().stream()
             .filter(one -> one.member().id().equals(member))
             .findFirst();
-    // On a follower, the health is from the leader's last round; attributes are requested now.
+    // On a follower, the health may be from the leader's last round; attributes are requested now.
     if (health.flatMap(MemberHealth::report).isPresent() || !cluster.attributes(member).isEmpty()) {
       accept(member, invitation, cluster);
     } else if (health.flatMap(MemberHealth::lastError).isPresent()) {

@@ -101,25 +101,40 @@ public final class HealthView {
   /** Asks the leader; if there is none or it does not respond, polls all members. Blocks. */
   public ClusterHealth now() {
     CompletableFuture<ClusterHealth> future =
-        queryLeader()
-            .exceptionallyCompose(
-                error ->
-                    prober
-                        .pollAll(members.others(), prober.timeout())
-                        .thenApply(polled -> health(members.all())));
+        queryLeader(prober.timeout().multipliedBy(2)).exceptionallyCompose(error -> pollAll());
     try {
       return future.get(4 * prober.timeout().toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return local();
+      return health(members.all());
     } catch (ExecutionException | TimeoutException e) {
-      return local();
+      return health(members.all());
     }
   }
 
-  /** The leader's view; fails unless this member follows one. */
+  /**
+   * The leader's response to a member that waits for {@code timeout}. The last round may be from
+   * before a member was replaced, so the leader polls again if there is time.
+   */
+  public CompletableFuture<ClusterHealth> within(Duration timeout) {
+    return timeout.compareTo(prober.timeout()) > 0
+        ? pollAll()
+        : CompletableFuture.completedFuture(local());
+  }
+
+  private CompletableFuture<ClusterHealth> pollAll() {
+    return prober
+        .pollAll(members.others(), prober.timeout())
+        .thenApply(polled -> health(members.all()));
+  }
+
+  /** The leader's view from its last round; fails unless this member follows one. */
   public CompletableFuture<ClusterHealth> queryLeader() {
-    return context.callLeader(PeerCall.HEALTH, PeerCall.Empty.VALUE, prober.timeout());
+    return queryLeader(prober.timeout());
+  }
+
+  private CompletableFuture<ClusterHealth> queryLeader(Duration timeout) {
+    return context.callLeader(PeerCall.HEALTH, PeerCall.Empty.VALUE, timeout);
   }
 
   /** What this member knows about itself and about the members that it polls. */
@@ -184,7 +199,7 @@ public final class HealthView {
     Optional<MemberReport> report = peer.lastReport();
     return new MemberHealth(
         member,
-        condition(member.id(), peer),
+        condition(member, peer),
         report.map(this::lag).orElse(0L),
         report.map(any -> since(peer.reportedNanos())),
         peer.error().or(() -> peer.memberState().flatMap(HealthView::connectionError)),
@@ -197,7 +212,7 @@ public final class HealthView {
         : Optional.empty();
   }
 
-  private Condition condition(MemberId id, Peer peer) {
+  private Condition condition(Member member, Peer peer) {
     Optional<MemberReport> report = peer.report();
     if (report.isEmpty()) {
       return Condition.UNREACHABLE;
@@ -205,7 +220,7 @@ public final class HealthView {
     if (report.get().failure().isPresent()) {
       return Condition.STOPPED;
     }
-    if (isStalled.test(id)) {
+    if (isStalled.test(member.id())) {
       return Condition.STALLED;
     }
     // Catching up often ends before the next report, so the lag decides about that.
@@ -214,8 +229,23 @@ public final class HealthView {
             .filter(state -> state != MemberState.CATCHING_UP)
             .map(MemberState::condition)
             .orElse(Condition.HEALTHY);
-    boolean isLagging = reported == Condition.HEALTHY && lag(report.get()) > LAG_MAX;
-    return isLagging ? Condition.LAGGING : reported;
+    return reported == Condition.HEALTHY && isBehind(member, peer, report.get())
+        ? Condition.LAGGING
+        : reported;
+  }
+
+  /** A small lag proves nothing by itself, because the whole log may be shorter than the limit. */
+  private boolean isBehind(Member member, Peer peer, MemberReport report) {
+    long lag = lag(report);
+    boolean isEmpty = peers.hasLostItsData(member.id()) || (report.appliedIndex() == 0 && lag > 0);
+    // Only a learner that has caught up with a leader reports whether it is needed as a voter.
+    boolean mayAwaitVote =
+        !member.voter()
+            && leadership.view().leader() != null
+            && peer.memberState()
+                .filter(state -> !state.isReady() && state != MemberState.REPLACING_VOTER)
+                .isPresent();
+    return lag > LAG_MAX || isEmpty || mayAwaitVote;
   }
 
   private long lag(MemberReport report) {
