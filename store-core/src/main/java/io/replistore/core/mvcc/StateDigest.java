@@ -20,13 +20,17 @@ import java.util.function.BooleanSupplier;
  *
  * <p>It describes the store as it was at one revision and one compact revision, so later writes and
  * the progress of the compactor do not affect it. It is a sum over entries, which lets each table
- * be read in its own order. The definition is part of the protocol between members. Not
- * thread-safe.
+ * be read in its own order. The definition is part of the protocol between members.
+ *
+ * <p>A record up to the compact revision counts only if its version is still readable. Looking that
+ * up would cost a random read per key. Instead, all such puts are added, and those that the
+ * compactor has yet to remove are subtracted when the history is read. Not thread-safe.
  */
 public final class StateDigest {
   private enum Part {
     RECORDS,
     HISTORY,
+    ORPHANS,
     LATEST,
     DONE
   }
@@ -38,6 +42,9 @@ public final class StateDigest {
   private Part part = Part.RECORDS;
   private byte[] resumeAt = RevisionCodec.lowest(0);
   private long sum;
+
+  /** The puts up to the compact revision among the records, minus those in the history. */
+  private long orphans;
 
   /** The history entry before the current one. */
   private byte[] previous = new byte[0];
@@ -58,12 +65,19 @@ public final class StateDigest {
    * @return whether the digest is complete
    */
   public boolean advance(BooleanSupplier shouldPause) {
-    if (part == Part.RECORDS && readRecords(shouldPause)) {
+    if (part == Part.RECORDS && readRecords(revision, this::addRecord, shouldPause)) {
       part = Part.HISTORY;
       resumeAt = HistoryCodec.lowest();
     }
     if (part == Part.HISTORY
         && read(Table.INDEX, HistoryCodec.end(null), this::addHistory, shouldPause)) {
+      part = Part.ORPHANS;
+      resumeAt = RevisionCodec.lowest(0);
+    }
+    if (part == Part.ORPHANS
+        && (orphans == 0
+            || readRecords(
+                Math.min(revision, compactRevision), this::subtractIfOrphan, shouldPause))) {
       part = Part.LATEST;
       resumeAt = LatestCodec.key(Bytes.empty());
     }
@@ -79,17 +93,8 @@ public final class StateDigest {
     return sum;
   }
 
-  private boolean readRecords(BooleanSupplier shouldPause) {
-    try (StorageIterator versions =
-        snapshot.iterator(Table.INDEX, HistoryCodec.lowest(), HistoryCodec.end(null))) {
-      Visitor visitor =
-          (key, record) -> {
-            if (StoreHasher.counts(RevisionCodec.main(key), record, compactRevision, versions)) {
-              add(key, record);
-            }
-          };
-      return read(Table.REVISIONS, RevisionCodec.lowest(revision + 1), visitor, shouldPause);
-    }
+  private boolean readRecords(long last, Visitor visitor, BooleanSupplier shouldPause) {
+    return read(Table.REVISIONS, RevisionCodec.lowest(last + 1), visitor, shouldPause);
   }
 
   /** Returns whether {@code end} was reached. */
@@ -107,6 +112,31 @@ public final class StateDigest {
     }
   }
 
+  private void addRecord(byte[] key, byte[] record) {
+    if (RevisionCodec.main(key) > compactRevision) {
+      add(key, record);
+    } else if (!RecordCodec.isTombstone(record)) {
+      add(key, record);
+      orphans++;
+    }
+  }
+
+  /** A record that the history does not list is unreadable. Intact data has none. */
+  private void subtractIfOrphan(byte[] key, byte[] record) {
+    byte[] version = HistoryCodec.key(RecordCodec.key(record), RevisionCodec.main(key));
+    if (!RecordCodec.isTombstone(record) && snapshot.get(Table.INDEX, version) == null) {
+      sum -= hashOf(key, record);
+    }
+  }
+
+  private void subtractRecord(IndexEntry compacted) {
+    byte[] key = RevisionCodec.encode(compacted.mod(), compacted.sub());
+    byte[] record = snapshot.get(Table.REVISIONS, key);
+    if (record != null) {
+      sum -= hashOf(key, record);
+    }
+  }
+
   /** The versions of a key arrive newest first. */
   private void addHistory(byte[] key, byte[] value) {
     long mod = HistoryCodec.mod(key);
@@ -119,6 +149,11 @@ public final class StateDigest {
     boolean isPut = !HistoryCodec.isTombstone(value);
     if (mod > compactRevision || (isPut && supersededAt > compactRevision)) {
       add(key, value);
+    } else if (isPut) {
+      subtractRecord(HistoryCodec.decode(value, mod));
+    }
+    if (isPut && mod <= compactRevision) {
+      orphans--;
     }
     if (isPut && !isNewest && supersededAt > revision) {
       addFormerLatest(HistoryCodec.decodeKey(key), HistoryCodec.decode(value, mod));
@@ -149,8 +184,12 @@ public final class StateDigest {
   }
 
   private void add(byte[] key, byte[] value) {
+    sum += hashOf(key, value);
+  }
+
+  private long hashOf(byte[] key, byte[] value) {
     sha256.update(key);
-    sum += ByteBuffer.wrap(sha256.digest(value)).getLong();
+    return ByteBuffer.wrap(sha256.digest(value)).getLong();
   }
 
   @FunctionalInterface

@@ -49,7 +49,8 @@ public final class StoreHasher {
     return ByteBuffer.wrap(digest.digest()).getLong();
   }
 
-  static boolean counts(long main, byte[] record, long compactRevision, StorageIterator versions) {
+  private static boolean counts(
+      long main, byte[] record, long compactRevision, StorageIterator versions) {
     if (main > compactRevision) {
       return true;
     }

@@ -98,6 +98,26 @@ class StateDigestTest {
     }
   }
 
+  /** The value is what releases 0.4.0 and 0.5.0 compute. */
+  @Test
+  void hash_beforeAndAfterRemovalAndWithAnUnlistedRecord_isThatOfEarlierReleases() {
+    long expected = 5743607282552197495L;
+    byte[] first = RevisionCodec.encode(store.kv().put("k0", "old").revision().value(), 0);
+    byte[] record = storage.get(Table.REVISIONS, first);
+    Random random = new Random(1);
+    for (int i = 0; i < 100; i++) {
+      write(random);
+    }
+    assertThat(hash(80, 70, true)).isEqualTo(expected);
+
+    store.kv().compact(Revision.of(70), o -> o.physically());
+    assertThat(storage.get(Table.REVISIONS, first)).isNull();
+    assertThat(hash(80, 70, true)).isEqualTo(expected);
+
+    replace(Map.entry(Table.REVISIONS, first), record);
+    assertThat(hash(80, 70, true)).isEqualTo(expected);
+  }
+
   private void replace(Map.Entry<Table, byte[]> place, byte[] value) {
     try (StorageBatch batch = storage.newBatch()) {
       if (value == null) {

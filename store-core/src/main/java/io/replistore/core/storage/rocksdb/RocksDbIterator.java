@@ -27,6 +27,12 @@ final class RocksDbIterator implements StorageIterator {
   /** Reused for small keys and values, which is faster than letting RocksDB allocate an array. */
   private final byte[] buffer = new byte[BUFFER_BYTES];
 
+  /**
+   * The seek to the first key waits until that key is needed. It steps over all leading tombstones,
+   * which a caller that begins with its own seek would pay for each time it opens an iterator.
+   */
+  private boolean isPositioned;
+
   private boolean valid;
   private boolean closed;
 
@@ -45,7 +51,6 @@ final class RocksDbIterator implements StorageIterator {
     try {
       this.iterator =
           handles.own(database.db().newIterator(database.family(table), readOptions(to)));
-      seek(descending ? Objects.requireNonNull(to) : from);
     } catch (RuntimeException | Error e) {
       handles.close();
       throw e;
@@ -70,6 +75,9 @@ final class RocksDbIterator implements StorageIterator {
   @Override
   public boolean isValid() {
     checkOpen();
+    if (!isPositioned) {
+      seek(descending ? Objects.requireNonNull(to) : from);
+    }
     return valid;
   }
 
@@ -87,6 +95,7 @@ final class RocksDbIterator implements StorageIterator {
   @Override
   public void seek(byte[] key) {
     checkOpen();
+    isPositioned = true;
     if (descending) {
       iterator.seekForPrev(key); // RocksDB enforces both bounds.
       arrive();
