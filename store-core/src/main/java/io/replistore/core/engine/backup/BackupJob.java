@@ -47,11 +47,14 @@ final class BackupJob implements ScheduledBackups {
 
   private static final int RETRIES_PER_BACKUP = 4;
 
-  /** The longest wait for the corruption check; also at most a quarter of the schedule. */
-  private static final Duration CHECK_WAIT_MAX = Duration.ofMinutes(15);
+  /** A corruption check starts this long before a backup; at most a quarter of the schedule. */
+  private static final Duration CHECK_LEAD_MAX = Duration.ofMinutes(15);
 
-  /** The same while the cluster has no backup, as after a recovery: any is better than none. */
-  private static final Duration FIRST_CHECK_WAIT_MAX = Duration.ofMinutes(1);
+  /**
+   * How long a backup that is due waits for a check; also at most a quarter of the schedule. Short,
+   * because each new leader begins this wait again.
+   */
+  private static final Duration CHECK_WAIT_MAX = Duration.ofSeconds(10);
 
   /** Lets the task that requested the check finish before the next one starts. */
   private static final Duration WAKE_DELAY = Duration.ofMillis(10);
@@ -84,6 +87,7 @@ final class BackupJob implements ScheduledBackups {
   /** The corruption check that the next full backup waits for; null if none is due. */
   private @Nullable CompletableFuture<Void> check;
 
+  private boolean hasCheckedAhead;
   private long checkDeadlineNanos;
   private long idDeadlineNanos;
   private volatile Ticker.@Nullable Timer next;
@@ -177,7 +181,7 @@ final class BackupJob implements ScheduledBackups {
   }
 
   private void wake() {
-    if (isRunning.compareAndSet(false, true)) {
+    if (!isClosed && isRunning.compareAndSet(false, true)) {
       Tasks.executeOrRetry(executor, ticker, this::run, () -> {}); // rejected only after close()
     }
   }
@@ -206,9 +210,10 @@ final class BackupJob implements ScheduledBackups {
         return;
       }
       boolean isNeeded = keepChanges();
-      if ((check != null || isDue() || (isNeeded && !hasFailed)) && isChecked()) {
-        createBackup();
-        hasFailed = false;
+      if (check != null || isDue() || (isNeeded && !hasFailed)) {
+        backUpAfterCheck();
+      } else {
+        prepareBackup();
       }
     } catch (IOException | RuntimeException | Error e) {
       onFailure(e);
@@ -237,26 +242,53 @@ final class BackupJob implements ScheduledBackups {
     }
   }
 
+  /** Gives the check of a large store its time before the backup is due, instead of afterwards. */
+  private void prepareBackup() {
+    long leftNanos = progress.dueNanos() - ticker.nanos();
+    if (!hasCheckedAhead && leftNanos <= atMostAQuarter(CHECK_LEAD_MAX)) {
+      hasCheckedAhead = true;
+      CompletableFuture<?> unused = creator.dataCheck().compare();
+    }
+    if (leftNanos < interval.toNanos()) {
+      ticker.schedule(Duration.ofNanos(Math.max(0, leftNanos)), this::wake);
+    }
+  }
+
+  private long atMostAQuarter(Duration limit) {
+    return Math.min(limit.toNanos(), schedule.every().toNanos() / 4);
+  }
+
   /**
-   * Requests a corruption check, and returns whether the wait for it is over. A member that differs
-   * from the majority has stopped by then. Incremental backups continue meanwhile.
+   * Requests a corruption check, and takes the backup once the wait for it is over. A member that
+   * differs from the majority stops when the check ends. Incremental backups continue meanwhile.
    */
-  private boolean isChecked() {
+  private void backUpAfterCheck() throws IOException {
     if (check == null) {
       check = creator.dataCheck().compare();
-      Duration waitMax = progress.newest().isPresent() ? CHECK_WAIT_MAX : FIRST_CHECK_WAIT_MAX;
-      checkDeadlineNanos =
-          ticker.nanos() + Math.min(waitMax.toNanos(), schedule.every().toNanos() / 4);
+      long waitNanos = atMostAQuarter(CHECK_WAIT_MAX);
+      checkDeadlineNanos = ticker.nanos() + waitNanos;
       if (!check.isDone()) {
         CompletableFuture<?> unused = check.thenRun(() -> ticker.schedule(WAKE_DELAY, this::wake));
+        ticker.schedule(Duration.ofNanos(waitNanos), this::wake);
       }
     }
-    // Each leader begins the wait again, so frequent deployments could otherwise prevent backups.
-    if (!check.isDone() && ticker.nanos() - checkDeadlineNanos < 0 && !status().isLate()) {
-      return false;
+    boolean isChecked = check.isDone();
+    if (!isChecked && ticker.nanos() - checkDeadlineNanos < 0 && !status().isLate()) {
+      return;
     }
     check = null;
-    return !creator.dataCheck().isDisputed();
+    if (creator.dataCheck().isDisputed()) {
+      return;
+    }
+    if (isChecked) {
+      deleteOld(createBackup());
+    } else {
+      // The data may still prove wrong, so this backup replaces no older one until the next is due.
+      freeSpace();
+      createBackup();
+    }
+    hasFailed = false;
+    hasCheckedAhead = false;
   }
 
   private boolean isDue() {
@@ -265,6 +297,7 @@ final class BackupJob implements ScheduledBackups {
 
   private void becomeResponsible() throws IOException {
     hasFailed = false;
+    hasCheckedAhead = false;
     long now = ticker.nanos();
     idDeadlineNanos = now + ID_WAIT_MAX.toNanos();
     progress = progress.inCharge(now, Optional.empty(), Duration.ZERO, schedule.every());
@@ -294,7 +327,7 @@ final class BackupJob implements ScheduledBackups {
     return ownFiles.newName(time(), isWhole);
   }
 
-  private void createBackup() throws IOException {
+  private BackupName createBackup() throws IOException {
     long begun = ticker.nanos();
     ownFiles.listNames(); // Listing may have failed when this member became leader.
     BackupName name = newName(true);
@@ -304,7 +337,7 @@ final class BackupJob implements ScheduledBackups {
     progress = progress.succeeded(begun, name.time(), schedule.every());
     changes.onBackup(made.header());
     log.info("backup completed name={} revision={}", name.text(), made.revision());
-    deleteOld(name);
+    return name;
   }
 
   /** A failure here does not affect the new backup; deletion is retried after the next one. */
@@ -318,14 +351,16 @@ final class BackupJob implements ScheduledBackups {
     }
   }
 
-  /** Runs after any failure, because targets have no common way to report that they are full. */
+  /**
+   * Also runs after any failure, because targets have no common way to report that they are full.
+   */
   private void freeSpace() {
     try {
       if (!isClosed) {
         ownFiles.deleteExpired(schedule);
       }
     } catch (IOException | RuntimeException | Error e) {
-      log.debug("cannot delete old backups after a failure cluster={}", cluster.name(), e);
+      log.warn("cannot delete old backups cluster={}", cluster.name(), e);
     }
   }
 

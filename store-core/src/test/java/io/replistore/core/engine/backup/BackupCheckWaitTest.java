@@ -46,6 +46,7 @@ class BackupCheckWaitTest {
           });
   private int checks;
   private Role role = Role.LEADER;
+  private int keepLast = 100;
 
   private final class EndlessCheck implements DataCheck {
     @Override
@@ -79,7 +80,8 @@ class BackupCheckWaitTest {
         new LocalReader(state, timeout -> CompletableFuture.completedFuture(null), leader, SECOND);
 
     BackupCreator creator = new BackupCreator(state, reader, leader, SECOND);
-    BackupSchedule schedule = BackupSchedule.DEFAULT.every(EVERY);
+    BackupSchedule schedule =
+        BackupSchedule.DEFAULT.every(EVERY).keepLast(keepLast).keepDaily(0).keepWeekly(0);
     BackupJob job =
         new BackupJob(creator, leader, clock, folder, schedule, Runnable::run, () -> {});
     job.start();
@@ -87,18 +89,19 @@ class BackupCheckWaitTest {
   }
 
   @Test
-  void firstBackupWaitsOneMinute_theNextFifteen() throws IOException {
+  void checkStartsAhead_andTheBackupWaitsTenSeconds() throws IOException {
     BackupFolder folder = new BackupFolder(directory);
     schedule(folder);
 
-    clock.advance(Duration.ofMinutes(1).minus(SECOND));
+    clock.advance(Duration.ofSeconds(9));
     assertThat(checks).isEqualTo(1);
     assertThat(folder.list()).isEmpty();
     clock.advance(SECOND);
     assertThat(folder.list()).hasSize(1);
 
-    clock.advance(EVERY.plusMinutes(15).minus(SECOND));
+    clock.advance(EVERY.minusMinutes(14));
     assertThat(checks).isEqualTo(2);
+    clock.advance(Duration.ofMinutes(14).plusSeconds(9));
     assertThat(folder.list()).hasSize(1);
     clock.advance(SECOND);
     assertThat(folder.list()).hasSize(2);
@@ -107,9 +110,9 @@ class BackupCheckWaitTest {
   @Test
   void noLeaderLivesUntilTheFirstBackup_itBecomesLate_andNoLongerWaits() throws IOException {
     BackupFolder folder = new BackupFolder(directory);
-    for (int leaders = 0; leaders < 1_000 && folder.list().isEmpty(); leaders++) {
+    for (int leaders = 0; leaders < 4_000 && folder.list().isEmpty(); leaders++) {
       BackupJob job = schedule(folder);
-      clock.advance(Duration.ofSeconds(30));
+      clock.advance(Duration.ofSeconds(9));
       job.close();
     }
 
@@ -128,7 +131,21 @@ class BackupCheckWaitTest {
   }
 
   @Test
-  void leadersChangeFasterThanTheWait_stillBackUp() throws IOException {
+  void uncheckedBackup_replacesNoOlderOne_untilTheNextIsDue() throws IOException {
+    keepLast = 1;
+    BackupFolder folder = new BackupFolder(directory);
+    schedule(folder);
+    clock.advance(Duration.ofMinutes(30));
+    var first = folder.list();
+
+    clock.advance(EVERY);
+    assertThat(folder.list()).hasSize(2).containsAll(first);
+    clock.advance(EVERY);
+    assertThat(folder.list()).hasSize(2).doesNotContainAnyElementsOf(first);
+  }
+
+  @Test
+  void leadersChangeFasterThanTheCheck_keepTheSchedule() throws IOException {
     BackupFolder folder = new BackupFolder(directory);
     for (int leaders = 0; leaders < 25; leaders++) {
       BackupJob job = schedule(folder);
@@ -136,6 +153,6 @@ class BackupCheckWaitTest {
       job.close();
     }
 
-    assertThat(folder.list()).hasSize(2);
+    assertThat(folder.list()).hasSize(3);
   }
 }
