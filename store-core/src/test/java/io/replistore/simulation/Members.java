@@ -75,9 +75,19 @@ final class Members implements Group {
     return slot;
   }
 
+  private Slot append(Replica from, long in, Command command) {
+    from.catchUp(in)
+        .ifPresent(
+            catchUp -> {
+              append(catchUp.command(), from.onAppended(catchUp.time(), log.size() + 1));
+              coverage.count("clock caught up");
+            });
+    return append(command, from.onAppended(from.timeOfEntry(in, command), log.size() + 1));
+  }
+
   /** An application sends a request. Whether it receives the response does not matter. */
   void request(Command command) {
-    Slot slot = append(command, leader.timeOfEntry(term, log.size() + 1));
+    Slot slot = append(leader, term, command);
     if (command instanceof Command.LeaseGrant grant) {
       GrantedLease lease = new GrantedLease(grant.id(), slot.index());
       if (truth.exists(lease)) {
@@ -97,7 +107,7 @@ final class Members implements Group {
       return new CompletableFuture<>(); // the proposal is lost
     }
     List<GrantedLease> before = truth.leases();
-    Slot slot = append(command, from.timeOfEntry(in, log.size() + 1));
+    Slot slot = append(from, in, command);
     List<GrantedLease> expired =
         command instanceof Command.LeaseExpire expire
             ? expire.leases()

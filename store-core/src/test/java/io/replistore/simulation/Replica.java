@@ -14,15 +14,18 @@ import io.replistore.api.watch.Watcher;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.codec.LeaseCodec;
+import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.LocalMetrics;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.StoreSettings;
+import io.replistore.core.engine.request.KeyTtls;
 import io.replistore.core.engine.request.LessorAuthority;
 import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StateThreads;
+import io.replistore.core.lease.CatchUp;
 import io.replistore.core.lease.EntryTime;
 import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
@@ -301,9 +304,16 @@ final class Replica {
     return leases;
   }
 
-  /** The time for the entry that it appends at {@code index}. */
-  OptionalLong timeOfEntry(long term, long index) {
-    EntryTime time = lessor.timeOfEntry(term);
+  Optional<CatchUp> catchUp(long term) {
+    return lessor.catchUp(term);
+  }
+
+  EntryTime timeOfEntry(long term, Command command) {
+    return lessor.timeOfEntry(term, KeyTtls.setsDeadlines(command));
+  }
+
+  /** The entry with {@code time} is appended at {@code index}. */
+  OptionalLong onAppended(EntryTime time, long index) {
     time.onProposed();
     times.put(index, time);
     return time.nanos();

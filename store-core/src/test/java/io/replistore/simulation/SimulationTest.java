@@ -55,6 +55,7 @@ class SimulationTest {
                   "lease renewed",
                   "lease unscheduled",
                   "lease rescheduled",
+                  "clock caught up",
                   "clock started within a term",
                   "lease checkpoint",
                   "lease checkpoint taken back",

@@ -72,6 +72,7 @@ final class LeaseApplier {
   private void schedule(LeaseId id, LeaseCodec.Entry lease) {
     long now = now();
     leases.put(writer, id, lease.scheduled(now, lease.ttlMillis()));
+    reports.deadline(id, lease, lease.ttlMillis(), entry.timeNanos());
     reports.scheduled(now, lease.ttlMillis());
   }
 
@@ -108,6 +109,7 @@ final class LeaseApplier {
       long millis = remaining.remainingMillis();
       if (millis > 0 && hasClock()) {
         leases.put(writer, id, lease.scheduled(now(), millis));
+        reports.deadline(id, lease, millis, entry.timeNanos());
       } else {
         track(id, lease, millis);
       }

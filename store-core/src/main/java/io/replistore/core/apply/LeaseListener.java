@@ -3,6 +3,7 @@ package io.replistore.core.apply;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.ScheduleCodec;
 import io.replistore.core.command.Command.GrantedLease;
+import java.util.OptionalLong;
 
 /**
  * Notified of lease changes once they are committed. A lease that is granted and ends before that
@@ -26,6 +27,11 @@ public interface LeaseListener {
 
   /** Grants or renewals gave {@code count} leases the same deadline on the replicated clock. */
   default void onScheduled(long startNanos, long ttlMillis, int count) {}
+
+  /**
+   * A grant, renewal or checkpoint scheduled a lease, in an entry with the time {@code entryNanos}.
+   */
+  default void onDeadline(GrantedLease lease, long millis, OptionalLong entryNanos) {}
 
   /** The replicated clock or its deadlines have changed. */
   default void onSchedule(ScheduleCodec.Clock clock) {}

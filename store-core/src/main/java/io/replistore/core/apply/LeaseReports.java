@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Collects the lease changes of a batch, and reports them after the commit. Apply thread only. */
@@ -39,6 +40,11 @@ final class LeaseReports {
 
   void scheduled(long startNanos, long ttlMillis) {
     scheduled.merge(new Start(startNanos, ttlMillis), 1, Integer::sum);
+  }
+
+  void deadline(LeaseId id, LeaseCodec.Entry lease, long millis, OptionalLong entryNanos) {
+    GrantedLease granted = new GrantedLease(id, lease.grantedIndex());
+    reports.add(() -> listener.onDeadline(granted, millis, entryNanos));
   }
 
   void unscheduled(LeaseId id, LeaseCodec.Entry lease) {

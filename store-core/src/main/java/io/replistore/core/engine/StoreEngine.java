@@ -35,6 +35,7 @@ import io.replistore.core.engine.backup.BackupJobs;
 import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.engine.request.LocalReader;
+import io.replistore.core.engine.request.OverdueTouches;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.request.RequestProposer;
@@ -138,7 +139,11 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     this.reader = new LocalReader(state, seams.barrier(), seams.cluster(), timeout);
     this.requests =
         new RequestProposer(
-            state, seams.proposer(), seams.barrier(), seams.cluster()::version, timeout);
+            state,
+            new OverdueTouches(state, seams.proposer(), seams.barrier(), seams.leases()),
+            seams.barrier(),
+            seams.cluster()::version,
+            timeout);
     this.keyValues = new EngineKeyValueStore(reader, requests);
     this.committer = new TxnCommitter(reader, requests, timeout);
     this.leases = new EngineLeases(state, reader, requests, seams.leases(), timeout);

@@ -3,8 +3,9 @@ package io.replistore.core.lease;
 import java.util.OptionalLong;
 
 /**
- * The time that a leader writes into a log entry, from which its TTLs count. The replicated clock
- * stays close to it until this entry or one that follows it in the log is applied.
+ * The time that a leader writes into a log entry, from which its TTLs count. If the entry sets
+ * deadlines, the replicated clock stays close to it until this entry or one that follows it in the
+ * log is applied.
  */
 public interface EntryTime {
   /** Empty if the replicated clock does not run yet. */

@@ -10,6 +10,7 @@ import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Lessor implements AutoCloseable {
-  /** How far the replicated clock may advance while a log entry waits for its commit. */
+  /** How far the replicated clock may advance while an entry that sets deadlines is uncommitted. */
   public static final Duration COMMIT_WAIT_MAX = Duration.ofMillis(500);
 
   private final LeaseProposals proposals;
@@ -106,9 +107,34 @@ public final class Lessor implements AutoCloseable {
     change(current -> current.startTicks(termClock, stored));
   }
 
-  /** The time for an entry that is appended in {@code term} or not at all. */
-  public EntryTime timeOfEntry(long term) {
-    return termClock.forEntry(term);
+  /**
+   * The time for an entry that is appended in {@code term} or not at all.
+   *
+   * @param setsDeadlines whether the entry may grant, renew or checkpoint a lease
+   */
+  public EntryTime timeOfEntry(long term, boolean setsDeadlines) {
+    return termClock.forEntry(term, setsDeadlines);
+  }
+
+  /** The entry to append before the next one, if the clock lags and can catch up now. */
+  public Optional<CatchUp> catchUp(long term) {
+    return termClock.catchUp(term);
+  }
+
+  /**
+   * Whether entries should stop overlapping, so that the clock can catch up between two of them.
+   * False while commits are slow, because a write that waited for another one might time out.
+   */
+  public boolean needsDrain() {
+    return termClock.needsDrain();
+  }
+
+  /** An entry with the time {@code entryNanos} was applied, and left a lease {@code millis}. */
+  public void onDeadline(GrantedLease lease, long millis, OptionalLong entryNanos) {
+    termClock.onDeadline(lease, millis, entryNanos);
+    if (!isInCharge()) {
+      termClock.keepLag();
+    }
   }
 
   /** The replicated time; empty if the clock was not started in {@code term}. */
@@ -132,6 +158,7 @@ public final class Lessor implements AutoCloseable {
 
   /** A renewal has taken a lease off the replicated clock. Ignored if not in charge. */
   public void onUnscheduled(GrantedLease lease, long ttlMillis) {
+    termClock.onTracked(lease.id());
     change(current -> current.unscheduled(lease, ttlMillis));
   }
 
@@ -192,6 +219,7 @@ public final class Lessor implements AutoCloseable {
 
   /** A lease was granted. Called when that was applied; ignored if not in charge. */
   public void onGranted(GrantedLease lease, long ttlMillis) {
+    termClock.onTracked(lease.id());
     long now = timer.nanos();
     List<CompletableFuture<Long>> waiting;
     lock.lock();

@@ -140,10 +140,10 @@ class LessorClockTest {
   @Test
   void time_stopsWhileAnEntryWaitsForItsCommit_S8_4() {
     lead(1, 0, 0);
-    EntryTime slow = lessor.timeOfEntry(1);
+    EntryTime slow = lessor.timeOfEntry(1, true);
 
     advance(3_000);
-    assertThat(lessor.timeOfEntry(1).nanos()).hasValue(STORED + 500 * MILLI);
+    assertThat(lessor.timeOfEntry(1, true).nanos()).hasValue(STORED + 500 * MILLI);
     advance(1_000);
     slow.onApplied();
     advance(200);
@@ -151,9 +151,92 @@ class LessorClockTest {
     assertThat(lessor.timeNanos(1)).hasValue(STORED + 700 * MILLI);
   }
 
+  /** Grants 10 s in a commit of 3 s, so that the clock lags by 2.5 s. */
+  private void grantSlowly() {
+    lead(1, 0, 0);
+    EntryTime slow = lessor.timeOfEntry(1, true);
+    advance(3_000);
+    lessor.onDeadline(LessorHarness.granted(ID), 10_000, slow.nanos());
+    assertThat(lessor.catchUp(1)).isEmpty();
+    slow.onApplied();
+  }
+
+  @Test
+  void time_isNotStoppedByEntriesWithoutDeadlines() {
+    lead(1, 0, 0);
+    lessor.timeOfEntry(1, false);
+
+    advance(3_000);
+
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 3_000 * MILLI);
+  }
+
+  @Test
+  void catchUp_advancesTheClockOnlyTogetherWithTheDeadlines_S8_4() {
+    grantSlowly();
+    lessor.catchUp(1).orElseThrow().time().onNotProposed();
+    advance(1_000);
+
+    CatchUp catchUp = lessor.catchUp(1).orElseThrow();
+    assertThat(catchUp.command()).isEqualTo(checkpoint(9_001));
+    assertThat(catchUp.time().nanos()).hasValue(STORED + 4_000 * MILLI);
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 1_500 * MILLI);
+    advance(100);
+    lessor.onDeadline(LessorHarness.granted(ID), 9_001, catchUp.time().nanos());
+    catchUp.time().onApplied();
+
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 4_100 * MILLI);
+    assertThat(lessor.catchUp(1)).isEmpty();
+  }
+
+  @Test
+  void catchUp_doesNotAgeTheEntryBehindIt_S8_4() {
+    grantSlowly();
+    CatchUp catchUp = lessor.catchUp(1).orElseThrow();
+    advance(300);
+    lessor.timeOfEntry(1, true);
+    advance(100);
+
+    lessor.onDeadline(LessorHarness.granted(ID), 10_001, catchUp.time().nanos());
+
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 3_100 * MILLI);
+  }
+
+  @Test
+  void catchUp_leavesOutALeaseThatIsTrackedByNow_S8_4() {
+    grantSlowly();
+
+    lessor.onUnscheduled(LessorHarness.granted(ID), 10_000);
+
+    assertThat(lessor.catchUp(1)).isEmpty();
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 3_000 * MILLI);
+  }
+
+  @Test
+  void catchUp_tooManyDeadlines_keepsTheLag_S8_4() {
+    grantSlowly();
+
+    for (int id = 2; id <= 10_001; id++) {
+      lessor.onDeadline(LessorHarness.granted(LeaseId.of(id)), 10_000, lessor.timeNanos(1));
+    }
+
+    assertThat(lessor.catchUp(1)).isEmpty();
+    assertThat(lessor.timeNanos(1)).hasValue(STORED + 500 * MILLI);
+  }
+
+  @Test
+  void needsDrain_onlyOnceCommitsAreFastAgain() {
+    grantSlowly();
+    assertThat(lessor.needsDrain()).isFalse();
+
+    lessor.timeOfEntry(1, true).onApplied();
+
+    assertThat(lessor.needsDrain()).isTrue();
+  }
+
   @Test
   void time_stopsForAnEntryFromBeforeItsStart() {
-    assertThat(lessor.timeOfEntry(1).nanos()).isEmpty();
+    assertThat(lessor.timeOfEntry(1, true).nanos()).isEmpty();
     lead(1, 0, 0);
 
     advance(3_000);
@@ -164,10 +247,10 @@ class LessorClockTest {
   @Test
   void time_isNotStoppedByEntriesThatAreRejectedOrLost() {
     lead(1, 0, 0);
-    lessor.timeOfEntry(1).onNotProposed();
+    lessor.timeOfEntry(1, true).onNotProposed();
     advance(1_000);
-    lessor.timeOfEntry(1).onProposed();
-    lessor.timeOfEntry(1).onApplied();
+    lessor.timeOfEntry(1, true).onProposed();
+    lessor.timeOfEntry(1, true).onApplied();
 
     advance(1_000);
 
@@ -177,8 +260,8 @@ class LessorClockTest {
   @Test
   void time_stopsForAnEntryThatAnotherThreadOvertakes_S8_4() {
     lead(1, 0, 0);
-    EntryTime overtaken = lessor.timeOfEntry(1);
-    EntryTime first = lessor.timeOfEntry(1);
+    EntryTime overtaken = lessor.timeOfEntry(1, true);
+    EntryTime first = lessor.timeOfEntry(1, true);
     first.onProposed();
     overtaken.onProposed();
 
@@ -192,7 +275,7 @@ class LessorClockTest {
   void tick_expiresNothingThatAPendingEntryMayHaveScheduled() {
     lead(1, 1, 100);
     advance(20);
-    lessor.timeOfEntry(1);
+    lessor.timeOfEntry(1, true);
 
     expectAfter(80, tick(20));
   }

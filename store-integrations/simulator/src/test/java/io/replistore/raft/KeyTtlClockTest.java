@@ -1,10 +1,17 @@
 package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.error.KeyNotFoundException;
+import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.PreviousRelease;
@@ -14,7 +21,13 @@ import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +123,130 @@ class KeyTtlClockTest {
 
     SimulatedMember next = cluster.leader();
     next.call(Executors.callable(() -> assertBothExpire(next.store(), due, due.plusSeconds(2))));
+  }
+
+  @Test
+  void slowPlainPuts_stretchNoTtl(Simulation simulation) {
+    assertExpiryAfterSlowPuts(simulation, 1, o -> o, leader -> {});
+  }
+
+  @Test
+  void slowPutsWithATtl_stretchNoTtl(Simulation simulation) {
+    assertExpiryAfterSlowPuts(simulation, 1, o -> o.ttl(TTL), leader -> {});
+  }
+
+  @Test
+  void slowOverlappingPutsAndThenAFailover_stretchNoTtl(Simulation simulation) {
+    assertExpiryAfterSlowPuts(simulation, 3, o -> o.ttl(TTL), SimulatedMember::stop);
+  }
+
+  @Test
+  void slowPutsAndThenAPause_stretchNoTtl(Simulation simulation) {
+    assertExpiryAfterSlowPuts(
+        simulation,
+        2,
+        o -> o.ttl(TTL),
+        leader -> {
+          leader.pause();
+          pass(2_000);
+          leader.resume();
+        });
+  }
+
+  /** Commits take 1.2 s for 20 s. Every key with a TTL must expire at most 3 s late. */
+  private static void assertExpiryAfterSlowPuts(
+      Simulation simulation,
+      int writers,
+      UnaryOperator<PutOptions> options,
+      Consumer<SimulatedMember> fault) {
+    SimulatedCluster cluster =
+        simulation.cluster(o -> o.config(config -> config.electionTimeout(Duration.ofSeconds(4))));
+    cluster.awaitHealthy();
+    pass(5_000);
+    SimulatedMember leader = cluster.leader();
+    Map<String, Duration> due = new ConcurrentSkipListMap<>();
+    leader.call(() -> leader.store().kv().put("/before", "", o -> o.ttl(TTL)));
+    due.put("/before", simulation.elapsed().plus(TTL));
+    Duration slow = Duration.ofMillis(1_200);
+    for (SimulatedMember other : cluster.members()) {
+      if (other != leader) {
+        simulation.network().delay(other, leader, slow, slow);
+      }
+    }
+    boolean hasTtl = options.apply(PutOptions.DEFAULT).ttl().isPresent();
+    for (int i = 0; i < 15 * writers; i++) {
+      String key = "/during/" + i;
+      var unused =
+          leader.call(
+              () ->
+                  leader
+                      .store()
+                      .async()
+                      .kv()
+                      .put(Bytes.utf8(key), Bytes.empty(), options)
+                      .thenRun(
+                          () -> {
+                            if (hasTtl) {
+                              due.put(key, simulation.elapsed().plus(TTL));
+                            }
+                          }));
+      pass(1_300 / writers);
+    }
+    simulation.network().heal();
+    pass(3_000);
+    assertThat(due).hasSize(hasTtl ? 1 + 15 * writers : 1);
+
+    fault.accept(leader);
+
+    SimulatedMember next = cluster.leader();
+    next.call(Executors.callable(() -> assertEachExpires(next.store(), due)));
+  }
+
+  private static void assertEachExpires(ReplicatedStore store, Map<String, Duration> due) {
+    for (; !due.isEmpty(); pass(50)) {
+      for (String key : due.keySet()) {
+        boolean exists = store.kv().get(key, o -> o.serializable()).exists();
+        long lateMillis = Simulation.current().elapsed().minus(due.get(key)).toMillis();
+        assertThat(lateMillis).as(key).isLessThan(3_000);
+        if (!exists) {
+          assertThat(lateMillis).as(key).isNotNegative();
+          due.remove(key);
+        }
+      }
+    }
+  }
+
+  @Test
+  void touch_behindAMassExpiry_agreesWithKeepAlive(Simulation simulation) {
+    StoreLimits limits = StoreLimits.builder().leasesPerExpiryMax(1).build();
+    SimulatedCluster cluster = simulation.cluster(o -> o.config(config -> config.limits(limits)));
+    cluster.awaitHealthy();
+    pass(1_000);
+    SimulatedMember leader = cluster.leader();
+    List<SimulatedMember> followers = cluster.members().stream().filter(m -> m != leader).toList();
+    Duration slow = Duration.ofMillis(50);
+    followers.forEach(other -> simulation.network().delay(other, leader, slow, slow));
+    SimulatedMember follower = followers.get(0);
+    follower.call(Executors.callable(() -> touchBehindABacklog(follower.store())));
+  }
+
+  private static void touchBehindABacklog(ReplicatedStore store) {
+    Op[] puts = new Op[120];
+    Arrays.setAll(puts, i -> Op.put("/" + i, "", o -> o.ttl(Duration.ofSeconds(2))));
+    store.txn().then(puts).commit();
+    store.kv().put("/fresh", "", o -> o.ttl(TTL));
+    pass(3_000);
+    LeaseId lease = store.kv().get("/119").keyValue().lease();
+
+    assertThatThrownBy(() -> store.leases().keepAlive(lease))
+        .isInstanceOf(LeaseNotFoundException.class);
+    assertThatThrownBy(() -> store.kv().touch(Bytes.utf8("/118"), o -> o.ttl(TTL)))
+        .isInstanceOf(KeyNotFoundException.class);
+    assertThatThrownBy(
+            () -> store.txn().then(Op.touch(Bytes.utf8("/117"), o -> o.ttl(TTL))).commit())
+        .isInstanceOf(KeyNotFoundException.class);
+    store.kv().touch(Bytes.utf8("/fresh"), o -> o.ttl(TTL));
+    assertThat(store.kv().get("/116").exists()).as("the backlog remains").isTrue();
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * member cannot read such puts, it grants ordinary leases first. The keys then expire as usual, but
  * a lease outlasts a key that is overwritten.
  */
-final class KeyTtls implements Proposer.WithIds {
+public final class KeyTtls implements Proposer.WithIds {
   private static final Duration VERSION_POLL = Duration.ofMillis(10);
 
   /** A new cluster gets its version right after its first election. */
@@ -99,6 +99,23 @@ final class KeyTtls implements Proposer.WithIds {
                 outcome instanceof Outcome.Rejected
                     ? completedFuture(outcome)
                     : proposeCompatibly(attached, id, deadline));
+  }
+
+  /** Whether {@code command} may grant, renew or checkpoint a lease. */
+  public static boolean setsDeadlines(Command command) {
+    return switch (command.kind()) {
+      case CONDITIONAL -> setsDeadlines(command.unconditional());
+      case PUT, TXN -> firstTtl(command).isPresent();
+      case LEASE_GRANT, LEASE_RENEW, LEASE_CHECKPOINT -> true;
+      case DELETE,
+          COMPACT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_TICK,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          false;
+    };
   }
 
   private static Optional<Duration> firstTtl(Command command) {

@@ -15,6 +15,7 @@ import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StoredLeases;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -91,9 +92,12 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
   }
 
   private LeaseStatus status(LeaseId id) {
+    // Read first, because a catch-up advances the clock and moves deadlines.
+    long before = lessor.timeNanos(term.get().value()).orElse(0);
     try (ReadView view = state.store().read()) {
       LeaseCodec.Entry lease = find(view, id);
-      long remaining = lessor.remainingMillis(id).orElseGet(() -> remainingMillis(lease));
+      long remaining =
+          lessor.remainingMillis(id).orElseGet(() -> remainingMillis(view, lease, before));
       return new LeaseStatus(
           header(view.revision()),
           id,
@@ -104,11 +108,11 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
   }
 
   /** Rounded up, so that it is only zero if the lease has expired. */
-  private long remainingMillis(LeaseCodec.Entry lease) {
+  private static long remainingMillis(ReadView view, LeaseCodec.Entry lease, long nanos) {
     if (!lease.isScheduled()) {
       return lease.ttlMillis();
     }
-    long now = lessor.timeNanos(term.get().value()).orElse(state.leases().clock().nanos());
+    long now = Math.max(nanos, Objects.requireNonNull(StoredLeases.clock(view.snapshot())).nanos());
     return Math.max(0, 1 + Math.floorDiv(lease.deadlineNanos() - now - 1, 1_000_000L));
   }
 

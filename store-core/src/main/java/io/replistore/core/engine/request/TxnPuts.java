@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Finds and changes the puts of a transaction, in both branches and at any depth. */
 public final class TxnPuts {
@@ -30,6 +31,17 @@ public final class TxnPuts {
       }
     }
     return Optional.empty();
+  }
+
+  static Stream<Op.Put> all(TxnRequest request) {
+    return Stream.concat(request.success().stream(), request.failure().stream())
+        .flatMap(
+            op -> {
+              if (op instanceof Op.Nested nested) {
+                return all(nested.request());
+              }
+              return op instanceof Op.Put put ? Stream.of(put) : Stream.empty();
+            });
   }
 
   public static TxnRequest map(TxnRequest request, UnaryOperator<PutOptions> change) {

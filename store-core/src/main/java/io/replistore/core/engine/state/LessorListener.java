@@ -9,6 +9,7 @@ import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.Schedule;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StoredLeases;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Forwards applied lease changes to the lessor, and supplies its initial state. */
@@ -64,5 +65,10 @@ public record LessorListener(Lessor lessor) implements LeaseListener {
   @Override
   public void onCheckpointed(LeaseId id, long remainingMillis) {
     lessor.onCheckpointed(id, remainingMillis);
+  }
+
+  @Override
+  public void onDeadline(GrantedLease lease, long millis, OptionalLong entryNanos) {
+    lessor.onDeadline(lease, millis, entryNanos);
   }
 }

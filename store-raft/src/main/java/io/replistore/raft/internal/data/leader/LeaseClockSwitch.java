@@ -10,6 +10,7 @@ import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.engine.request.LessorAuthority;
 import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.lease.CatchUp;
 import io.replistore.core.lease.EntryTime;
 import io.replistore.core.lease.LeaseProposals;
 import io.replistore.core.lease.Lessor;
@@ -24,6 +25,7 @@ import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.data.propose.EntryClock;
 import io.replistore.raft.internal.data.propose.RaftProposer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -113,8 +115,18 @@ public final class LeaseClockSwitch implements EntryClock, AutoCloseable {
   }
 
   @Override
-  public EntryTime timeOfEntry(long term) {
-    return lessor.timeOfEntry(term);
+  public EntryTime timeOfEntry(long term, boolean setsDeadlines) {
+    return lessor.timeOfEntry(term, setsDeadlines);
+  }
+
+  @Override
+  public Optional<CatchUp> catchUp(long term) {
+    return lessor.catchUp(term);
+  }
+
+  @Override
+  public boolean needsDrain() {
+    return lessor.needsDrain();
   }
 
   /** Serves lease requests from the clock; fails while it is stopped. */

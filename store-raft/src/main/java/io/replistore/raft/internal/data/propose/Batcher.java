@@ -61,6 +61,9 @@ public final class Batcher<T extends Batcher.Item<T>> {
    * {@code batches} batches are in flight.
    */
   public enum PipelineDepth {
+    /** Batches do not overlap unless they are full. */
+    SINGLE(1, 1),
+
     /**
      * For low latency, where an extra batch costs more than waiting for the previous one. A second
      * item does not wait for a single one, as when a lock is requested again during its handover.

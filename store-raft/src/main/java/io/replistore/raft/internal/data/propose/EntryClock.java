@@ -1,10 +1,18 @@
 package io.replistore.raft.internal.data.propose;
 
+import io.replistore.core.lease.CatchUp;
 import io.replistore.core.lease.EntryTime;
+import io.replistore.core.lease.Lessor;
+import java.util.Optional;
 
 /** Supplies the time that a leader writes into each log entry, from which TTLs count. */
-@FunctionalInterface
 public interface EntryClock {
-  /** The time for an entry that is appended in {@code term} or not at all. */
-  EntryTime timeOfEntry(long term);
+  /** See {@link Lessor#timeOfEntry}. */
+  EntryTime timeOfEntry(long term, boolean setsDeadlines);
+
+  /** See {@link Lessor#catchUp}. */
+  Optional<CatchUp> catchUp(long term);
+
+  /** See {@link Lessor#needsDrain}. */
+  boolean needsDrain();
 }

@@ -9,6 +9,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.command.Outcome;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.wire.EncodedCommand;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,14 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   static final long ANY_TERM = 0;
 
   private final byte[] bytes;
+  private final boolean setsDeadlines;
   private final long onlyInTerm;
   private final AtomicBoolean isDone = new AtomicBoolean();
 
-  LeaderProposal(RaftProposer proposer, byte[] bytes, long onlyInTerm, Duration timeout) {
+  LeaderProposal(RaftProposer proposer, EncodedCommand command, long onlyInTerm, Duration timeout) {
     super(proposer, timeout);
-    this.bytes = bytes;
+    this.bytes = command.bytes();
+    this.setsDeadlines = command.setsDeadlines();
     this.onlyInTerm = onlyInTerm;
   }
 
@@ -47,6 +50,11 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
     } else {
       end(null, new NotLeaderSignal());
     }
+  }
+
+  @Override
+  public boolean setsDeadlines() {
+    return setsDeadlines;
   }
 
   @Override

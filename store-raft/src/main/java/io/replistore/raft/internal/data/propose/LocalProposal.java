@@ -6,6 +6,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
+import io.replistore.core.engine.request.KeyTtls;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.common.context.LeaderTracker;
@@ -213,6 +214,11 @@ final class LocalProposal extends PendingProposal {
       } else {
         onApplied(outcome);
       }
+    }
+
+    @Override
+    public boolean setsDeadlines() {
+      return KeyTtls.setsDeadlines(command);
     }
 
     @Override

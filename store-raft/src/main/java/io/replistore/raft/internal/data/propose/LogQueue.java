@@ -2,6 +2,7 @@ package io.replistore.raft.internal.data.propose;
 
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.lease.CatchUp;
 import io.replistore.core.lease.EntryTime;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.raft.internal.common.context.MemberClock;
@@ -24,6 +25,9 @@ final class LogQueue {
   interface Listener extends RaftPort.FailureListener {
     /** Whether it notifies a local caller, which may submit its next command immediately. */
     boolean isForCaller();
+
+    /** Whether the command may grant, renew or checkpoint a lease. */
+    boolean setsDeadlines();
 
     /** Whether {@link #onApplied} would neither block nor take long. */
     boolean isQuick(Outcome outcome);
@@ -54,7 +58,10 @@ final class LogQueue {
     // spends most of its time on the network.
     this.batcher =
         new Batcher<>(
-            () -> Batcher.PipelineDepth.on(timing.rtt()),
+            () ->
+                clock.needsDrain()
+                    ? Batcher.PipelineDepth.SINGLE
+                    : Batcher.PipelineDepth.on(timing.rtt()),
             executor,
             this::propose,
             timing.ticker()::nanos);
@@ -77,7 +84,8 @@ final class LogQueue {
 
   private void propose(List<Waiting> batch, Batcher.InFlightBatch inFlight) {
     long term = batch.get(0).term;
-    EntryTime time = clock.timeOfEntry(term);
+    EntryTime time =
+        timeOfEntry(term, batch.stream().anyMatch(one -> one.listener.setsDeadlines()));
     try {
       List<byte[]> commands = new ArrayList<>(batch.size());
       int callers = 0;
@@ -87,6 +95,23 @@ final class LogQueue {
       }
       byte[] entry = CommandCodec.join(commands, time.nanos());
       port.propose(entry, term, new Entry(batch, callers, inFlight, time));
+    } finally {
+      time.onProposed();
+    }
+  }
+
+  /** Synchronized, so that an entry that gets its time after a catch-up follows it in the log. */
+  private synchronized EntryTime timeOfEntry(long term, boolean setsDeadlines) {
+    clock.catchUp(term).ifPresent(catchUp -> proposeCatchUp(catchUp, term));
+    return clock.timeOfEntry(term, setsDeadlines);
+  }
+
+  private void proposeCatchUp(CatchUp catchUp, long term) {
+    EntryTime time = catchUp.time();
+    try {
+      byte[] entry =
+          CommandCodec.join(List.of(CommandCodec.encode(catchUp.command())), time.nanos());
+      port.propose(entry, term, new Entry(List.of(), 0, () -> {}, time));
     } finally {
       time.onProposed();
     }
@@ -111,7 +136,10 @@ final class LogQueue {
 
     @Override
     public boolean onAppliedInline(List<Outcome> outcomes) {
-      boolean isAlone = commands.get(0).listener.isQuick(outcomes.get(0)) && inFlight.endIfAlone();
+      boolean isAlone =
+          !commands.isEmpty()
+              && commands.get(0).listener.isQuick(outcomes.get(0))
+              && inFlight.endIfAlone();
       if (isAlone) {
         time.onApplied();
         notifyListeners(listener -> listener.onApplied(outcomes.get(0)));

@@ -20,6 +20,7 @@ import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.common.context.Retries;
 import io.replistore.raft.internal.common.wire.CommandCodec;
+import io.replistore.raft.internal.common.wire.EncodedCommand;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,11 +128,12 @@ public final class RaftProposer implements Proposer.WithIds {
    * @return one future per command; fails with {@code NotLeaderSignal} if this member is not the
    *     leader, and with {@link IndeterminateException} even if only this attempt was inconclusive
    */
-  public List<CompletableFuture<Outcome>> proposeAsLeader(List<byte[]> commands, Duration timeout) {
+  public List<CompletableFuture<Outcome>> proposeAsLeader(
+      List<EncodedCommand> commands, Duration timeout) {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     log.addTogether(
         () -> {
-          for (byte[] command : commands) {
+          for (EncodedCommand command : commands) {
             outcomes.add(
                 begin(
                     new LeaderProposal(this, command, LeaderProposal.ANY_TERM, timeout),
@@ -151,8 +153,8 @@ public final class RaftProposer implements Proposer.WithIds {
    */
   public CompletableFuture<Outcome> proposeInTerm(Command command, long term, Duration timeout) {
     try {
-      byte[] bytes = CommandCodec.encode(command);
-      return begin(new LeaderProposal(this, bytes, term, timeout), Integer.MAX_VALUE);
+      EncodedCommand encoded = EncodedCommand.of(command, CommandCodec.encode(command));
+      return begin(new LeaderProposal(this, encoded, term, timeout), Integer.MAX_VALUE);
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }

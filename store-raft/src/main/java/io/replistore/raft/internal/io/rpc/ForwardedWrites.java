@@ -5,6 +5,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.raft.internal.common.wire.CommandCodec;
+import io.replistore.raft.internal.common.wire.EncodedCommand;
 import io.replistore.raft.internal.common.wire.OutcomeCodec;
 import io.replistore.raft.internal.io.rpc.PeerService.Sender;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import java.util.function.BiFunction;
  * @param proposer proposes encoded commands, and returns an outcome for each
  */
 public record ForwardedWrites(
-    BiFunction<List<byte[]>, Duration, List<CompletableFuture<Outcome>>> proposer) {
+    BiFunction<List<EncodedCommand>, Duration, List<CompletableFuture<Outcome>>> proposer) {
   /** The size limit for a batch of responses; a single response may be larger. */
   private static final long RESPONSES_BYTES_MAX = 1 << 20;
 
@@ -31,15 +32,14 @@ public record ForwardedWrites(
   }
 
   public CompletableFuture<Outcome> propose(byte[] command, Sender sender) {
-    requireOrdinary(command);
-    return proposer.apply(List.of(command), sender.timeout()).get(0);
+    return proposer.apply(List.of(requireOrdinary(command)), sender.timeout()).get(0);
   }
 
   public CompletableFuture<List<byte[]>> proposeAll(List<byte[]> commands, Sender sender) {
     // Validate all first, so that an error for the message applies to every command.
-    commands.forEach(ForwardedWrites::requireOrdinary);
+    List<EncodedCommand> valid = commands.stream().map(ForwardedWrites::requireOrdinary).toList();
     List<CompletableFuture<byte[]>> responses =
-        proposer.apply(commands, sender.timeout()).stream()
+        proposer.apply(valid, sender.timeout()).stream()
             .map(outcome -> outcome.thenApply(OutcomeCodec::encode).handle(PeerService::encode))
             .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
@@ -66,7 +66,7 @@ public record ForwardedWrites(
    * An undecodable command must not enter the log, where it would stop every member. Membership
    * changes are only proposed by the leader itself, which protects the quorum.
    */
-  private static void requireOrdinary(byte[] bytes) {
+  private static EncodedCommand requireOrdinary(byte[] bytes) {
     CommandCodec.Proposed proposed = CommandCodec.decode(bytes);
     if (changesMembers(proposed.command())) {
       throw new UnavailableException("membership changes cannot be forwarded as commands");
@@ -74,6 +74,7 @@ public record ForwardedWrites(
     if (proposed.requestId() == null) {
       throw new UnavailableException("a forwarded command must have an origin");
     }
+    return EncodedCommand.of(proposed.command(), bytes);
   }
 
   private static boolean changesMembers(Command command) {

@@ -41,6 +41,11 @@ class LogQueueTest {
     }
 
     @Override
+    public boolean setsDeadlines() {
+      return false;
+    }
+
+    @Override
     public boolean isForCaller() {
       return !name.equals("forwarded");
     }

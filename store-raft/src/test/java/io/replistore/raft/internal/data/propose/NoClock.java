@@ -1,13 +1,25 @@
 package io.replistore.raft.internal.data.propose;
 
+import io.replistore.core.lease.CatchUp;
 import io.replistore.core.lease.EntryTime;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The clock of a cluster before format 5. */
 public final class NoClock implements EntryClock, EntryTime {
   @Override
-  public EntryTime timeOfEntry(long term) {
+  public EntryTime timeOfEntry(long term, boolean setsDeadlines) {
     return this;
+  }
+
+  @Override
+  public Optional<CatchUp> catchUp(long term) {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean needsDrain() {
+    return false;
   }
 
   @Override

@@ -33,6 +33,7 @@ import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.wire.CommandCodec;
 import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.common.wire.EncodedCommand;
 import io.replistore.raft.internal.common.wire.OutcomeCodec;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.RpcCodec;
@@ -50,7 +51,9 @@ class RaftProposerTest {
   private final RaftProposer proposer = fixture.proposer;
 
   private CompletableFuture<Outcome> proposeAsLeader() {
-    return proposer.proposeAsLeader(List.of(CommandCodec.encode(COMMAND)), TIMEOUT).get(0);
+    return proposer
+        .proposeAsLeader(List.of(EncodedCommand.of(COMMAND, CommandCodec.encode(COMMAND))), TIMEOUT)
+        .get(0);
   }
 
   @Test

@@ -48,7 +48,9 @@ class PeerServiceTest {
       new ForwardedWrites(
           (commands, timeout) ->
               commands.stream()
-                  .map(command -> propose.apply(CommandCodec.decode(command).command(), timeout))
+                  .map(
+                      command ->
+                          propose.apply(CommandCodec.decode(command.bytes()).command(), timeout))
                   .toList());
   private final PeerService service =
       new PeerService(
