@@ -29,16 +29,17 @@ final class HashScan {
 
   private static final Duration LAG_POLL = Duration.ofMillis(10);
 
-  /** Short, because a request may have to wait for the CPU that a slice occupies. */
-  private static final long SLICE_NANOS = 100_000;
+  /**
+   * Short, because a request may have to wait for the CPU that a slice occupies. A much shorter
+   * slice would spend most of its time on waking threads and opening an iterator.
+   */
+  private static final long SLICE_NANOS = 1_000_000;
 
-  private static final long COLD_SLICE_NANOS = 1_000_000;
+  /** The pause after a slice, in multiples of its duration: a scan takes 10 % of one core. */
+  private static final int PAUSE_FACTOR = 9;
 
-  /** The pause after a slice, in multiples of its duration: a scan takes 5 % of one core. */
-  private static final int PAUSE_FACTOR = 19;
-
-  /** Short, because installing a snapshot waits until the scan has noticed it. */
-  private static final long PAUSE_NANOS_MAX = 200_000_000;
+  /** A much longer slice has mostly waited for the CPU or the disk, and needs no longer pause. */
+  private static final long PAUSE_NANOS_MAX = 20_000_000;
 
   private final Round round;
   private final MvccStore store;
@@ -148,7 +149,7 @@ final class HashScan {
         return;
       }
       long begun = ticker.nanos();
-      if (running.advance(new Slice(begun)::isOver)) {
+      if (running.advance(() -> ticker.nanos() - begun >= SLICE_NANOS)) {
         end(new Progress(Stage.DONE, running.hash()));
       } else {
         progress = new Progress(Stage.RUNNING, progress.value() + 1);
@@ -159,27 +160,6 @@ final class HashScan {
       }
     } finally {
       lock.unlock();
-    }
-  }
-
-  /**
-   * In a cold JVM, opening the iterators takes a whole slice, which would then read one entry. So a
-   * slice lasts 5x as long as it took to reach its first entry, within limits.
-   */
-  private final class Slice {
-    private final long begunNanos;
-    private long limitNanos;
-
-    Slice(long begunNanos) {
-      this.begunNanos = begunNanos;
-    }
-
-    boolean isOver() {
-      long elapsed = ticker.nanos() - begunNanos;
-      if (limitNanos == 0) {
-        limitNanos = Math.max(SLICE_NANOS, Math.min(5 * elapsed, COLD_SLICE_NANOS));
-      }
-      return elapsed >= limitNanos;
     }
   }
 
