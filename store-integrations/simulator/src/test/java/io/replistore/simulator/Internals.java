@@ -33,6 +33,18 @@ public final class Internals {
     simulation.world().driftClocks();
   }
 
+  /**
+   * Gives the disk of {@code process} a size, of which other programs take {@code foreignBytes}.
+   */
+  public static void resizeDisk(SimulatedProcess process, long bytes, long foreignBytes) {
+    process.disk().drive().setSize(process.disk().directory(), bytes, foreignBytes);
+  }
+
+  /** How many writes to its disk have failed since {@code process} started. */
+  public static int failedWrites(SimulatedProcess process) {
+    return process.disk().drive().failedWrites();
+  }
+
   /** Whether a fault has destroyed data of {@code process}. */
   public static boolean isDamaged(SimulatedProcess process) {
     return process.disk().drive().isDamaged();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** The latency and the faults of one machine's disk. Its files are real. */
+/** The size, the latency and the faults of one machine's disk. Its files are real. */
 public final class Drive implements TaskGroup.Disk {
   private static final long SYNC_NANOS_MIN = 100_000;
 
@@ -54,6 +55,9 @@ public final class Drive implements TaskGroup.Disk {
     private long writtenBytes;
     private long syncedBytes;
 
+    /** What it has received without a write-ahead log since its last flush. */
+    private long bufferedBytes;
+
     Database(RocksDB db) {
       this.db = db;
       this.directory = Path.of(db.getName());
@@ -67,6 +71,7 @@ public final class Drive implements TaskGroup.Disk {
   private final List<Database> databases = new ArrayList<>();
   private long syncNanosMax = SYNC_NANOS_MAX;
   private @Nullable Failure failure;
+  private @Nullable Volume volume;
   private long readNanosMax;
   private long hangNanos = NEVER;
   private @Nullable Task hanging;
@@ -112,6 +117,28 @@ public final class Drive implements TaskGroup.Disk {
     this.failure = failure;
   }
 
+  /**
+   * Gives the files under {@code root} a volume, of which other programs take {@code foreignBytes}.
+   */
+  public void setSize(Path root, long bytes, long foreignBytes) {
+    volume = new Volume(root, bytes, foreignBytes);
+  }
+
+  /** Null while the drive has no size. */
+  @Nullable Volume volume() {
+    return volume;
+  }
+
+  OptionalLong freeBytes() {
+    return volume == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(failure == Failure.FULL ? 0 : volume.freeBytes());
+  }
+
+  private @Nullable Failure writeFailure() {
+    return failure == null && volume != null && volume.isFull() ? Failure.FULL : failure;
+  }
+
   public void setReadNanosMax(long nanos) {
     readNanosMax = nanos;
   }
@@ -134,7 +161,7 @@ public final class Drive implements TaskGroup.Disk {
 
   @Override
   public void write() throws IOException {
-    check(failure);
+    check(writeFailure());
   }
 
   private void check(@Nullable Failure cause) throws IOException {
@@ -159,7 +186,7 @@ public final class Drive implements TaskGroup.Disk {
         return Failure.BROKEN;
       }
     }
-    return failure;
+    return writeFailure();
   }
 
   /** Returns false if the fault has ended meanwhile. */
@@ -207,7 +234,7 @@ public final class Drive implements TaskGroup.Disk {
   }
 
   void checkNativeWrite() throws RocksDBException {
-    checkNative(failure);
+    checkNative(writeFailure());
   }
 
   private void checkNative(@Nullable Failure cause) throws RocksDBException {
@@ -224,8 +251,39 @@ public final class Drive implements TaskGroup.Disk {
     databases.forEach(database -> database.syncedBytes = database.writtenBytes);
   }
 
+  /** Follows a native call that has written files. */
+  void endNativeSync() throws RocksDBException {
+    awaitBackgroundWork();
+    if (volume != null) {
+      volume.measure();
+      for (Database database : databases) {
+        if (!isClosed(database.db)
+            && database.db.getAggregatedLongProperty("rocksdb.num-entries-active-mem-table") == 0) {
+          database.bufferedBytes = 0;
+        }
+      }
+    }
+  }
+
+  /** Follows a write without a write-ahead log. */
+  void onBuffered(RocksDB db, long bytes) {
+    for (Database database : databases) {
+      database.bufferedBytes += database.db == db ? bytes : 0;
+    }
+  }
+
+  long bufferedBytes(RocksDB db) {
+    return databases.stream()
+        .filter(database -> database.db == db)
+        .mapToLong(database -> database.bufferedBytes)
+        .sum();
+  }
+
   /** Follows an append to a write-ahead log. Until it is synced, a crash tears it. */
   void onAppended(RocksDB db, long bytes, boolean syncs) throws RocksDBException {
+    if (volume != null) {
+      volume.onAppended(bytes);
+    }
     for (Database database : List.copyOf(databases)) {
       if (database.db == db) {
         database.writtenBytes += bytes;

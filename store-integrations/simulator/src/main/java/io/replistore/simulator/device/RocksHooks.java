@@ -2,7 +2,9 @@ package io.replistore.simulator.device;
 
 import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
+import static io.replistore.simulator.runtime.Hook.Kind.INSTEAD;
 
+import io.replistore.core.storage.Table;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.SystemHooks;
 import java.util.List;
@@ -86,7 +88,9 @@ public final class RocksHooks {
       throws RocksDBException {
     if (SystemHooks.disk() instanceof Drive drive) {
       drive.awaitBackgroundWork();
-      if (!options.disableWAL()) {
+      if (options.disableWAL()) {
+        drive.onBuffered(db, batch.getDataSize());
+      } else {
         drive.onAppended(db, batch.getDataSize(), options.sync());
       }
     }
@@ -110,8 +114,19 @@ public final class RocksHooks {
       anyArguments = true)
   public static void afterSync() throws RocksDBException {
     if (SystemHooks.disk() instanceof Drive drive) {
-      drive.awaitBackgroundWork();
+      drive.endNativeSync();
     }
+  }
+
+  /** A write buffer is a skip list, whose real size depends on a native random generator. */
+  @Hook(value = INSTEAD, type = DB)
+  public static long getLongProperty(RocksDB db, ColumnFamilyHandle family, String name)
+      throws RocksDBException {
+    return SystemHooks.disk() instanceof Drive drive
+            && drive.volume() != null
+            && name.equals("rocksdb.cur-size-all-mem-tables")
+        ? drive.bufferedBytes(db) / Table.values().length
+        : Long.parseLong(db.getProperty(family, name));
   }
 
   /** Replaces automatic compaction. Without any, each snapshot would have more files to check. */

@@ -9,6 +9,7 @@ import io.replistore.raft.internal.io.transport.Network;
 import io.replistore.raft.shaded.lang.NonRejectingPool;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.PoolHooks;
+import io.replistore.simulator.runtime.SystemHooks;
 import io.replistore.simulator.runtime.Task;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -28,7 +29,18 @@ public final class StoreHooks {
   /** A run must not depend on the free space of the real disk. */
   @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.disk.FreeSpace", methods = "of")
   public static OptionalLong freeSpace(Path directory) {
-    return OptionalLong.empty();
+    return SystemHooks.disk() instanceof Drive drive ? drive.freeBytes() : OptionalLong.empty();
+  }
+
+  /** A member must count the same files as its volume. */
+  @Hook(value = AFTER, type = "io.replistore.raft.internal.io.disk.DirectoryDisk")
+  public static long fileBytes(long realBytes) {
+    Volume volume = volume();
+    return volume == null ? realBytes : volume.dataBytes();
+  }
+
+  private static @Nullable Volume volume() {
+    return SystemHooks.disk() instanceof Drive drive ? drive.volume() : null;
   }
 
   /** jraft does extra work for its guarded messages, so a run would depend on the log level. */

@@ -47,7 +47,12 @@ final class Deployment {
   SimulatedMember add() {
     String name = nameOf(addresses.size());
     addresses.put(name, newAddress());
-    return Internals.add(cluster, name, config -> prepare(name, configure(name, config)));
+    SimulatedMember added =
+        Internals.add(cluster, name, config -> prepare(name, configure(name, config)));
+    if (plan.hasSmallVolumes()) {
+      Internals.resizeDisk(added, SmallVolumes.sufficientSize(new Dice(simulation)), 0);
+    }
+    return added;
   }
 
   private static String nameOf(int number) {

@@ -71,6 +71,10 @@ class MixedCampaignTest {
       mishaps.alterValueSilently();
     }
     runUnderLoad();
+    if (plan.hasSmallVolumes()) {
+      new SmallVolumes(operator).any();
+      settle();
+    }
     if (endsBadly) {
       disasters.any();
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param neverBootstraps whether that option is set after the bootstrap
  * @param restores whether {@code restoreFrom} is set; it needs {@code backsUp}
  * @param isLoopback whether all members are on one machine, which shortens a bootstrap
+ * @param hasSmallVolumes whether the disks have sizes; otherwise their free space is unknown
  */
 record Plan(
     int voters,
@@ -24,6 +25,7 @@ record Plan(
     boolean backsUp,
     boolean restores,
     boolean isLoopback,
+    boolean hasSmallVolumes,
     Tuning tuning) {
   /** About two simulated minutes. */
   private static final int EPISODES_OF_LONG_RUN = 10;
@@ -33,6 +35,7 @@ record Plan(
     int voters = dice.oneIn(25) ? 5 : dice.oneIn(10) ? 1 : 3;
     int episodes = dice.oneIn(200) ? EPISODES_OF_LONG_RUN : dice.oneIn(8) ? 2 : 1;
     boolean backsUp = dice.oneIn(5);
+    Tuning tuning = Tuning.draw(dice, episodes);
     return new Plan(
         voters,
         dice.oneIn(voters == 1 ? 2 : 6),
@@ -43,7 +46,8 @@ record Plan(
         backsUp,
         backsUp && dice.oneIn(2),
         dice.oneIn(4),
-        Tuning.draw(dice, episodes));
+        !tuning.hasTinyQuota() && !tuning.fillsLogMemory() && dice.oneIn(4),
+        tuning);
   }
 
   boolean hasAutopilot() {

@@ -1,0 +1,182 @@
+package io.replistore.simulator.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.simulator.Internals;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
+import java.util.function.ToLongFunction;
+
+/** The members move to small volumes, and then get more history or more data than those hold. */
+final class SmallVolumes {
+  private static final long MIB = 1 << 20;
+  private static final long SMALL = 24 * MIB;
+  private static final long AMPLE = 100_000 * MIB;
+  private static final int VALUE_BYTES = 128 << 10;
+  private static final String PREFIX = "/volumes/";
+
+  /** More than the smallest volume holds. */
+  private static final int WRITES = (int) (SMALL / VALUE_BYTES) * 5 / 4;
+
+  private final ClusterOperator operator;
+  private final Simulation simulation;
+  private final SimulatedCluster cluster;
+  private final Dice dice;
+  private final List<SimulatedMember> voters;
+  private final Bytes value;
+
+  SmallVolumes(ClusterOperator operator) {
+    this.operator = operator;
+    simulation = operator.simulation;
+    cluster = operator.cluster;
+    dice = operator.dice;
+    voters = operator.voters();
+    byte[] incompressible = new byte[VALUE_BYTES];
+    new SplittableRandom(dice.below(1_000)).nextBytes(incompressible);
+    value = Bytes.of(incompressible);
+  }
+
+  /** A size that holds what the other workloads write. */
+  static long sufficientSize(Dice dice) {
+    return dice.pick(List.of(128 * MIB, 1024 * MIB, AMPLE));
+  }
+
+  void any() {
+    switch (dice.below(voters.size() >= 3 ? 6 : 3)) {
+      case 0, 1 -> fillWithData();
+      case 2, 3 -> overwriteDuringTransfers();
+      case 4 -> returnAfterDowntime();
+      default -> squeezeOneVoter();
+    }
+    cluster.members().forEach(member -> Internals.resizeDisk(member, sufficientSize(dice), 0));
+  }
+
+  /** Members reclaim space while responses are late and the leadership moves. */
+  void overwriteDuringTransfers() {
+    moveToVolumes(member -> dice.pick(List.of(SMALL, SMALL, 2 * SMALL)));
+    FutureTask<?> writes = operator.start(() -> overwrite(cluster.members()));
+    while (!writes.isDone()) {
+      SimulatedMember leader = cluster.leader();
+      Duration delay = Duration.ofMillis(40);
+      dice.some(operator.othersThan(List.of(leader)), 1)
+          .forEach(slow -> simulation.network().delay(leader, slow, delay, delay));
+      dice.sleepUpTo(400);
+      MemberId next = MemberId.of(dice.pick(operator.voters()).name());
+      var unused = operator.attempt(leader, store -> store.cluster().transferLeadership(next));
+      simulation.network().heal();
+    }
+    requireNoFullDisk();
+  }
+
+  /** A full cluster serves reads, restarts, and recovers by a delete and a compaction. */
+  void fillWithData() {
+    SimulatedMember smallest = dice.pick(voters);
+    long others = dice.pick(List.of(SMALL, SMALL, 2 * SMALL, AMPLE));
+    moveToVolumes(
+        member -> member.equals(smallest) ? SMALL : voters.contains(member) ? others : AMPLE);
+    List<SimulatedMember> learners = operator.othersThan(voters);
+    SimulatedMember writer = dice.pick(learners.isEmpty() ? voters : learners);
+    simulation.note(writer + " adds keys until the volumes are full");
+    int stored = 0;
+    for (int rejected = 0; rejected < 10; ) {
+      Bytes key = Bytes.utf8(PREFIX + stored);
+      boolean isStored = operator.attempt(writer, store -> store.kv().put(key, value));
+      stored += isStored ? 1 : 0;
+      rejected = isStored ? 0 : rejected + 1;
+      dice.sleepUpTo(isStored ? 40 : 1_000);
+      requireNoFullDisk();
+    }
+    assertThat((long) stored * VALUE_BYTES).as("the accepted data").isGreaterThan(SMALL / 3);
+    if (dice.oneIn(2)) {
+      operator.shutDown(cluster.members());
+    }
+    cluster.awaitHealthy();
+    operator.inTime(() -> operator.retry(SmallVolumes::deleteAndCompact));
+    operator.inTime(() -> operator.onEach(store -> store.kv().put(Bytes.utf8(PREFIX), value)));
+    requireNoFullDisk();
+  }
+
+  /** Neither the log nor the history that the member has missed fits on its volume. */
+  void returnAfterDowntime() {
+    SimulatedMember small = dice.pick(cluster.members());
+    moveToVolumes(member -> member.equals(small) ? SMALL : AMPLE);
+    List<SimulatedMember> others = operator.othersThan(List.of(small));
+    operator.shutDown(List.of(small));
+    if (dice.oneIn(2)) {
+      simulation.note("the others restart, and so forget the size of " + small);
+      operator.shutDown(others);
+      others.forEach(SimulatedMember::restart);
+    }
+    overwrite(others);
+    small.restart();
+    operator.inTime(() -> operator.retry(List.of(small), store -> store.kv().get(PREFIX)));
+    requireNoFullDisk();
+  }
+
+  /** Another program gradually fills one voter's volume. The majority rejects no write for that. */
+  void squeezeOneVoter() {
+    SimulatedMember squeezed = dice.pick(voters);
+    moveToVolumes(member -> member.equals(squeezed) ? SMALL : AMPLE);
+    List<SimulatedMember> others = operator.othersThan(List.of(squeezed));
+    simulation.note("another program fills the volume of " + squeezed);
+    for (long taken = SMALL / 2; taken <= SMALL; taken += MIB / 4) {
+      Internals.resizeDisk(squeezed, SMALL, taken);
+      operator.inTime(() -> operator.retry(others, this::putWithoutRejection));
+      dice.sleepUpTo(400);
+    }
+  }
+
+  private void putWithoutRejection(ReplicatedStore store) {
+    try {
+      store.kv().put(Bytes.utf8(PREFIX), value);
+    } catch (NoSpaceException e) {
+      simulation.fail("a majority with space rejects a write: " + e);
+    }
+  }
+
+  private void moveToVolumes(ToLongFunction<SimulatedMember> sizes) {
+    operator.inTime(() -> operator.retry(SmallVolumes::deleteAndCompact));
+    operator.shutDown(cluster.members());
+    for (SimulatedMember member : cluster.members()) {
+      long bytes = sizes.applyAsLong(member);
+      simulation.note(member + " moves to a volume of " + bytes / MIB + " MiB");
+      Internals.resizeDisk(member, bytes, 0);
+    }
+    cluster.awaitHealthy();
+  }
+
+  private void overwrite(List<SimulatedMember> writers) {
+    simulation.note(writers + " overwrite a key");
+    for (int i = 0; i < WRITES; i++) {
+      operator.inTime(
+          () -> operator.retry(writers, store -> store.kv().put(Bytes.utf8(PREFIX), value)));
+      dice.sleepUpTo(40);
+    }
+  }
+
+  private static void deleteAndCompact(ReplicatedStore store) {
+    try {
+      store.kv().compact(store.kv().delete(KeyRange.prefix(PREFIX)).header().revision());
+    } catch (CompactedException e) {
+      // An earlier attempt or the automatic compaction came first.
+    }
+  }
+
+  private void requireNoFullDisk() {
+    assertThat(cluster.members())
+        .filteredOn(member -> Internals.failedWrites(member) > 0)
+        .as("members that have filled their volumes")
+        .isEmpty();
+  }
+}
