@@ -64,6 +64,11 @@ public sealed interface Command {
     return new Txn(TxnRequest.when(), Integer.MAX_VALUE, 0);
   }
 
+  /** The quota that this command enforces; 0 for none. */
+  default long quotaBytes() {
+    return 0;
+  }
+
   /** This command without its condition, if it has one. */
   default Command unconditional() {
     return this;

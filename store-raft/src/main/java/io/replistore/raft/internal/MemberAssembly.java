@@ -39,7 +39,6 @@ import io.replistore.raft.internal.data.snapshot.SnapshotReads;
 import io.replistore.raft.internal.data.space.SpaceMonitor;
 import io.replistore.raft.internal.data.space.SpaceReclaimer;
 import io.replistore.raft.internal.io.MemberEnvironment;
-import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.Divergence;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.MemberNode;
@@ -143,13 +142,13 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
       metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
       space =
           new SpaceMonitor(
+              context,
               disk,
               state,
-              base.lifecycle(),
               snapshots,
               new SpaceReclaimer(config, state, requests, requests, snapshots),
-              new SpaceReserve(config.dataDirectory()),
               base.capacity(),
+              base.compaction(),
               threads.space());
       control =
           new ControlPlane(
@@ -184,6 +183,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
         requests,
         snapshots,
         snapshotReads,
+        space.guard(),
         electionTimeout,
         clusterId,
         control,
@@ -207,7 +207,8 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     }
 
     PeerRoutes routes =
-        new PeerRoutes(context, state, requests, control, transfers, base.attributes());
+        new PeerRoutes(
+            context, state, requests, control, space.guard(), transfers, base.attributes());
     MemberConnections opened =
         new MemberConnections(
             context,

@@ -18,6 +18,7 @@ import io.replistore.core.engine.state.Availability;
 import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.Quota;
 import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.MemberEntry;
@@ -53,6 +54,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,6 +92,10 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
 
   /** Null only until the first one has been created. */
   private volatile @Nullable MemberAssembly assembly;
+
+  /** Does nothing until the engine has been created. */
+  private volatile Supplier<CompletableFuture<?>> compaction =
+      () -> CompletableFuture.completedFuture(null);
 
   /** What kept the disk or the state from opening. */
   private @Nullable CorruptionException damage;
@@ -227,6 +233,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
             attributes,
             lifecycle,
             capacity,
+            () -> compaction.get(),
             supervisor::onObsolete));
   }
 
@@ -244,6 +251,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
             () -> assembly().isLeading(),
             config.requestTimeout());
     closer.add(quota::close);
+    compaction = quota::compactIfDue;
     return new StoreEngine(
         state,
         settings,
@@ -324,7 +332,12 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
 
   @Override
   public Optional<NoSpaceException> diskFull() {
-    return assembly().space().rejection();
+    return assembly().space().guard().rejection();
+  }
+
+  @Override
+  public Quota diskQuota() {
+    return assembly().space().guard().quota();
   }
 
   /** Follows the disk, which a repair or a reopen replaces. */

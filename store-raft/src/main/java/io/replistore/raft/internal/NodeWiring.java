@@ -14,6 +14,7 @@ import io.replistore.raft.internal.data.apply.RaftStateMachine;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.data.snapshot.RejectedSnapshots;
 import io.replistore.raft.internal.data.snapshot.SnapshotReads;
+import io.replistore.raft.internal.data.space.SpaceGuard;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.GuardedNode;
 import io.replistore.raft.internal.io.jraft.HistoryGuard;
@@ -32,6 +33,7 @@ record NodeWiring(
     RequestServices requests,
     MemberSnapshots snapshots,
     SnapshotReads snapshotReads,
+    SpaceGuard space,
     AdaptiveElectionTimeout electionTimeout,
     ClusterIdGuard clusterId,
     ControlPlane control,
@@ -112,6 +114,7 @@ record NodeWiring(
             created::currentTerm,
             listener::onFailure);
     created.guardHistory(history);
+    created.guardSpace(space::admitsEntries);
     client.guardHistory(history);
     clusterId.onLoaded(
         loaded.bootstrapLog(created::currentTerm, base.disk().baseIndex()),

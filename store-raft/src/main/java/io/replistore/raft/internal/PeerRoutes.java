@@ -17,6 +17,7 @@ import io.replistore.raft.internal.control.ControlPlane;
 import io.replistore.raft.internal.control.membership.change.LeaderTransfers;
 import io.replistore.raft.internal.data.RequestServices;
 import io.replistore.raft.internal.data.leader.LeaseLeader;
+import io.replistore.raft.internal.data.space.SpaceGuard;
 import io.replistore.raft.internal.io.rpc.ForwardedWrites;
 import io.replistore.raft.internal.io.rpc.PeerService.Route;
 import io.replistore.raft.internal.io.rpc.PeerService.Sender;
@@ -31,10 +32,12 @@ record PeerRoutes(
     LocalState state,
     RequestServices requests,
     ControlPlane control,
+    SpaceGuard space,
     LeaderTransfers transfers,
     LocalAttributes attributes) {
   List<Route<?, ?>> all() {
-    ForwardedWrites writes = new ForwardedWrites(requests.proposer()::proposeAsLeader);
+    ForwardedWrites writes =
+        new ForwardedWrites(requests.proposer()::proposeAsLeader, space::rejectionOfForwarded);
     LeaseLeader leases = requests.leases();
     return List.of(
         new Route<>(PeerCall.PROPOSE, writes::propose, this::commitFor),
@@ -67,6 +70,7 @@ record PeerRoutes(
         new Route<>(
             PeerCall.FINALIZE_UPGRADE,
             (none, from) -> control.finalizer().finalizeHere(from.timeout())),
+        Route.immediate(PeerCall.SPACE, (report, from) -> space.onReport(report)),
         Route.immediate(PeerCall.ATTRIBUTES, (none, from) -> attributes.all()),
         Route.immediate(PeerCall.REVISION_AGES, (none, from) -> state.ages().export()),
         Route.immediate(

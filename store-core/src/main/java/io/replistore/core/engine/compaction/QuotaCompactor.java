@@ -8,6 +8,8 @@ import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
+import io.replistore.core.duty.Duty;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.state.LocalState;
@@ -24,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes a member's writes, and compacts the oldest history before it fills the quota, or the
- * heap of an in-memory store. {@code Quota} decides when and how far. There are three triggers:
+ * Proposes a member's writes, and compacts the oldest history before it fills the quota, the
+ * members' volumes, or the heap of an in-memory store. {@code Quota} decides when and how far.
+ * These are the triggers:
  *
  * <ul>
  *   <li>A write of this member has used space. This keeps pace with any write rate.
@@ -33,6 +36,7 @@ import org.slf4j.LoggerFactory;
  *       compaction, which is safe because a rejected command has changed nothing.
  *   <li>The leader polls while the store is near its quota. This covers a store that is opened
  *       full, deletes, and writes by members of older releases.
+ *   <li>This member has measured its volume.
  * </ul>
  *
  * <p>All of this happens outside the state machine, with commands that every release can apply.
@@ -49,6 +53,7 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
   private final ReadBarrier barrier;
   private final BooleanSupplier isLeader;
   private final Duration timeout;
+  private final Duty duty;
   private final AtomicBoolean isPolling = new AtomicBoolean();
 
   /** The compaction in flight, which all triggers share. */
@@ -70,6 +75,7 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
     this.barrier = barrier;
     this.isLeader = isLeader;
     this.timeout = timeout;
+    this.duty = state.duties().get(DutyKind.QUOTA_COMPACTION);
   }
 
   @Override
@@ -140,16 +146,21 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
   private void poll() {
     isPolling.set(false);
     pollIfNear();
-    if (isLeader.getAsBoolean()) {
+    if (historyToRetain(state.store().meta(), 0).isEmpty()) {
+      duty.onIdle();
+    } else if (isLeader.getAsBoolean()) {
       CompletableFuture<?> unused = compactIfDue(0);
+    } else {
+      duty.onPaused();
     }
   }
 
   /** Completes with whether history was compacted, by this member or another. Never throws. */
-  private CompletableFuture<Boolean> compactIfDue(long cost) {
+  CompletableFuture<Boolean> compactIfDue(long cost) {
     if (closed || historyToRetain(state.store().meta(), cost).isEmpty()) {
       return NOT_COMPACTED;
     }
+    duty.onDue();
     CompletableFuture<Boolean> own = new CompletableFuture<>();
     CompletableFuture<Boolean> other = inFlight.compareAndExchange(null, own);
     if (other != null) {
@@ -164,7 +175,9 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
                   inFlight.set(null);
                   own.complete(failure == null && compacted);
                   if (failure != null) {
-                    log.debug("compaction near the quota failed; it will be retried", failure);
+                    duty.onFailure(failure);
+                  } else {
+                    duty.onSuccess();
                   }
                 });
     return own;
@@ -172,7 +185,12 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
 
   private OptionalLong historyToRetain(StoreMeta meta, long cost) {
     OptionalLong forQuota = state.quota().historyToRetain(meta, cost);
-    return forQuota.isPresent() ? forQuota : heap.historyToRetain(meta.size());
+    return forQuota.isPresent() ? forQuota : medium().historyToRetain(meta.size());
+  }
+
+  /** What the heap or the volumes hold. */
+  private Quota medium() {
+    return heap.bytes() > 0 ? heap : state.host().diskQuota();
   }
 
   private CompletableFuture<Boolean> compact(long cost) {
@@ -185,16 +203,18 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
     long revision = state.store().read(view -> view.revisionRetaining(retained.getAsLong()));
     return proposer
         .propose(new Command.Compact(revision), timeout)
-        .thenApply(outcome -> onCompacted(outcome, revision, meta));
+        .thenApply(outcome -> onCompacted(outcome, revision, meta, cost));
   }
 
-  private boolean onCompacted(Outcome outcome, long revision, StoreMeta before) {
+  private boolean onCompacted(Outcome outcome, long revision, StoreMeta before, long cost) {
     if (outcome instanceof Outcome.Rejected rejected) {
       return rejected.reason() instanceof CompactedException;
     }
-    if (heap.historyToRetain(before.size()).isPresent()) {
+    if (state.quota().historyToRetain(before, cost).isEmpty()) {
       log.info(
-          "compacted the oldest history because it was filling the heap; raise -Xmx to retain more member={} compactRevision={} usedBytes={}",
+          heap.bytes() == 0
+              ? "compacted the oldest history because disk space was short; enlarge the smallest volume to retain more member={} compactRevision={} usedBytes={}"
+              : "compacted the oldest history because it was filling the heap; raise -Xmx to retain more member={} compactRevision={} usedBytes={}",
           state.self(),
           revision,
           before.size().liveBytes());

@@ -8,6 +8,7 @@ import io.replistore.core.engine.state.Quota;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.util.Closer;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,13 @@ public final class QuotaManager implements AutoCloseable {
   private static void warn(LocalState state, String text) {
     Tasks.executeOrRun(
         state.threads().background(), () -> log.warn("{} member={}", text, state.self()));
+  }
+
+  /** Compacts now if the history is near a quota and the rule allows it. Never fails. */
+  public CompletableFuture<?> compactIfDue() {
+    return writes instanceof QuotaCompactor compactor
+        ? compactor.compactIfDue(0)
+        : CompletableFuture.completedFuture(null);
   }
 
   /** The proposer for the application's writes. */

@@ -53,7 +53,14 @@ public interface Host {
     return false;
   }
 
-  /** The rejection of writes that need space, while the data volume is full. */
+  /** The size that the members' volumes hold. Compaction follows it, but it rejects no writes. */
+  default Quota diskQuota() {
+    return new Quota(0);
+  }
+
+  /**
+   * The rejection of writes that need space, while this member's or the voters' volumes are full.
+   */
   default Optional<NoSpaceException> diskFull() {
     return Optional.empty();
   }

@@ -26,9 +26,14 @@ public record Quota(long bytes) {
    */
   private static final int RESERVE_FACTOR = 4;
 
-  /** The quota of the writes that recipes need in order to free space. */
+  /**
+   * The quota of the writes that recipes need in order to free space. Never 0, so that a leader can
+   * recognize them.
+   */
   public long withReserve() {
-    return Math.min(bytes, Long.MAX_VALUE / RESERVE_FACTOR) * RESERVE_FACTOR;
+    return bytes == 0 || bytes > Long.MAX_VALUE / RESERVE_FACTOR
+        ? Long.MAX_VALUE
+        : bytes * RESERVE_FACTOR;
   }
 
   public boolean isNear(long usedBytes) {

@@ -96,6 +96,8 @@ final class RocksTuning {
         .setAllowConcurrentMemtableWrite(false)
         // Closing an iterator does not delete files on the thread of a reader.
         .setAvoidUnnecessaryBlockingIO(true)
+        // Preallocating a table takes the size of a write buffer, which can fill a small volume.
+        .setAllowFAllocate(false)
         .setBytesPerSync(BYTES_PER_SYNC)
         .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
         .setManifestPreallocationSize(RocksDbOptions.MANIFEST_PREALLOCATION_BYTES)

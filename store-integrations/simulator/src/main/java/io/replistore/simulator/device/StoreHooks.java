@@ -32,6 +32,12 @@ public final class StoreHooks {
     return SystemHooks.disk() instanceof Drive drive ? drive.freeBytes() : OptionalLong.empty();
   }
 
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.disk.FreeSpace")
+  public static OptionalLong sizeOf(Path directory) {
+    Volume volume = volume();
+    return volume == null ? OptionalLong.empty() : OptionalLong.of(volume.sizeBytes());
+  }
+
   /** A member must count the same files as its volume. */
   @Hook(value = AFTER, type = "io.replistore.raft.internal.io.disk.DirectoryDisk")
   public static long fileBytes(long realBytes) {

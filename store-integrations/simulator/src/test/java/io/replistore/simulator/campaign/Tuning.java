@@ -24,6 +24,21 @@ record Tuning(
     AutoCompaction compaction,
     StoreLimits limits,
     Clocks clocks) {
+  static final Tuning DEFAULTS =
+      new Tuning(
+          1_000,
+          false,
+          100_000,
+          256 << 20,
+          3_600_000,
+          15,
+          OptionalInt.empty(),
+          false,
+          false,
+          AutoCompaction.nearQuota(),
+          StoreLimits.DEFAULT,
+          Clocks.EXACT);
+
   private static final long LEAST_MEMORY_BYTES = 128L << 20;
 
   /** The live data of an episode fits, and a few seconds of history. */

@@ -41,6 +41,9 @@ public final class PeerCall<Q, R> {
   private static final Format<ClusterHealth> CLUSTER_HEALTH =
       new Format<>(HealthCodec::encode, HealthCodec::decodeHealth);
 
+  private static final Format<SpaceReport> SPACE_REPORT =
+      Format.of(SpaceReport::encode, SpaceReport::decode);
+
   /** Proposes an encoded command. */
   public static final PeerCall<byte[], Outcome> PROPOSE =
       new PeerCall<>(0, Priority.QUICK, BYTES, OUTCOME);
@@ -144,6 +147,10 @@ public final class PeerCall<Q, R> {
   /** Ends the rollback window. Releases up to 0.4.0 reject it as unreadable. */
   public static final PeerCall<Empty, Empty> FINALIZE_UPGRADE =
       new PeerCall<>(17, Priority.NORMAL, EMPTY, EMPTY);
+
+  /** Any two members exchange reports. Releases up to 0.5.0 reject it as unreadable. */
+  public static final PeerCall<SpaceReport, SpaceReport> SPACE =
+      new PeerCall<>(18, Priority.URGENT, SPACE_REPORT, SPACE_REPORT);
 
   /** A request or a response without content. */
   public enum Empty {

@@ -10,13 +10,16 @@ import io.replistore.raft.internal.data.leader.LeaseClockSwitch;
 import io.replistore.raft.internal.data.space.UsualCapacity;
 import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * What the components of one incarnation are built on. Its owner closes it after them.
  *
  * @param threads run this incarnation's tasks
  * @param storeThreads run application code
+ * @param compaction compacts the history if it is near a quota; never fails
  * @param onObsolete returns whether the member will repair itself
  */
 public record MemberBase(
@@ -29,4 +32,5 @@ public record MemberBase(
     LocalAttributes attributes,
     Lifecycle lifecycle,
     UsualCapacity capacity,
+    Supplier<CompletableFuture<?>> compaction,
     Predicate<MemberRemovedException> onObsolete) {}

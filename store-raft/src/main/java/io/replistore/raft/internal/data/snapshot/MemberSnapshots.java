@@ -9,6 +9,7 @@ import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -109,6 +110,16 @@ public final class MemberSnapshots {
   /** Completes when the snapshot in progress, if any, has ended with any result. */
   public CompletableFuture<Void> whenFinished() {
     return policy.whenFinished();
+  }
+
+  /** Removes the entries that the newest snapshot covers, even if another member needs them. */
+  public void truncateLog() {
+    Optional.ofNullable(node.get()).ifPresent(running -> running.progress().truncateLog());
+  }
+
+  public boolean isInstalling() {
+    JRaftNode running = node.get();
+    return running != null && running.isInstallingSnapshot();
   }
 
   private boolean isLogNeeded() {

@@ -1,17 +1,18 @@
 package io.replistore.raft.internal.data.space;
 
-import io.replistore.core.codec.StoreSize;
-import java.util.OptionalLong;
+import io.replistore.raft.internal.common.wire.SpaceReport;
 
 /**
- * One measurement of a member's volume, and the thresholds that follow from it. None depends on the
- * size of the volume or on what other programs store there, so a large disk may be 95 % full.
+ * One measurement of a member's volume, and the thresholds that follow from it. They follow the
+ * space that the member can get, not the share of the volume that is in use, so a large disk may be
+ * 95 % full.
  *
  * @param freeBytes what can still be written
  * @param usedBytes this member's files
  * @param stateBytes the part of them that is the state
+ * @param volumeBytes what the member could store without the files of other programs
  */
-record Space(long freeBytes, long usedBytes, long stateBytes) {
+record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) {
   private static final long MIB = 1 << 20;
 
   /**
@@ -19,6 +20,15 @@ record Space(long freeBytes, long usedBytes, long stateBytes) {
    * estimate.
    */
   static final long AMPLE_BYTES = 4096 * MIB;
+
+  static final long UNLIMITED = Long.MAX_VALUE;
+
+  private static final long TIGHT_BYTES = 512 * MIB;
+
+  /** Stands for a volume whose free space cannot be measured, and therefore limits nothing. */
+  static Space unknown(long stateBytes) {
+    return new Space(UNLIMITED, stateBytes, stateBytes, UNLIMITED);
+  }
 
   /** The space that this member has or could get. */
   long capacity() {
@@ -47,7 +57,7 @@ record Space(long freeBytes, long usedBytes, long stateBytes) {
 
   /** Whether it is time to reclaim space. */
   boolean isTight() {
-    return spare() < Math.min(capacity() / 2, 512 * MIB);
+    return spare() < Math.min(capacity() / 2, TIGHT_BYTES);
   }
 
   /** Whether reclaiming may no longer have the space that it needs. */
@@ -62,16 +72,30 @@ record Space(long freeBytes, long usedBytes, long stateBytes) {
     return Math.min(liveBytes, stateBytes) < freeBytes;
   }
 
-  /**
-   * How much history a compaction should retain; empty if the history is not what fills the volume.
-   */
-  OptionalLong historyToRetain(StoreSize size) {
-    long history = size.liveBytes() - size.latestBytes();
-    boolean isLarge =
-        Math.min(size.liveBytes(), stateBytes) > capacity() / 8 || !canMerge(size.liveBytes());
-    if (!isTight() || !isLarge || history < Math.max(MIB, size.latestBytes() / 8)) {
-      return OptionalLong.empty();
+  /** The size of the state's files from which history must go, so that a merge still fits. */
+  long stateBytesMax() {
+    if (spare() > AMPLE_BYTES) {
+      return UNLIMITED;
     }
-    return OptionalLong.of(spare() < 0 ? Math.min(history / 2, freeBytes / 4) : history / 2);
+    long usual = Math.max(capacity() / 5, (capacity() - TIGHT_BYTES) / 2);
+    return spare() < 0 ? Math.min(usual, freeBytes / 2) : usual;
+  }
+
+  /** A member that could not create its reserve is full at the point where it would release it. */
+  SpaceReport.Level level(boolean isReserveReleased) {
+    if (isReserveReleased || freeBytes < reserveBytes() / 2) {
+      return capacity() > volumeBytes / 8 * 7 ? SpaceReport.Level.OUTGROWN : SpaceReport.Level.FULL;
+    }
+    return spare() > AMPLE_BYTES ? SpaceReport.Level.AMPLE : SpaceReport.Level.LIMITED;
+  }
+
+  /** Whether missed writes fit. They take space in the log and in the state. */
+  boolean canReplay(long missedBytes) {
+    return missedBytes <= freeBytes / 2;
+  }
+
+  /** Whether a snapshot of an estimated size fits. */
+  boolean canReceive(long snapshotBytes) {
+    return snapshotBytes < freeBytes / 4 * 3;
   }
 }

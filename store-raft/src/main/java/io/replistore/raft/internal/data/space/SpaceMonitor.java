@@ -1,80 +1,102 @@
 package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.duty.Duty;
+import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.LogThrottle;
-import io.replistore.raft.internal.common.lifecycle.Lifecycle;
+import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures a member's volume, and from that limits the log, keeps the reserve, starts the {@link
- * SpaceReclaimer} and raises alarms. Does nothing while the free space is unknown.
+ * Measures a member's volume for the {@link SpaceGuard}, and does what needs the disk: limits the
+ * log, keeps the reserve, and starts the {@link SpaceReclaimer}.
  */
 public final class SpaceMonitor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SpaceMonitor.class);
 
   private final MemberDisk disk;
   private final LocalState state;
-  private final Lifecycle lifecycle;
+  private final MemberContext context;
   private final MemberSnapshots snapshots;
   private final SpaceReclaimer reclaimer;
   private final SpaceReserve reserve;
+  private final SpaceGuard guard;
   private final UsualCapacity capacity;
+  private final Supplier<CompletableFuture<?>> compaction;
   private final Executor executor;
   private final LogThrottle warnings;
-  private final LogThrottle failures;
+  private final Duty checking;
+  private final Duty reclaiming;
+  private final Duty reserving;
   private final AtomicBoolean isChecking = new AtomicBoolean();
   private final AtomicBoolean isReclaiming = new AtomicBoolean();
-  private volatile @Nullable Space last;
+  private volatile Space last = Space.unknown(0);
   private volatile boolean isLow;
   private volatile boolean closed;
 
   /** The size of the entries since they last caused a check; apply thread only. */
   private long appliedBytes;
 
-  /** {@code executor} needs two threads, so that checks continue while space is reclaimed. */
+  /**
+   * Measures nothing before the first {@link #check}.
+   *
+   * @param compaction compacts the history if it exceeds {@link SpaceGuard#quota}; never fails
+   * @param executor needs two threads, so that checks continue while space is reclaimed
+   */
   public SpaceMonitor(
+      MemberContext context,
       MemberDisk disk,
       LocalState state,
-      Lifecycle lifecycle,
       MemberSnapshots snapshots,
       SpaceReclaimer reclaimer,
-      SpaceReserve reserve,
       UsualCapacity capacity,
+      Supplier<CompletableFuture<?>> compaction,
       Executor executor) {
+    this.context = context;
     this.disk = disk;
     this.state = state;
-    this.lifecycle = lifecycle;
     this.snapshots = snapshots;
     this.reclaimer = reclaimer;
-    this.reserve = reserve;
     this.capacity = capacity;
+    this.compaction = compaction;
     this.executor = executor;
-    this.warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
-    this.failures = new LogThrottle(state.ticker()::nanos, Duration.ofMinutes(10));
+    reserve = new SpaceReserve(context.config().dataDirectory());
+    guard = new SpaceGuard(context, state, disk, snapshots);
+    warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
+    checking = state.duties().get(DutyKind.SPACE_CHECK);
+    reclaiming = state.duties().get(DutyKind.SPACE_RECLAIM);
+    reserving = state.duties().get(DutyKind.SPACE_RESERVE);
+    // A new leader must know of a small volume before it sends its log.
+    context
+        .leadership()
+        .addListener(view -> context.timing().retries().soon(guard::exchangeReports));
+  }
+
+  public SpaceGuard guard() {
+    return guard;
   }
 
   /** Checks by bytes too, because writes can fill a small volume between two periodic checks. */
   public void onApplied(long bytes) {
-    Space space = last;
     appliedBytes += bytes;
-    if (space != null && appliedBytes >= space.intervalBytes()) {
+    if (appliedBytes >= last.intervalBytes()) {
       appliedBytes = 0;
       Tasks.isTaken(executor, this::check);
     }
@@ -82,48 +104,68 @@ public final class SpaceMonitor implements AutoCloseable {
 
   /** Blocks on the disk, but returns at once if an earlier call still does. */
   public void check() {
+    checking.onDue();
     if (closed || !isChecking.compareAndSet(false, true)) {
       return;
     }
     try {
-      Space space = measure().orElse(null);
-      last = space;
-      if (space != null && lifecycle.isActive()) {
-        follow(space);
+      last = measure();
+      if (context.lifecycle().isActive()) {
+        follow(last);
       }
+      checking.onSuccess();
     } catch (StoreException e) {
-      log.debug("cannot adapt to the free space; will retry member={}", state.self(), e);
+      checking.onFailure(e);
     } finally {
       isChecking.set(false);
     }
   }
 
-  private Optional<Space> measure() {
+  private Space measure() {
     OptionalLong free = disk.freeBytes();
-    if (free.isEmpty()) {
-      return Optional.empty();
-    }
     long stateBytes = state.storageBytes().orElse(0);
+    if (free.isEmpty()) {
+      return Space.unknown(stateBytes);
+    }
     boolean isAmple = free.getAsLong() - stateBytes > Space.AMPLE_BYTES;
     long used = isAmple ? stateBytes : disk.fileBytes() + reserve.bytes();
-    return Optional.of(new Space(free.getAsLong(), used, stateBytes));
+    return new Space(
+        free.getAsLong(), used, stateBytes, isAmple ? Space.UNLIMITED : disk.volumeBytes());
   }
 
   private void follow(Space space) {
     reserve.releaseIfNeeded(space.freeBytes());
-    boolean mayBeBrief = capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
-    if (!isReclaiming.get()) {
-      boolean isDue = !mayBeBrief && reclaimer.isDue(space);
-      if (isDue || canHoldReserve(space)) {
-        isReclaiming.set(true);
-        if (!Tasks.isTaken(executor, () -> reclaim(space, isDue))) {
-          isReclaiming.set(false);
-        }
-      } else {
-        report(space);
-      }
+    boolean mayBeBrief =
+        freeBytes().isPresent()
+            && capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
+    guard.onMeasured(space, reserve.isReleased(), mayBeBrief);
+    if (isReclaiming.get()) {
+      reclaiming.onDue();
+    } else {
+      guard.limitHistory(reclaimer.isMerged());
+      reclaimIfDue(space, mayBeBrief);
     }
     snapshots.limitLog(space.snapshotLogBytes());
+  }
+
+  private void reclaimIfDue(Space space, boolean mayBeBrief) {
+    boolean isForMember = guard.isSnapshotNeeded() && reclaimer.mayRunForMember();
+    boolean hasExcessHistory =
+        state.reclaimsHistory()
+            && guard.quota().historyToRetain(state.store().meta().size()).isPresent();
+    if (isForMember
+        || hasExcessHistory
+        || canHoldReserve(space)
+        || (!mayBeBrief && reclaimer.isDue(space))) {
+      isReclaiming.set(true);
+      if (!Tasks.isTaken(executor, () -> reclaim(space, isForMember, mayBeBrief))) {
+        isReclaiming.set(false);
+      }
+    } else {
+      reclaiming.onIdle();
+      reserving.onIdle();
+      report(space);
+    }
   }
 
   private boolean canHoldReserve(Space space) {
@@ -131,18 +173,24 @@ public final class SpaceMonitor implements AutoCloseable {
     return isMissing && space.freeBytes() >= 2 * space.reserveBytes();
   }
 
-  private void reclaim(Space space, boolean isDue) {
+  private void reclaim(Space space, boolean isForMember, boolean mayBeBrief) {
     try {
       holdReserve(space);
-      if (isDue) {
-        reclaimer.run(() -> measure().orElse(space));
+      compaction.get().join();
+      if (isForMember) {
+        reclaimer.runForMember(this::measure);
+      } else if (!mayBeBrief && reclaimer.isDue(space)) {
+        reclaimer.run(this::measure);
       }
-      Space after = measure().orElse(space);
+      Space after = measure();
       holdReserve(after);
       report(after);
+      // Admits writes again without waiting for the next periodic check.
+      check();
+      reclaiming.onSuccess();
     } catch (StoreException | CompletionException e) {
-      if (!closed && failures.isDue()) {
-        log.warn("cannot reclaim disk space; will retry member={}", state.self(), e);
+      if (!closed) {
+        reclaiming.onFailure(e);
       }
       report(space);
     } finally {
@@ -151,8 +199,13 @@ public final class SpaceMonitor implements AutoCloseable {
   }
 
   private void holdReserve(Space space) {
-    if (!closed && lifecycle.isActive() && canHoldReserve(space)) {
-      reserve.hold(space.reserveBytes());
+    if (!closed && context.lifecycle().isActive() && canHoldReserve(space)) {
+      try {
+        reserve.hold(space.reserveBytes());
+        reserving.onSuccess();
+      } catch (IOException e) {
+        reserving.onFailure(e);
+      }
     }
   }
 
@@ -165,45 +218,27 @@ public final class SpaceMonitor implements AutoCloseable {
   }
 
   private static String describe(Space space) {
-    return "this member uses "
-        + space.usedBytes()
-        + " bytes, and "
-        + space.freeBytes()
-        + " are free; enlarge the volume, or delete keys and compact";
+    return "this member " + SpaceGuard.describe(space.usedBytes(), space.freeBytes());
   }
 
   /** The free space at the last check. */
   public OptionalLong freeBytes() {
-    Space space = last;
-    return space == null ? OptionalLong.empty() : OptionalLong.of(space.freeBytes());
+    long free = last.freeBytes();
+    return free == Space.UNLIMITED ? OptionalLong.empty() : OptionalLong.of(free);
   }
 
   public boolean isTight() {
-    Space space = last;
-    return space != null && space.isTight();
-  }
-
-  /** The rejection of writes that need space, while only the reserve is left. */
-  public Optional<NoSpaceException> rejection() {
-    Space space = last;
-    return space == null || !reserve.isReleased()
-        ? Optional.empty()
-        : Optional.of(
-            new NoSpaceException(
-                "the disk is full except for a reserve: " + describe(space),
-                space.usedBytes(),
-                space.usedBytes() + space.freeBytes()));
+    return last.isTight();
   }
 
   /** The raised alarms with their texts. */
   public Map<Alarm, String> alarms() {
     Map<Alarm, String> alarms = new EnumMap<>(Alarm.class);
-    Space space = last;
-    if (space != null && reserve.isReleased()) {
-      alarms.put(Alarm.NO_SPACE, "puts are rejected because the disk is full");
-    }
-    if (space != null && (isLow || reserve.isReleased())) {
-      alarms.put(Alarm.LOW_DISK_SPACE, "disk space is low: " + describe(space));
+    guard
+        .rejection()
+        .ifPresent(full -> alarms.put(Alarm.NO_SPACE, String.valueOf(full.getMessage())));
+    if (freeBytes().isPresent() && (isLow || reserve.isReleased())) {
+      alarms.put(Alarm.LOW_DISK_SPACE, "disk space is low: " + describe(last));
     }
     disk.snapshotRejection().ifPresent(reason -> alarms.put(Alarm.LOW_DISK_SPACE, reason));
     return alarms;

@@ -1,31 +1,31 @@
 package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.storage.Table;
+import io.replistore.core.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Frees disk space: compacts the history if the rule allows it, merges the files that still contain
- * compacted versions, and replaces the snapshot, whose hard links keep the old files. Any member
- * can do this, with commands that every release applies. One thread at a time.
+ * Frees disk space: merges the files that still contain compacted versions, and replaces the
+ * snapshot, whose hard links keep the old files. Any member can do this, with commands that every
+ * release applies. One thread at a time.
  */
 public final class SpaceReclaimer {
-  private static final Logger log = LoggerFactory.getLogger(SpaceReclaimer.class);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+  /** A member that has rejected a snapshot waits up to 16 s before it tries the next one. */
+  private static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(10);
 
   private final RaftStoreConfig config;
   private final LocalState state;
@@ -48,6 +48,9 @@ public final class SpaceReclaimer {
 
   private StoreSize sizeAtLastRun = StoreSize.EMPTY;
 
+  /** Until then, no further snapshot is taken for another member. */
+  private Deadline nextSnapshot;
+
   public SpaceReclaimer(
       RaftStoreConfig config,
       LocalState state,
@@ -59,6 +62,29 @@ public final class SpaceReclaimer {
     this.proposer = proposer;
     this.barrier = barrier;
     this.snapshots = snapshots;
+    nextSnapshot = Deadline.after(Duration.ZERO, state.ticker());
+  }
+
+  /** Whether the files have no compacted versions. */
+  boolean isMerged() {
+    return state.store().meta().compactRevision() <= mergedRevision;
+  }
+
+  boolean mayRunForMember() {
+    return nextSnapshot.isOver();
+  }
+
+  /**
+   * Like {@link #run}, and truncates the log, so that a member that is behind gets the new
+   * snapshot.
+   */
+  void runForMember(Supplier<Space> measure) {
+    try {
+      run(measure, true);
+    } finally {
+      snapshots.truncateLog();
+      nextSnapshot = Deadline.after(SNAPSHOT_INTERVAL, state.ticker());
+    }
   }
 
   /** A run rewrites the state, so the next one waits until it can achieve more. */
@@ -77,11 +103,11 @@ public final class SpaceReclaimer {
 
   /** Blocks. Throws if a step fails, and is then still due. */
   void run(Supplier<Space> measure) {
+    run(measure, false);
+  }
+
+  private void run(Supplier<Space> measure, boolean isUrgent) {
     StoreSize size = state.store().meta().size();
-    if (config.autoCompaction() instanceof AutoCompaction.NearQuota) {
-      Space space = measure.get();
-      space.historyToRetain(size).ifPresent(bytes -> compact(bytes, space));
-    }
     long compacted = state.store().meta().compactRevision();
     if (compacted > mergedRevision || wasPinned || lackedSpace) {
       await(state.compactor().whenFinished(compacted)::isDone);
@@ -89,7 +115,7 @@ public final class SpaceReclaimer {
       lackedSpace = !merge(measure);
       mergedRevision = wasPinned || lackedSpace ? 0 : compacted;
     }
-    replaceSnapshot(measure);
+    replaceSnapshot(isUrgent || measure.get().isLow());
     sizeAtLastRun = size;
     freeBytesMax = measure.get().freeBytes();
   }
@@ -101,7 +127,7 @@ public final class SpaceReclaimer {
   private boolean merge(Supplier<Space> measure) {
     for (Table table : Table.values()) {
       if (!canMerge(measure.get())) {
-        replaceSnapshot(measure);
+        replaceSnapshot(measure.get().isLow());
         if (!canMerge(measure.get())) {
           return false;
         }
@@ -115,31 +141,18 @@ public final class SpaceReclaimer {
     return space.canMerge(state.store().meta().size().liveBytes() + state.store().pinnedBytes());
   }
 
-  private void compact(long retainedBytes, Space space) {
-    long revision = state.store().read(view -> view.revisionRetaining(retainedBytes));
-    if (apply(new Command.Compact(revision)) instanceof Outcome.Done) {
-      log.info(
-          "compacted the oldest history because disk space was short; enlarge the volume to retain more member={} compactRevision={} usedBytes={} freeBytes={}",
-          config.self(),
-          revision,
-          space.usedBytes(),
-          space.freeBytes());
+  private void replaceSnapshot(boolean isUrgent) {
+    await(snapshots.whenFinished()::isDone);
+    try {
+      // jraft takes no snapshot without a new entry.
+      proposer.propose(Command.noOp(), config.requestTimeout()).join();
+      barrier.await(config.requestTimeout()).join();
+    } finally {
+      // Also without a quorum, which may be missing only for lack of space.
+      await(snapshots.whenFinished()::isDone);
+      snapshots.startEarly(isUrgent);
+      await(snapshots.whenFinished()::isDone);
     }
-  }
-
-  private void replaceSnapshot(Supplier<Space> measure) {
-    await(snapshots.whenFinished()::isDone);
-    // jraft takes no snapshot without a new entry.
-    apply(Command.noOp());
-    snapshots.startEarly(measure.get().isLow());
-    await(snapshots.whenFinished()::isDone);
-  }
-
-  /** Returns once this member has applied {@code command}. */
-  private Outcome apply(Command command) {
-    Outcome outcome = proposer.propose(command, config.requestTimeout()).join();
-    barrier.await(config.requestTimeout()).join();
-    return outcome;
   }
 
   private void await(BooleanSupplier condition) {

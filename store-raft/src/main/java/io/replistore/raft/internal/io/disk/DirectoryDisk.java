@@ -235,6 +235,11 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public long volumeBytes() {
+    return FreeSpace.sizeOf(directory.root()).orElse(Long.MAX_VALUE);
+  }
+
+  @Override
   public void limitLogFiles(long bytes) {
     Optional.ofNullable(log).ifPresent(opened -> opened.limitFiles(bytes));
   }

@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The free space of a volume. The simulator replaces {@link #of}. */
+/** The free space of a volume. The simulator replaces {@link #of} and {@link #sizeOf}. */
 public final class FreeSpace {
   private static final int PROBE_BYTES = 1 << 20;
   private static final int BLOCK_BYTES = 8 << 10;
@@ -34,6 +34,13 @@ public final class FreeSpace {
             && file.getTotalSpace() >= Math.max(1, free)
             && (free > 0 || !accepts(directory, BLOCK_BYTES, false));
     return isPlausible ? OptionalLong.of(free) : OptionalLong.empty();
+  }
+
+  /** The size of the volume of {@code directory}, without the blocks that only root may use. */
+  public static OptionalLong sizeOf(Path directory) {
+    File file = directory.toFile();
+    long size = file.getTotalSpace() - (file.getFreeSpace() - file.getUsableSpace());
+    return size > 0 ? OptionalLong.of(size) : OptionalLong.empty();
   }
 
   /** Whether the volume reports too little space for {@link #isAvailable}. */

@@ -59,16 +59,16 @@ public final class SpaceReserve {
     }
   }
 
-  /** Holds about {@code bytes}; nothing if that is very little, or cannot be written. */
-  public void hold(long bytes) {
+  /** Holds about {@code bytes}; nothing if that is very little, or if this throws. */
+  public void hold(long bytes) throws IOException {
     remove();
     if (bytes >= CHUNK_BYTES) {
       try {
         write(bytes / CHUNK_BYTES);
         length = Files.size(file);
       } catch (IOException e) {
-        log.debug("cannot write the reserve path={}", file, e);
         remove();
+        throw e;
       }
     }
   }

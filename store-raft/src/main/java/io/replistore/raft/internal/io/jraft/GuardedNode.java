@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A jraft node with stricter rules for votes and linearizable reads. */
@@ -48,6 +49,7 @@ public final class GuardedNode extends NodeImpl {
   private volatile boolean isVoter = true;
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
+  private volatile BooleanSupplier hasSpace = () -> true;
 
   /**
    * The node does nothing until {@link JRaftNode#start} initializes it.
@@ -148,6 +150,13 @@ public final class GuardedNode extends NodeImpl {
     history = Optional.of(loaded);
   }
 
+  /**
+   * Rejects entries while {@code fits} is false. The leader then retries, as with a busy member.
+   */
+  public void guardSpace(BooleanSupplier fits) {
+    hasSpace = fits;
+  }
+
   Optional<HistoryGuard> history() {
     return history;
   }
@@ -173,6 +182,13 @@ public final class GuardedNode extends NodeImpl {
       electionTimeout.onHeartbeat(request.getTerm());
     }
     if (request.getEntriesCount() > 0) {
+      if (!hasSpace.getAsBoolean()) {
+        return RpcFactoryHelper.responseFactory()
+            .newResponse(
+                AppendEntriesResponse.getDefaultInstance(),
+                RaftError.EBUSY,
+                "The log does not fit.");
+      }
       evictEntriesIfStuck();
       Message rejection = super.handleAppendEntriesRequest(request, new Acknowledgement(done));
       if (rejection == null) {

@@ -141,6 +141,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     return OptionalLong.empty();
   }
 
+  /** The size of the volume; the largest number if it is unknown. Blocks; any thread. */
+  default long volumeBytes() {
+    return Long.MAX_VALUE;
+  }
+
   /** The heap that the state may take; 0 if it is not on the heap, or has no limit. */
   default long heapBytes() {
     return 0;

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.io.rpc;
 
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
@@ -11,16 +12,22 @@ import io.replistore.raft.internal.io.rpc.PeerService.Sender;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Handles the commands that followers forward to the leader.
  *
  * @param proposer proposes encoded commands, and returns an outcome for each
+ * @param admission the rejection of a command for which the voters have no space
  */
 public record ForwardedWrites(
-    BiFunction<List<EncodedCommand>, Duration, List<CompletableFuture<Outcome>>> proposer) {
+    BiFunction<List<EncodedCommand>, Duration, List<CompletableFuture<Outcome>>> proposer,
+    Function<Command, Optional<NoSpaceException>> admission) {
   /** The size limit for a batch of responses; a single response may be larger. */
   private static final long RESPONSES_BYTES_MAX = 1 << 20;
 
@@ -32,18 +39,36 @@ public record ForwardedWrites(
   }
 
   public CompletableFuture<Outcome> propose(byte[] command, Sender sender) {
-    return proposer.apply(List.of(requireOrdinary(command)), sender.timeout()).get(0);
+    return proposeAdmitted(List.of(command), sender).get(0);
   }
 
   public CompletableFuture<List<byte[]>> proposeAll(List<byte[]> commands, Sender sender) {
-    // Validate all first, so that an error for the message applies to every command.
-    List<EncodedCommand> valid = commands.stream().map(ForwardedWrites::requireOrdinary).toList();
     List<CompletableFuture<byte[]>> responses =
-        proposer.apply(valid, sender.timeout()).stream()
+        proposeAdmitted(commands, sender).stream()
             .map(outcome -> outcome.thenApply(OutcomeCodec::encode).handle(PeerService::encode))
             .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
         .thenApply(done -> bounded(responses));
+  }
+
+  private List<CompletableFuture<Outcome>> proposeAdmitted(List<byte[]> commands, Sender sender) {
+    // Validate all first, so that an error for the message applies to every command.
+    List<EncodedCommand> admitted = new ArrayList<>();
+    Map<Integer, NoSpaceException> rejected = new TreeMap<>();
+    for (byte[] bytes : commands) {
+      Command command = decodeOrdinary(bytes);
+      int position = admitted.size() + rejected.size();
+      admission
+          .apply(command)
+          .ifPresentOrElse(
+              full -> rejected.put(position, full),
+              () -> admitted.add(EncodedCommand.of(command, bytes)));
+    }
+    List<CompletableFuture<Outcome>> outcomes =
+        new ArrayList<>(proposer.apply(admitted, sender.timeout()));
+    rejected.forEach(
+        (position, full) -> outcomes.add(position, CompletableFuture.failedFuture(full)));
+    return outcomes;
   }
 
   /**
@@ -66,7 +91,7 @@ public record ForwardedWrites(
    * An undecodable command must not enter the log, where it would stop every member. Membership
    * changes are only proposed by the leader itself, which protects the quorum.
    */
-  private static EncodedCommand requireOrdinary(byte[] bytes) {
+  private static Command decodeOrdinary(byte[] bytes) {
     CommandCodec.Proposed proposed = CommandCodec.decode(bytes);
     if (changesMembers(proposed.command())) {
       throw new UnavailableException("membership changes cannot be forwarded as commands");
@@ -74,7 +99,7 @@ public record ForwardedWrites(
     if (proposed.requestId() == null) {
       throw new UnavailableException("a forwarded command must have an origin");
     }
-    return EncodedCommand.of(proposed.command(), bytes);
+    return proposed.command();
   }
 
   private static boolean changesMembers(Command command) {

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -51,7 +52,8 @@ class PeerServiceTest {
                   .map(
                       command ->
                           propose.apply(CommandCodec.decode(command.bytes()).command(), timeout))
-                  .toList());
+                  .toList(),
+          command -> Optional.empty());
   private final PeerService service =
       new PeerService(
           members,
