@@ -7,9 +7,11 @@ import io.replistore.core.util.RefCount;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -20,6 +22,7 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -39,6 +42,7 @@ final class RocksDatabase {
   private final FlushOptions flushOptions;
   private final AtomicReference<@Nullable SerializedBatch> idleBatch = new AtomicReference<>();
 
+  private final Set<Table> paused;
   private volatile boolean isReclaiming;
 
   private RocksDatabase(
@@ -46,7 +50,9 @@ final class RocksDatabase {
       RocksDB db,
       List<ColumnFamilyHandle> allFamilies,
       DBOptions dbOptions,
-      Map<Table, ColumnFamilyOptions> familyOptions) {
+      Map<Table, ColumnFamilyOptions> familyOptions,
+      boolean pausesMerges) {
+    this.paused = pausesMerges ? EnumSet.allOf(Table.class) : EnumSet.noneOf(Table.class);
     this.dbOptions = dbOptions;
     this.familyOptions = familyOptions;
     this.uses = new RefCount(handles::close);
@@ -90,7 +96,8 @@ final class RocksDatabase {
                   descriptors(ordered, familyOptions),
                   families));
       families.forEach(handles::own);
-      return new RocksDatabase(handles, db, families, dbOptions, familyOptions);
+      return new RocksDatabase(
+          handles, db, families, dbOptions, familyOptions, options.isOnSmallVolume());
     } catch (RocksDBException | RuntimeException | Error e) {
       handles.close();
       throw e;
@@ -194,6 +201,15 @@ final class RocksDatabase {
     }
   }
 
+  /** Does nothing without a change, because each one writes a file. One thread at a time. */
+  void pauseMerges(Table table, boolean pauses) throws RocksDBException {
+    if (pauses ? paused.add(table) : paused.remove(table)) {
+      db.setOptions(
+          family(table),
+          MutableColumnFamilyOptions.builder().setDisableAutoCompactions(pauses).build());
+    }
+  }
+
   /** Rejects new users, and aborts {@link #reclaim}, which can take minutes. Needs no reference. */
   void close() {
     if (isReclaiming && uses.tryAcquire()) {
@@ -209,10 +225,14 @@ final class RocksDatabase {
   /** The size on disk plus the size of the memtables. */
   long sizeBytes() throws RocksDBException {
     long bytes = 0;
-    for (ColumnFamilyHandle family : families.values()) {
-      bytes += db.getLongProperty(family, "rocksdb.total-sst-files-size");
-      bytes += db.getLongProperty(family, "rocksdb.cur-size-all-mem-tables");
+    for (Table table : Table.values()) {
+      bytes +=
+          fileBytes(table) + db.getLongProperty(family(table), "rocksdb.cur-size-all-mem-tables");
     }
     return bytes;
+  }
+
+  long fileBytes(Table table) throws RocksDBException {
+    return db.getLongProperty(family(table), "rocksdb.total-sst-files-size");
   }
 }

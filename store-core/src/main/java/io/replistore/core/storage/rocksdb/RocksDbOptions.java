@@ -12,9 +12,15 @@ package io.replistore.core.storage.rocksdb;
  * @param maxBackgroundJobs concurrent flushes and compactions, on a thread pool shared by all
  *     stores in the process; at least 2
  * @param maxOpenFiles the maximum number of open files; at least 32
+ * @param isOnSmallVolume whether all files are compressed, and each table opens as after {@link
+ *     RocksDbStorage#pauseMerges}
  */
 public record RocksDbOptions(
-    long blockCacheBytes, long writeBufferBytes, int maxBackgroundJobs, int maxOpenFiles) {
+    long blockCacheBytes,
+    long writeBufferBytes,
+    int maxBackgroundJobs,
+    int maxOpenFiles,
+    boolean isOnSmallVolume) {
   /**
    * The table format of every database, including the Raft log's. Pinned so that a newer RocksDB
    * keeps writing files that an older one can read.
@@ -43,6 +49,11 @@ public record RocksDbOptions(
     requireAtLeast("writeBufferBytes", writeBufferBytes, WRITE_BUFFER_BYTES_MIN);
     requireAtLeast("maxBackgroundJobs", maxBackgroundJobs, BACKGROUND_JOBS_MIN);
     requireAtLeast("maxOpenFiles", maxOpenFiles, OPEN_FILES_MIN);
+  }
+
+  public RocksDbOptions(
+      long blockCacheBytes, long writeBufferBytes, int maxBackgroundJobs, int maxOpenFiles) {
+    this(blockCacheBytes, writeBufferBytes, maxBackgroundJobs, maxOpenFiles, false);
   }
 
   private static void requireAtLeast(String name, long value, long min) {

@@ -205,11 +205,37 @@ public final class RocksDbStorage implements OrderedStorage {
     }
   }
 
+  /**
+   * Stops or resumes the background merges of {@code table}; {@link #reclaim} still works. One
+   * thread at a time.
+   */
+  public void pauseMerges(Table table, boolean pauses) {
+    RocksDatabase current = acquire();
+    try {
+      current.pauseMerges(table, pauses);
+    } catch (RocksDBException e) {
+      throw RocksDbFailures.of(root, e);
+    } finally {
+      current.uses().release();
+    }
+  }
+
   @Override
   public long sizeBytes() {
     RocksDatabase current = acquire();
     try {
       return current.sizeBytes();
+    } catch (RocksDBException e) {
+      throw RocksDbFailures.of(root, e);
+    } finally {
+      current.uses().release();
+    }
+  }
+
+  public long fileBytes(Table table) {
+    RocksDatabase current = acquire();
+    try {
+      return current.fileBytes(table);
     } catch (RocksDBException e) {
       throw RocksDbFailures.of(root, e);
     } finally {

@@ -119,16 +119,22 @@ final class RocksTuning {
         .own(delaying())
         .setTableFormatConfig(tableFormat)
         .setCompressionType(compression)
+        .setDisableAutoCompactions(options.isOnSmallVolume())
         // The limit across all tables triggers first; this one only must not be lower.
         .setWriteBufferSize(options.writeBufferBytes())
         .setMaxWriteBufferNumber(WRITE_BUFFER_COUNT_MAX)
         .setArenaBlockSize(ARENA_BLOCK_BYTES);
   }
 
-  /** Options for a family whose new files are soon merged with older ones, and compressed then. */
+  /**
+   * Options for a family whose new files are soon merged with older ones, and compressed then. On a
+   * small volume the merge may have to wait.
+   */
   ColumnFamilyOptions merged() {
     List<CompressionType> levels = new ArrayList<>(Collections.nCopies(LEVELS, compression));
-    levels.set(0, CompressionType.NO_COMPRESSION);
+    if (!options.isOnSmallVolume()) {
+      levels.set(0, CompressionType.NO_COMPRESSION);
+    }
     return ordered()
         .setCompressionPerLevel(levels)
         // RocksDB's defaults suit a write buffer of 64 MiB. With a small one, each few MiB of new

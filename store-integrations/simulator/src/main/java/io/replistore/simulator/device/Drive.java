@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -69,6 +71,7 @@ public final class Drive implements TaskGroup.Disk {
   private final DurableState durable = new DurableState();
   private final List<AutoCloseable> resources = new ArrayList<>();
   private final List<Database> databases = new ArrayList<>();
+  private final Map<String, Boolean> pausedMerges = new HashMap<>();
   private long syncNanosMax = SYNC_NANOS_MAX;
   private @Nullable Failure failure;
   private @Nullable Volume volume;
@@ -127,6 +130,11 @@ public final class Drive implements TaskGroup.Disk {
   /** Null while the drive has no size. */
   @Nullable Volume volume() {
     return volume;
+  }
+
+  /** Whether the member has paused the merges of a column family, by its name. */
+  Map<String, Boolean> pausedMerges() {
+    return pausedMerges;
   }
 
   OptionalLong freeBytes() {

@@ -7,6 +7,7 @@ import static io.replistore.simulator.runtime.Hook.Kind.INSTEAD;
 import io.replistore.core.storage.Table;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.SystemHooks;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -129,14 +130,26 @@ public final class RocksHooks {
         : Long.parseLong(db.getProperty(family, name));
   }
 
+  /** RocksDB's own merges must stay off, so the pause applies to their replacement. */
+  @Hook(value = BEFORE, type = "io.replistore.core.storage.rocksdb.RocksDatabase")
+  public static boolean pauseMerges(Object database, Table table, boolean pauses) {
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.pausedMerges().put(table.familyName(), pauses);
+    }
+    return true;
+  }
+
   /** Replaces automatic compaction. Without any, each snapshot would have more files to check. */
   @Hook(value = AFTER, type = DB, methods = "flush")
   public static void flushed(RocksDB db, FlushOptions options, List<ColumnFamilyHandle> families)
       throws RocksDBException {
-    if (SystemHooks.disk() instanceof Drive) {
+    if (SystemHooks.disk() instanceof Drive drive) {
       for (ColumnFamilyHandle family : families) {
         if (Long.parseLong(db.getProperty(family, "rocksdb.num-files-at-level0"))
-            >= LEVEL_0_FILES_MAX) {
+                >= LEVEL_0_FILES_MAX
+            && !drive
+                .pausedMerges()
+                .getOrDefault(new String(family.getName(), StandardCharsets.UTF_8), false)) {
           db.compactRange(family);
         }
       }

@@ -40,9 +40,11 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return freeBytes - stateBytes;
   }
 
-  /** The entries between two snapshots. The log takes about 3x as much. */
+  /**
+   * The entries between two snapshots. The log takes about 3x as much. Their flush must fit too.
+   */
   long snapshotLogBytes() {
-    return Math.max(MIB, capacity() / 16);
+    return Math.max(MIB, Math.min(capacity() / 16, Math.max(capacity() / 64, freeBytes / 4)));
   }
 
   /** The entries between two measurements. */
@@ -65,11 +67,9 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return spare() < 0 || freeBytes < 64 * MIB;
   }
 
-  /**
-   * Whether the files fit that the merge of one table writes, if it must keep {@code liveBytes}.
-   */
-  boolean canMerge(long liveBytes) {
-    return Math.min(liveBytes, stateBytes) < freeBytes;
+  /** What merges may write. The rest is for the writes that arrive meanwhile. */
+  long mergeBytesMax() {
+    return freeBytes / 4 * 3;
   }
 
   /** The size of the state's files from which history must go, so that a merge still fits. */

@@ -5,6 +5,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.duty.Duty;
 import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.storage.Table;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.LogThrottle;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -135,10 +136,14 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private void follow(Space space) {
     reserve.releaseIfNeeded(space.freeBytes());
+    if (reserve.bytes() > 0 && space.freeBytes() + reserve.bytes() < deletionBytes()) {
+      reserve.release();
+    }
     boolean mayBeBrief =
         freeBytes().isPresent()
             && capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
     guard.onMeasured(space, reserve.isReleased(), mayBeBrief);
+    disk.limitMerges(space.mergeBytesMax());
     if (isReclaiming.get()) {
       reclaiming.onDue();
     } else {
@@ -170,12 +175,25 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private boolean canHoldReserve(Space space) {
     boolean isMissing = reserve.isReleased() || (reserve.bytes() == 0 && space.reserveBytes() > 0);
-    return isMissing && space.freeBytes() >= 2 * space.reserveBytes();
+    return isMissing
+        && space.freeBytes()
+            >= Math.max(
+                2 * space.reserveBytes(), reserve.isReleased() ? deletionBytes() / 4 * 5 : 0);
+  }
+
+  /**
+   * The estimated space for the tombstones of deleting and compacting all keys. With many small
+   * keys, that is more than the reserve.
+   */
+  private long deletionBytes() {
+    return Math.min(state.store().meta().size().liveBytes() / 4, 2 * disk.tableBytes(Table.INDEX));
   }
 
   private void reclaim(Space space, boolean isForMember, boolean mayBeBrief) {
     try {
-      holdReserve(space);
+      if (!reserve.isReleased()) {
+        holdReserve(space);
+      }
       compaction.get().join();
       if (isForMember) {
         reclaimer.runForMember(this::measure);

@@ -11,7 +11,10 @@ import io.replistore.core.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -28,6 +31,7 @@ public final class SpaceReclaimer {
   private static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(10);
 
   private final RaftStoreConfig config;
+  private final MemberDisk disk;
   private final LocalState state;
   private final Proposer proposer;
   private final ReadBarrier barrier;
@@ -43,8 +47,8 @@ public final class SpaceReclaimer {
   /** Whether a backup or a corruption check kept the last run from freeing all that it could. */
   private boolean wasPinned;
 
-  /** Whether the last run had too little space to merge. */
-  private boolean lackedSpace;
+  /** The tables that the last run had too little space to merge. */
+  private final Set<Table> unmerged = EnumSet.noneOf(Table.class);
 
   private StoreSize sizeAtLastRun = StoreSize.EMPTY;
 
@@ -53,11 +57,13 @@ public final class SpaceReclaimer {
 
   public SpaceReclaimer(
       RaftStoreConfig config,
+      MemberDisk disk,
       LocalState state,
       Proposer proposer,
       ReadBarrier barrier,
       MemberSnapshots snapshots) {
     this.config = config;
+    this.disk = disk;
     this.state = state;
     this.proposer = proposer;
     this.barrier = barrier;
@@ -96,7 +102,8 @@ public final class SpaceReclaimer {
     boolean isUnpinned = wasPinned && state.store().pinnedBytes() == 0;
     return space.isTight()
         && (isUnpinned
-            || (lackedSpace && canMerge(space))
+            || unmerged.stream().anyMatch(table -> canMerge(table, size, space))
+            || (space.isLow() && disk.obsoleteBytes() > 4 * space.intervalBytes())
             || space.freeBytes() < freeBytesMax / 5 * 4
             || Math.max(obsolete, deleted) > Math.max(size.liveBytes() / 4, space.intervalBytes()));
   }
@@ -109,11 +116,11 @@ public final class SpaceReclaimer {
   private void run(Supplier<Space> measure, boolean isUrgent) {
     StoreSize size = state.store().meta().size();
     long compacted = state.store().meta().compactRevision();
-    if (compacted > mergedRevision || wasPinned || lackedSpace) {
+    if (compacted > mergedRevision) {
       await(state.compactor().whenFinished(compacted)::isDone);
       wasPinned = state.store().pinnedBytes() > 0;
-      lackedSpace = !merge(measure);
-      mergedRevision = wasPinned || lackedSpace ? 0 : compacted;
+      merge(size, measure);
+      mergedRevision = wasPinned || !unmerged.isEmpty() ? 0 : compacted;
     }
     replaceSnapshot(isUrgent || measure.get().isLow());
     sizeAtLastRun = size;
@@ -121,24 +128,29 @@ public final class SpaceReclaimer {
   }
 
   /**
-   * Returns whether there was enough space. Checks that for each table, because small values are in
-   * two, which together exceed the live size.
+   * Checks the space for each table, because small values are in two, which together exceed the
+   * live size.
    */
-  private boolean merge(Supplier<Space> measure) {
+  private void merge(StoreSize removed, Supplier<Space> measure) {
+    unmerged.clear();
+    state.store().flush();
     for (Table table : Table.values()) {
-      if (!canMerge(measure.get())) {
-        replaceSnapshot(measure.get().isLow());
-        if (!canMerge(measure.get())) {
-          return false;
-        }
+      if (!canMerge(table, removed, measure.get()) && disk.obsoleteBytes() > 0) {
+        replaceSnapshot(true);
       }
-      state.store().reclaim(table);
+      if (canMerge(table, removed, measure.get())) {
+        state.store().reclaim(table);
+      } else {
+        unmerged.add(table);
+      }
     }
-    return true;
   }
 
-  private boolean canMerge(Space space) {
-    return space.canMerge(state.store().meta().size().liveBytes() + state.store().pinnedBytes());
+  /** The versions that were compacted after {@code removed} may still be in the table. */
+  private boolean canMerge(Table table, StoreSize removed, Space space) {
+    long retained = state.store().meta().size().withCompacted(removed.compactedBytes()).liveBytes();
+    return Math.min(retained + state.store().pinnedBytes(), disk.tableBytes(table))
+        < space.mergeBytesMax();
   }
 
   private void replaceSnapshot(boolean isUrgent) {

@@ -10,6 +10,7 @@ import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.FileRetries;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.Table;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.RaftStoreConfig;
@@ -21,6 +22,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -30,6 +32,14 @@ import org.jspecify.annotations.Nullable;
 public final class DirectoryDisk implements MemberDisk {
   private static final int WRITE_BUFFERS = 3;
   private static final long WRITE_BUFFER_BYTES_MIN = 4L << 20;
+
+  /**
+   * With this much space, RocksDB's merges are small enough for a new snapshot to free their input
+   * in time.
+   */
+  private static final long MERGE_BYTES_AMPLE = 512L << 20;
+
+  private static final long SMALL_VOLUME_BYTES = 2L << 30;
 
   private final DataDirectory directory;
   private final long rocksDbMemoryBytes;
@@ -183,7 +193,8 @@ public final class DirectoryDisk implements MemberDisk {
                 rocksDbMemoryBytes - WRITE_BUFFERS * writeBuffer,
                 writeBuffer,
                 RocksDbOptions.DEFAULT.maxBackgroundJobs(),
-                RocksDbOptions.DEFAULT.maxOpenFiles()));
+                RocksDbOptions.DEFAULT.maxOpenFiles(),
+                freeBytes().orElse(SMALL_VOLUME_BYTES) < SMALL_VOLUME_BYTES));
     state = opened;
     return opened;
   }
@@ -237,6 +248,35 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public long volumeBytes() {
     return FreeSpace.sizeOf(directory.root()).orElse(Long.MAX_VALUE);
+  }
+
+  @Override
+  public long tableBytes(Table table) {
+    RocksDbStorage opened = state;
+    return opened == null ? 0 : opened.fileBytes(table);
+  }
+
+  @Override
+  public long obsoleteBytes() {
+    return files.obsoleteBytes();
+  }
+
+  /**
+   * A merge may rewrite its whole table, while the snapshot keeps the old files. Revisions need
+   * merges least.
+   */
+  @Override
+  public void limitMerges(long bytes) {
+    RocksDbStorage opened = state;
+    if (opened == null) {
+      return;
+    }
+    long left = bytes;
+    for (Table table : List.of(Table.META, Table.LEASES, Table.INDEX, Table.REVISIONS)) {
+      long needed = bytes >= MERGE_BYTES_AMPLE ? 0 : opened.fileBytes(table);
+      opened.pauseMerges(table, needed > left);
+      left -= needed > left ? 0 : needed;
+    }
   }
 
   @Override

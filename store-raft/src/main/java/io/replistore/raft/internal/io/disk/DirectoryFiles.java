@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 /** Observes an open data directory through its path, as the next start would find it. */
 final class DirectoryFiles {
   private static final Logger log = LoggerFactory.getLogger(DirectoryFiles.class);
+  private static final String TABLE = ".sst";
 
   private final DataDirectory directory;
   private final Path identity;
@@ -113,21 +114,31 @@ final class DirectoryFiles {
     Set<Object> seen = new HashSet<>();
     // The root of a volume may have entries that cannot be read, such as lost+found.
     return Stream.concat(DataDirectory.CONTENT.stream(), Stream.of(KeptData.NAME))
-        .mapToLong(name -> bytes(root.resolve(name), seen))
+        .mapToLong(name -> bytes(root.resolve(name), "", seen))
         .sum();
   }
 
-  private static long bytes(Path tree, Set<Object> seen) {
+  /** The size of the tables that the newest snapshot does not share with the state. */
+  long obsoleteBytes() {
+    Set<Object> seen = new HashSet<>();
+    Path newest =
+        directory.snapshotDirectory().resolve("snapshot_" + directory.newestSnapshotIndex());
+    long unused = bytes(directory.stateDirectory(), TABLE, seen);
+    return bytes(newest, TABLE, seen);
+  }
+
+  /** The size of the files that end with {@code suffix}, and are not in {@code seen} yet. */
+  private static long bytes(Path tree, String suffix, Set<Object> seen) {
     try {
       BasicFileAttributes file = Files.readAttributes(tree, BasicFileAttributes.class);
       if (!seen.add(contentKey(tree, file))) {
         return 0;
       }
       if (!file.isDirectory()) {
-        return file.size();
+        return tree.toString().endsWith(suffix) ? file.size() : 0;
       }
       try (Stream<Path> children = Files.list(tree)) {
-        return children.mapToLong(child -> bytes(child, seen)).sum();
+        return children.mapToLong(child -> bytes(child, suffix, seen)).sum();
       }
     } catch (IOException | UncheckedIOException e) {
       return 0; // Files come and go.
@@ -140,6 +151,6 @@ final class DirectoryFiles {
     if (fileKey != null) {
       return fileKey;
     }
-    return path.toString().endsWith(".sst") ? path.getFileName() + " " + file.size() : path;
+    return path.toString().endsWith(TABLE) ? path.getFileName() + " " + file.size() : path;
   }
 }

@@ -4,6 +4,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.Table;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
@@ -135,6 +136,22 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
   default long fileBytes() {
     return 0;
   }
+
+  /** The size of the files of one table of the state. */
+  default long tableBytes(Table table) {
+    return 0;
+  }
+
+  /** The size of the tables that only the newest snapshot still holds. Blocks; any thread. */
+  default long obsoleteBytes() {
+    return 0;
+  }
+
+  /**
+   * Pauses the background merges that might write more than {@code bytes}, and resumes the others.
+   * Blocks.
+   */
+  default void limitMerges(long bytes) {}
 
   /** The free space of the volume; empty if it is unknown. Blocks; any thread. */
   default OptionalLong freeBytes() {
