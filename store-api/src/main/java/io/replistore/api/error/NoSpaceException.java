@@ -2,9 +2,9 @@ package io.replistore.api.error;
 
 /**
  * The request would exceed the quota of the store, or the store has reached its quota before and is
- * still too full (etcd: {@code database space exceeded}). Also thrown by a member whose disk is
- * full. The request was not applied. Reads, deletes, compactions, and renewing or revoking leases
- * still work; see {@link io.replistore.api.StoreLimits.Builder#quotaBytes}.
+ * still too full (etcd: {@code database space exceeded}). Also thrown while this member's or a
+ * voter's disk is full. The request was not applied. Reads, deletes, compactions, and renewing or
+ * revoking leases still work; see {@link io.replistore.api.StoreLimits.Builder#quotaBytes}.
  */
 public final class NoSpaceException extends UnavailableException {
   private static final long serialVersionUID = 1L;

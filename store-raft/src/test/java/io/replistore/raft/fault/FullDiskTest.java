@@ -12,8 +12,10 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.error.BackupFailedException;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.Op;
 import io.replistore.core.Backup;
 import io.replistore.core.LoopDisk;
 import io.replistore.core.NeedsPrograms;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +98,49 @@ class FullDiskTest {
         write(member.store());
       }
       assertThat(acknowledged).contains("k" + number);
+    }
+  }
+
+  /**
+   * Small values fill the index, whose merges and tombstones need more space than the reserve has.
+   */
+  @Test
+  void smallValues_fillTheVolume_canBeDeletedWithoutAFailure() throws IOException {
+    try (LoopDisk disk =
+            LoopDisk.create(directory.resolve("image"), directory.resolve("disk"), 48 << 20);
+        TestCluster cluster =
+            TestCluster.open(
+                o ->
+                    o.size(1)
+                        .directory(disk.root())
+                        .awaitTimeout(TIMEOUT)
+                        .config(c -> c.requestTimeout(TIMEOUT)))) {
+      ReplicatedStore store = cluster.members().get(0).store();
+      assertThatThrownBy(() -> fillWithSmallValues(store)).isInstanceOf(NoSpaceException.class);
+
+      store.kv().deleteInSteps(KeyRange.prefix("k"));
+
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () ->
+                  store.monitoring().diskFreeBytes().orElse(0) > 20 << 20
+                      && store.cluster().localHealth().healthy());
+      store.kv().put("after", "1");
+      assertThat(number).as("the accepted keys").isGreaterThan(90_000);
+    }
+  }
+
+  private void fillWithSmallValues(ReplicatedStore store) {
+    Random random = new Random(1);
+    byte[] value = new byte[100];
+    while (true) {
+      Op[] puts = new Op[100];
+      for (int i = 0; i < puts.length; i++) {
+        random.nextBytes(value);
+        puts[i] = Op.put(Bytes.utf8("k" + i + "/" + ++number), Bytes.of(value));
+      }
+      store.txn().when().then(puts).commit();
     }
   }
 

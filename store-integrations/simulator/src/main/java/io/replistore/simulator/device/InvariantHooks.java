@@ -4,6 +4,7 @@ import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.MemberChange;
@@ -214,7 +215,9 @@ public final class InvariantHooks {
         && World.current().removals().contains(removal.member().name())) {
       return;
     }
-    if (cause instanceof CorruptionException) {
+    if (cause instanceof InternalErrorException) {
+      fail("stops because of a bug: " + cause);
+    } else if (cause instanceof CorruptionException) {
       damageReported(cause);
     } else if (!World.current().excusesDamage(drive()) && drive().failedWrites() == 0) {
       fail("stops, but no write has failed: " + cause);

@@ -301,7 +301,11 @@ public final class Calls {
                     "the server is at a limit, and this client's number of open requests",
                     open.size()));
         case NO_SPACE -> {
-          NoSpaceException full = new NoSpaceException(limits.quotaBytes(), limits.quotaBytes());
+          NoSpaceException full =
+              new NoSpaceException(
+                  "the store is full: it has reached its quota or filled a volume; nothing was changed; delete keys and compact, or see the members' health for the limit to raise",
+                  limits.quotaBytes(),
+                  limits.quotaBytes());
           fail(
               failure.isFromGateway()
                   ? full

@@ -67,7 +67,7 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return spare() < 0 || freeBytes < 64 * MIB;
   }
 
-  /** What merges may write. The rest is for the writes that arrive meanwhile. */
+  /** What a merge that starts now may write. The rest is for the writes that arrive meanwhile. */
   long mergeBytesMax() {
     return freeBytes / 4 * 3;
   }
@@ -81,9 +81,8 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return spare() < 0 ? Math.min(usual, freeBytes / 2) : usual;
   }
 
-  /** A member that could not create its reserve is full at the point where it would release it. */
   SpaceReport.Level level(boolean isReserveReleased) {
-    if (isReserveReleased || freeBytes < reserveBytes() / 2) {
+    if (isReserveReleased) {
       return capacity() > volumeBytes / 8 * 7 ? SpaceReport.Level.OUTGROWN : SpaceReport.Level.FULL;
     }
     return spare() > AMPLE_BYTES ? SpaceReport.Level.AMPLE : SpaceReport.Level.LIMITED;

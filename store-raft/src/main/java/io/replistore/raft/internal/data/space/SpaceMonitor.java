@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,14 +137,15 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private void follow(Space space) {
     reserve.releaseIfNeeded(space.freeBytes());
-    if (reserve.bytes() > 0 && space.freeBytes() + reserve.bytes() < deletionBytes()) {
+    if (reserve.bytes() > 0 && !canDeleteAll(space)) {
       reserve.release();
     }
     boolean mayBeBrief =
         freeBytes().isPresent()
             && capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
     guard.onMeasured(space, reserve.isReleased(), mayBeBrief);
-    disk.limitMerges(space.mergeBytesMax());
+    // Half, because a background merge can start at any time until the next check.
+    disk.limitMerges(space.freeBytes() / 2);
     if (isReclaiming.get()) {
       reclaiming.onDue();
     } else {
@@ -176,17 +178,23 @@ public final class SpaceMonitor implements AutoCloseable {
   private boolean canHoldReserve(Space space) {
     boolean isMissing = reserve.isReleased() || (reserve.bytes() == 0 && space.reserveBytes() > 0);
     return isMissing
-        && space.freeBytes()
-            >= Math.max(
-                2 * space.reserveBytes(), reserve.isReleased() ? deletionBytes() / 4 * 5 : 0);
+        && space.freeBytes() >= 2 * space.reserveBytes()
+        && (!reserve.isReleased() || canDeleteAll(space));
   }
 
   /**
-   * The estimated space for the tombstones of deleting and compacting all keys. With many small
-   * keys, that is more than the reserve.
+   * Whether the tombstones of deleting and compacting all keys would fit. With many small keys,
+   * they take more than the reserve. Uses the capacity, because the free space drops during each
+   * merge.
    */
-  private long deletionBytes() {
-    return Math.min(state.store().meta().size().liveBytes() / 4, 2 * disk.tableBytes(Table.INDEX));
+  private boolean canDeleteAll(Space space) {
+    long tombstones =
+        Math.min(state.store().meta().size().liveBytes() / 3, disk.tableBytes(Table.INDEX) / 2 * 5);
+    long tables = Stream.of(Table.values()).mapToLong(disk::tableBytes).sum();
+    return !space.isTight()
+        || tables + tombstones
+            < space.capacity()
+                - Math.min(space.capacity() / 16, context.config().snapshotLogBytes());
   }
 
   private void reclaim(Space space, boolean isForMember, boolean mayBeBrief) {

@@ -30,7 +30,8 @@ class PeerCallTest {
             PeerCall.CORRUPTION_CHECK,
             PeerCall.ADDRESS,
             PeerCall.UPGRADE_PROGRESS,
-            PeerCall.FINALIZE_UPGRADE);
+            PeerCall.FINALIZE_UPGRADE,
+            PeerCall.SPACE);
 
     for (int number = 0; number < released.size(); number++) {
       assertThat(PeerCall.of(number, false)).isSameAs(released.get(number));

@@ -9,6 +9,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.PutResult;
@@ -44,6 +45,7 @@ class PeerServiceTest {
   private CompletableFuture<Outcome> result = CompletableFuture.completedFuture(OUTCOME);
   private BiFunction<Command, Duration, CompletableFuture<Outcome>> propose =
       (command, timeout) -> recordCall("propose " + command + " " + timeout);
+  private final List<Command> withoutSpace = new ArrayList<>();
   private final Members members = new Members("test", SELF, Map.of(SELF, "127.0.0.1:7400"));
   private final ForwardedWrites writes =
       new ForwardedWrites(
@@ -53,7 +55,9 @@ class PeerServiceTest {
                       command ->
                           propose.apply(CommandCodec.decode(command.bytes()).command(), timeout))
                   .toList(),
-          command -> Optional.empty());
+          command ->
+              Optional.of(new NoSpaceException(1, 1))
+                  .filter(full -> withoutSpace.contains(command)));
   private final PeerService service =
       new PeerService(
           members,
@@ -141,6 +145,18 @@ class PeerServiceTest {
       byte[] payload = ((RpcCodec.Response.Done) responses.get(i)).payload().bytes();
       assertThat(OutcomeCodec.decode(payload)).isEqualTo(OUTCOME);
     }
+  }
+
+  @Test
+  void handle_commandsWithoutSpace_areRejectedAndTheOthersProposed() {
+    withoutSpace.addAll(List.of(new Command.Compact(1), new Command.Compact(3)));
+
+    List<RpcCodec.Response> responses = queryAll(compact(1), compact(2), compact(3));
+
+    assertThat(requested).containsExactly("propose Compact[revision=2] PT5S");
+    assertThat(responses.get(1)).isInstanceOf(RpcCodec.Response.Done.class);
+    assertThat(List.of(responses.get(0), responses.get(2), query(PeerCall.PROPOSE, compact(1))))
+        .allMatch(response -> failureOf(response) instanceof NoSpaceException);
   }
 
   @Test
