@@ -243,7 +243,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
               state.store(),
               ticker,
               state.threads().background(),
-              state.host()::isDiskTight);
+              state.host()::isDiskTight,
+              duty::onFailure);
       scan = started;
     }
     cancel(replaced);

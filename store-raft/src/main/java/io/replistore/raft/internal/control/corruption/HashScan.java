@@ -13,17 +13,14 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Computes this member's hash for one round. It reads a storage snapshot, which later compactions
  * do not affect, in short slices on a shared executor, and holds no thread between them.
  */
 final class HashScan {
-  private static final Logger log = LoggerFactory.getLogger(HashScan.class);
-
   /** How long a round waits for a member that lags or makes no progress. */
   static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -46,6 +43,7 @@ final class HashScan {
   private final Ticker ticker;
   private final Executor executor;
   private final BooleanSupplier isDiskTight;
+  private final Consumer<Throwable> onFailure;
   private final long startNanos;
 
   /** Held during a slice, so that the snapshot is not closed under it. */
@@ -56,7 +54,13 @@ final class HashScan {
   private volatile Progress progress = new Progress(Stage.RUNNING, 0);
 
   HashScan(
-      Round round, MvccStore store, Ticker ticker, Executor executor, BooleanSupplier isDiskTight) {
+      Round round,
+      MvccStore store,
+      Ticker ticker,
+      Executor executor,
+      BooleanSupplier isDiskTight,
+      Consumer<Throwable> onFailure) {
+    this.onFailure = onFailure;
     this.isDiskTight = isDiskTight;
     this.round = round;
     this.store = store;
@@ -109,10 +113,10 @@ final class HashScan {
       }
     } catch (RuntimeException | Error e) {
       cancel();
-      log.debug("cannot compute the hash revision={}", round.revision(), e);
       if (e instanceof RuntimeException failure) {
         store.onFailure(failure);
       }
+      onFailure.accept(e);
     }
   }
 

@@ -15,6 +15,8 @@ import io.replistore.raft.internal.common.wire.CheckCodec.Progress;
 import io.replistore.raft.internal.common.wire.CheckCodec.Round;
 import io.replistore.raft.internal.common.wire.CheckCodec.Stage;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +29,7 @@ class HashScanTest {
   private final OrderedStorage storage = new InMemoryStorage();
   private final ReplicatedStore writer =
       LocalStore.open(storage, StoreLimits.DEFAULT, Optional.of(new ManualTicker()));
+  private final List<Throwable> failures = new ArrayList<>();
   private MvccStore store;
   private long index;
 
@@ -48,7 +51,7 @@ class HashScanTest {
 
   private HashScan scan(long atIndex, long revision, long compactRevision) {
     Round round = new Round(1, atIndex, revision, compactRevision, Set.of());
-    HashScan scan = new HashScan(round, store, clock, Runnable::run, () -> false);
+    HashScan scan = new HashScan(round, store, clock, Runnable::run, () -> false, failures::add);
     scan.start();
     clock.advance(Duration.ofSeconds(1));
     return scan;
@@ -65,6 +68,14 @@ class HashScanTest {
     assertThat(scan.progress().stage()).isEqualTo(Stage.RUNNING);
     clock.advance(HashScan.STALL_TIMEOUT);
     assertThat(scan.progress()).isEqualTo(Progress.UNABLE);
+    assertThat(failures).isEmpty();
+  }
+
+  @Test
+  void storageCannotBeRead_reportsTheFailure() {
+    writer.close();
+    assertThat(scan(index, 4, 3).progress()).isEqualTo(Progress.UNABLE);
+    assertThat(failures).hasSize(1);
   }
 
   @Test
