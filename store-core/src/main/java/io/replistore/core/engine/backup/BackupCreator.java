@@ -115,11 +115,11 @@ public final class BackupCreator {
     }
   }
 
-  /** The comparison of this member's data with that of the others. */
   Duty firstBackup() {
     return state.duties().get(DutyKind.FIRST_BACKUP);
   }
 
+  /** The comparison of this member's data with that of the others. */
   DataCheck dataCheck() {
     return state.alarmSources().dataCheck();
   }

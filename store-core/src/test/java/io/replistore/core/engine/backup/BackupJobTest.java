@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.backup.BackupTarget;
@@ -14,8 +15,12 @@ import io.replistore.api.cluster.Role;
 import io.replistore.core.Backup;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.engine.TestState;
 import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StandaloneHost;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.threads.StarvedExecutor;
 import io.replistore.core.time.ManualTicker;
 import java.io.ByteArrayInputStream;
@@ -409,9 +414,11 @@ class BackupJobTest {
               checks.add(method.getName());
               return Role.FOLLOWER;
             });
+    LocalState state =
+        TestState.open(new InMemoryStorage(), clock, StoreLimits.DEFAULT, new StandaloneHost() {});
     BackupJob job =
         new BackupJob(
-            new BackupCreator(null, null, follower, HOUR),
+            new BackupCreator(state, null, follower, HOUR),
             follower,
             clock,
             target,
@@ -426,7 +433,9 @@ class BackupJobTest {
     clock.advance(HOUR);
 
     assertThat(checks).contains("role");
+    assertThat(job.status().isLate()).isFalse();
     job.close();
+    state.close();
   }
 
   @Test
