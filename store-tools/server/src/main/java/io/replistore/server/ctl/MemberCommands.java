@@ -8,9 +8,6 @@ import io.replistore.gateway.shaded.etcd.ClusterPb.MemberAddRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberPromoteRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveRequest;
-import io.replistore.gateway.shaded.etcd.HealthGrpc;
-import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckRequest;
-import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckResponse;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmMember;
@@ -27,7 +24,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Iterator;
-import java.util.Optional;
 
 /** Membership and maintenance commands. */
 final class MemberCommands {
@@ -49,16 +45,8 @@ final class MemberCommands {
     for (String address : Endpoint.addresses(arguments)) {
       try (Endpoint endpoint = Endpoint.open(address, arguments)) {
         StatusResponse status = maintenance(endpoint).status(StatusRequest.getDefaultInstance());
-        Optional<String> problem =
-            status.getLeader() == 0 ? Optional.of("no leader") : Optional.empty();
-        if (what.equals("health")) {
-          problem = problem.or(() -> whyNotReady(endpoint));
-          out.println(
-              address + problem.map(text -> " is unhealthy: " + text).orElse(" is healthy"));
-        } else {
-          out.println(status(address, status));
-        }
-        isHealthy &= problem.isEmpty();
+        out.println(what.equals("health") ? health(address, status) : status(address, status));
+        isHealthy &= status.getLeader() != 0;
       } catch (StatusRuntimeException e) {
         isHealthy = false;
         out.println(address + " is unhealthy: " + e.getStatus().getCode());
@@ -67,14 +55,8 @@ final class MemberCommands {
     return isHealthy;
   }
 
-  /** A member knows its leader before it has the data. */
-  private Optional<String> whyNotReady(Endpoint endpoint) {
-    HealthCheckResponse response =
-        Timeouts.limited(HealthGrpc.newBlockingStub(endpoint.channel()), arguments)
-            .check(HealthCheckRequest.getDefaultInstance());
-    return response.getStatus() == HealthCheckResponse.ServingStatus.SERVING
-        ? Optional.empty()
-        : Optional.of("not ready");
+  private static String health(String address, StatusResponse status) {
+    return address + (status.getLeader() == 0 ? " is unhealthy: no leader" : " is healthy");
   }
 
   private static String status(String address, StatusResponse status) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Cluster;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
@@ -18,7 +17,6 @@ import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,36 +74,6 @@ class CtlTest {
     Path file = directory.resolve("snapshot");
     run(0, "snapshot", "save", file.toString());
     assertThat(Files.size(file) % 512).isEqualTo(32);
-  }
-
-  @Test
-  void endpointHealth_memberKnowsItsLeaderButIsNotReady_fails() {
-    Cluster cluster = with(Cluster.class, store.cluster(), "isReady", false);
-    ReplicatedStore joining = with(ReplicatedStore.class, store, "cluster", cluster);
-    try (EtcdGateway other =
-        EtcdGateway.open(joining, GatewayConfig.builder().listen("127.0.0.1:0").build())) {
-      ByteArrayOutputStream out = new ByteArrayOutputStream();
-      PrintStream print = new PrintStream(out, true, UTF_8);
-      Map<String, String> environment =
-          Map.of("ETCDCTL_ENDPOINTS", "127.0.0.1:" + other.addresses().get(0).getPort());
-      assertThat(
-              Ctl.run(
-                  List.of("endpoint", "health", "--command-timeout=60s"),
-                  environment,
-                  print,
-                  print))
-          .isEqualTo(1);
-      assertThat(out.toString(UTF_8)).contains("is unhealthy: not ready");
-    }
-  }
-
-  private static <T> T with(Class<T> type, T real, String name, Object result) {
-    return type.cast(
-        Proxy.newProxyInstance(
-            type.getClassLoader(),
-            new Class<?>[] {type},
-            (proxy, method, args) ->
-                method.getName().equals(name) ? result : method.invoke(real, args)));
   }
 
   @Test
