@@ -8,8 +8,8 @@ public enum Alarm {
    * there is space again. The alarm clears automatically: with the compaction that frees enough
    * space, or with the first such request that a member with a larger quota accepts. It is part of
    * the replicated state, so all members that have applied the same entries report it. A member
-   * also raises it at the limit that {@link #TOO_MANY_LEASES} describes, and while its own disk or
-   * a voter's is full except for a reserve.
+   * also raises it at the limit that {@link #TOO_MANY_LEASES} describes, while its disk is full
+   * except for a reserve, and while the store has filled a voter's disk.
    */
   NO_SPACE(true),
   /**

@@ -145,14 +145,30 @@ public final class RocksHooks {
       throws RocksDBException {
     if (SystemHooks.disk() instanceof Drive drive) {
       for (ColumnFamilyHandle family : families) {
-        if (Long.parseLong(db.getProperty(family, "rocksdb.num-files-at-level0"))
-                >= LEVEL_0_FILES_MAX
-            && !drive
-                .pausedMerges()
-                .getOrDefault(new String(family.getName(), StandardCharsets.UTF_8), false)) {
-          db.compactRange(family);
-        }
+        compactIfDue(drive, db, family);
       }
+    }
+  }
+
+  /** The Raft log is never flushed by a call, and only a compaction frees its truncated entries. */
+  @Hook(value = AFTER, type = DB, anyArguments = true)
+  public static void deleteFilesInRanges(RocksDB db, ColumnFamilyHandle family)
+      throws RocksDBException {
+    if (SystemHooks.disk() instanceof Drive drive && drive.volume() != null) {
+      compactIfDue(drive, db, family);
+    }
+  }
+
+  private static void compactIfDue(Drive drive, RocksDB db, ColumnFamilyHandle family)
+      throws RocksDBException {
+    boolean isPaused =
+        drive
+            .pausedMerges()
+            .getOrDefault(new String(family.getName(), StandardCharsets.UTF_8), false);
+    if (!isPaused
+        && Long.parseLong(db.getProperty(family, "rocksdb.num-files-at-level0"))
+            >= LEVEL_0_FILES_MAX) {
+      db.compactRange(family);
     }
   }
 

@@ -98,13 +98,28 @@ final class SmallVolumes {
       requireNoFullDisk();
     }
     assertThat((long) stored * VALUE_BYTES).as("the accepted data").isGreaterThan(SMALL / 3);
-    if (dice.oneIn(2)) {
-      operator.shutDown(cluster.members());
+    if (others == AMPLE && voters.size() >= 3 && !operator.deployment.plan.hasAutopilot()) {
+      fallBehindWhileFull(smallest);
+    } else {
+      if (dice.oneIn(2)) {
+        operator.shutDown(cluster.members());
+      }
+      cluster.awaitHealthy();
     }
-    cluster.awaitHealthy();
     operator.inTime(() -> operator.retry(SmallVolumes::deleteAndCompact));
     operator.inTime(() -> operator.onEach(store -> store.kv().put(Bytes.utf8(PREFIX), value)));
     requireNoFullDisk();
+  }
+
+  /** The full voter must neither fill its volume with what it has missed, nor stop the majority. */
+  private void fallBehindWhileFull(SimulatedMember full) {
+    List<SimulatedMember> others = operator.othersThan(List.of(full));
+    operator.shutDown(List.of(full));
+    overwrite(others);
+    full.restart();
+    simulation.sleep(Duration.ofSeconds(5));
+    operator.inTime(
+        () -> operator.retry(others, store -> store.kv().put(Bytes.utf8(PREFIX), value)));
   }
 
   /** Neither the log nor the history that the member has missed fits on its volume. */
@@ -161,7 +176,7 @@ final class SmallVolumes {
     for (int i = 0; i < WRITES; i++) {
       operator.inTime(
           () -> operator.retry(writers, store -> store.kv().put(Bytes.utf8(PREFIX), value)));
-      dice.sleepUpTo(40);
+      dice.sleepUpTo(20);
     }
   }
 

@@ -53,8 +53,14 @@ record ClusterSpace(List<MemberId> voters, List<SpaceReport> reports, Set<Member
         .orElse(Space.UNLIMITED);
   }
 
-  boolean isSnapshotNeeded() {
-    return responding().anyMatch(SpaceReport::needsSnapshot);
+  /**
+   * A member that expects no snapshot to fit sets no limit. A merge may still correct that
+   * estimate.
+   */
+  boolean isSnapshotNeeded(boolean isMerged) {
+    return responding()
+        .filter(SpaceReport::needsSnapshot)
+        .anyMatch(report -> !isMerged || report.stateBytesMax() != Space.UNLIMITED);
   }
 
   Optional<SpaceReport> reportOf(@Nullable MemberId member) {

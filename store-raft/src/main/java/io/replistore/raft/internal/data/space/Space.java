@@ -54,7 +54,15 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
 
   /** The reserve to create; 0 while the volume is far from full. */
   long reserveBytes() {
-    return isTight() ? Math.min(capacity() / 8, 128 * MIB) : 0;
+    return isTight() ? Math.min(capacity() / 16, 128 * MIB) : 0;
+  }
+
+  /**
+   * The space that puts must leave. What the reserve does not hold of it absorbs flushes and
+   * merges.
+   */
+  long headroomBytes() {
+    return Math.min(capacity() / 16 * 3, 192 * MIB);
   }
 
   /** Whether it is time to reclaim space. */
@@ -81,9 +89,11 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return spare() < 0 ? Math.min(usual, freeBytes / 2) : usual;
   }
 
+  /** A member that has outgrown its volume before it could create a reserve is full too. */
   SpaceReport.Level level(boolean isReserveReleased) {
-    if (isReserveReleased) {
-      return capacity() > volumeBytes / 8 * 7 ? SpaceReport.Level.OUTGROWN : SpaceReport.Level.FULL;
+    boolean ownsVolume = capacity() > volumeBytes / 8 * 7;
+    if (isReserveReleased || (ownsVolume && freeBytes < headroomBytes() / 3)) {
+      return ownsVolume ? SpaceReport.Level.OUTGROWN : SpaceReport.Level.FULL;
     }
     return spare() > AMPLE_BYTES ? SpaceReport.Level.AMPLE : SpaceReport.Level.LIMITED;
   }

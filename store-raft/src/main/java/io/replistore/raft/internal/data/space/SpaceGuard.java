@@ -46,7 +46,7 @@ public final class SpaceGuard {
 
   void onMeasured(Space space, boolean isReserveReleased, boolean mayBeBrief) {
     SpaceReport.Level level = space.level(isReserveReleased);
-    boolean lacksSpace = level == SpaceReport.Level.AMPLE && disk.snapshotRejection().isPresent();
+    boolean lacksSpace = level == SpaceReport.Level.AMPLE && disk.isSnapshotTooLarge();
     own = new Measured(space, lacksSpace ? SpaceReport.Level.LIMITED : level, mayBeBrief);
     exchangeReports();
   }
@@ -71,8 +71,15 @@ public final class SpaceGuard {
     return quota.quota(size());
   }
 
-  boolean isSnapshotNeeded() {
-    return exchange.cluster().isSnapshotNeeded();
+  boolean isSnapshotNeeded(boolean isMerged) {
+    return exchange.cluster().isSnapshotNeeded(isMerged);
+  }
+
+  /** Whether this member applies nothing until it has installed a snapshot. */
+  boolean awaitsSnapshot() {
+    return snapshots.isInstalling()
+        || disk.isSnapshotTooLarge()
+        || (hasRejectedEntries && isLogTooLong());
   }
 
   /** Responds to another member's report. A member that has failed counts as down. */
@@ -92,32 +99,40 @@ public final class SpaceGuard {
         state.reclaimsHistory()
             ? Math.min(size.liveBytes(), DiskQuota.smallest(size))
             : size.liveBytes();
-    boolean needsSnapshot =
-        ((hasRejectedEntries && isLogTooLong()) || disk.snapshotRejection().isPresent())
-            && !snapshots.isInstalling()
-            && leaderWhoseSnapshotFits(measured)
-                .filter(leader -> leader.member().equals(receiver))
-                .isPresent();
+    boolean isBehind = awaitsSnapshot();
+    // A member that cannot apply a delete must not make the cluster wait for the effect of one.
+    SpaceReport.Level level =
+        isBehind && measured.level().isFull() ? SpaceReport.Level.FULL : measured.level();
+    Optional<SpaceReport> asked =
+        leader(measured)
+            .filter(
+                leader ->
+                    isBehind && !snapshots.isInstalling() && leader.member().equals(receiver));
     return new SpaceReport(
         state.self(),
-        measured.level(),
+        level,
         space.usedBytes(),
         space.freeBytes(),
-        needsSnapshot ? Math.min(stateBytesMax, space.freeBytes() / 2) : stateBytesMax,
+        asked.map(leader -> snapshotBytesMax(space, leader)).orElse(stateBytesMax),
         writtenBytes(size),
         quota.fileBytes(retained),
-        needsSnapshot);
+        asked.isPresent());
   }
 
-  private Optional<SpaceReport> leaderWhoseSnapshotFits(Measured measured) {
+  /** The leader gives up history only if its snapshot then fits. */
+  private long snapshotBytesMax(Space space, SpaceReport leader) {
+    return space.canReceive(leader.snapshotBytes())
+        ? Math.min(stateBytesMax, space.freeBytes() / 2)
+        : Space.UNLIMITED;
+  }
+
+  /** The leader's report, if this member follows one and its own space is limited. */
+  private Optional<SpaceReport> leader(Measured measured) {
     return measured.level() == SpaceReport.Level.AMPLE
             || measured.mayBeBrief()
             || !context.leadership().isFollowing()
         ? Optional.empty()
-        : exchange
-            .cluster()
-            .reportOf(context.leadership().view().leader())
-            .filter(leader -> measured.space().canReceive(leader.snapshotBytes()));
+        : exchange.cluster().reportOf(context.leadership().view().leader());
   }
 
   /** Whether to accept the leader's entries. If not, this member asks the leader for a snapshot. */
@@ -127,12 +142,17 @@ public final class SpaceGuard {
   }
 
   /**
-   * Whether the writes that this member has missed do not fit on its volume, but a snapshot does.
+   * Whether the writes that this member has missed do not fit on its volume. If no snapshot fits
+   * either, it replays them until it is full.
    */
   private boolean isLogTooLong() {
     Measured measured = own;
-    return leaderWhoseSnapshotFits(measured)
-        .filter(leader -> !measured.space().canReplay(leader.writtenBytes() - writtenBytes(size())))
+    return leader(measured)
+        .filter(
+            leader ->
+                measured.level().isFull() || measured.space().canReceive(leader.snapshotBytes()))
+        .map(leader -> leader.writtenBytes() - writtenBytes(size()))
+        .filter(missed -> !measured.space().canReplay(Math.min(missed, quota.fileBytes(missed))))
         .isPresent();
   }
 

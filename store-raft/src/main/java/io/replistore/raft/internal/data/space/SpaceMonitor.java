@@ -137,7 +137,8 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private void follow(Space space) {
     reserve.releaseIfNeeded(space.freeBytes());
-    if (reserve.bytes() > 0 && !canDeleteAll(space)) {
+    if (reserve.bytes() > 0
+        && (space.freeBytes() + reserve.bytes() < space.headroomBytes() || !canDeleteAll(space))) {
       reserve.release();
     }
     boolean mayBeBrief =
@@ -156,9 +157,11 @@ public final class SpaceMonitor implements AutoCloseable {
   }
 
   private void reclaimIfDue(Space space, boolean mayBeBrief) {
-    boolean isForMember = guard.isSnapshotNeeded() && reclaimer.mayRunForMember();
+    boolean isForMember =
+        guard.isSnapshotNeeded(reclaimer.isMerged()) && reclaimer.mayRunForMember();
     boolean hasExcessHistory =
         state.reclaimsHistory()
+            && !guard.awaitsSnapshot()
             && guard.quota().historyToRetain(state.store().meta().size()).isPresent();
     if (isForMember
         || hasExcessHistory
@@ -178,7 +181,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private boolean canHoldReserve(Space space) {
     boolean isMissing = reserve.isReleased() || (reserve.bytes() == 0 && space.reserveBytes() > 0);
     return isMissing
-        && space.freeBytes() >= 2 * space.reserveBytes()
+        && space.freeBytes() >= space.headroomBytes() / 3 * 4
         && (!reserve.isReleased() || canDeleteAll(space));
   }
 

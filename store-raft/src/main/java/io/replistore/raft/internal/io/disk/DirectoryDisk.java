@@ -286,7 +286,12 @@ public final class DirectoryDisk implements MemberDisk {
 
   @Override
   public Optional<String> snapshotRejection() {
-    return Optional.ofNullable(log).flatMap(LogCheck::snapshotRejection);
+    return Optional.ofNullable(log).flatMap(opened -> opened.admission().rejection());
+  }
+
+  @Override
+  public boolean isSnapshotTooLarge() {
+    return Optional.ofNullable(log).filter(opened -> opened.admission().isTooLarge()).isPresent();
   }
 
   @Override

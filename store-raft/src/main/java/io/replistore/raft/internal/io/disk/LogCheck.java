@@ -73,8 +73,8 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     Optional.ofNullable(storage).ifPresent(opened -> opened.limitFiles(bytes));
   }
 
-  Optional<String> snapshotRejection() {
-    return admission.rejection();
+  SnapshotAdmission admission() {
+    return admission;
   }
 
   /** A file that the open log needs, and that no longer exists. */

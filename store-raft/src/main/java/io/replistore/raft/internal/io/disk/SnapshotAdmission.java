@@ -24,7 +24,7 @@ final class SnapshotAdmission {
   private final LongSupplier clock;
   private volatile @Nullable Rejection last;
 
-  private record Rejection(String reason, long atNanos, long pauseNanos) {}
+  private record Rejection(String reason, long atNanos, long pauseNanos, boolean isTooLarge) {}
 
   SnapshotAdmission(Path directory) {
     this(() -> FreeSpace.of(directory), System::nanoTime);
@@ -42,7 +42,7 @@ final class SnapshotAdmission {
     if (needed <= free.orElse(0)) {
       return true;
     }
-    reject("it has " + needed + " bytes, and " + free.orElse(0) + " are free");
+    reject("it has " + needed + " bytes, and " + free.orElse(0) + " are free", true);
     return false;
   }
 
@@ -52,16 +52,16 @@ final class SnapshotAdmission {
    */
   void onWriteFailure(IOException cause) {
     if (!isPaused()) {
-      reject(StoreException.describe(cause));
+      reject(StoreException.describe(cause), false);
     }
   }
 
-  private void reject(String cause) {
+  private void reject(String cause, boolean isTooLarge) {
     Optional<Rejection> before = recent();
     long pause = before.map(one -> 2 * one.pauseNanos()).orElse(PAUSE_NANOS_MIN);
     String reason =
         "cannot store the leader's snapshot: " + cause + "; free space or enlarge the volume";
-    last = new Rejection(reason, clock.getAsLong(), Math.min(pause, PAUSE_NANOS_MAX));
+    last = new Rejection(reason, clock.getAsLong(), Math.min(pause, PAUSE_NANOS_MAX), isTooLarge);
     if (before.isEmpty()) {
       log.warn("{}", reason);
     }
@@ -74,6 +74,11 @@ final class SnapshotAdmission {
   /** Whether it is too early for another attempt. */
   boolean isPaused() {
     return recent().filter(one -> ageOf(one) < one.pauseNanos()).isPresent();
+  }
+
+  /** Whether the last snapshot was rejected for its size, and not after a failed write. */
+  boolean isTooLarge() {
+    return recent().filter(Rejection::isTooLarge).isPresent();
   }
 
   Optional<String> rejection() {

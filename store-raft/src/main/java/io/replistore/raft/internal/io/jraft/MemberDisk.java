@@ -181,6 +181,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     return Optional.empty();
   }
 
+  /** Whether that rejection is for the snapshot's size. Never blocks. */
+  default boolean isSnapshotTooLarge() {
+    return false;
+  }
+
   /** Releases the storage. Idempotent. */
   @Override
   void close();

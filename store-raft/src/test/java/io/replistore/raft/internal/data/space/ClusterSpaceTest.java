@@ -49,6 +49,16 @@ class ClusterSpaceTest {
   }
 
   @Test
+  void memberForWhichNoSnapshotFits_getsOneMergeAndLimitsNoHistory() {
+    ClusterSpace cluster =
+        cluster(Set.of(), new SpaceReport(A, Level.LIMITED, 0, 0, Space.UNLIMITED, 0, 0, true));
+
+    assertThat(cluster.isSnapshotNeeded(false)).isTrue();
+    assertThat(cluster.isSnapshotNeeded(true)).isFalse();
+    assertThat(cluster.stateBytesMax(1)).isEqualTo(Space.UNLIMITED);
+  }
+
+  @Test
   void report_isDecodedAsItWasEncoded() {
     SpaceReport report = new SpaceReport(A, Level.FULL, 1, 2, Space.UNLIMITED, 4, 5, true);
 

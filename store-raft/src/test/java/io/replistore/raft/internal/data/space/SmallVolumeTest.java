@@ -98,7 +98,7 @@ class SmallVolumeTest {
         .atMost(TIMEOUT)
         .until(
             () ->
-                reserveBytes("a") > 3 * MIB
+                reserveBytes("a") > 3 * MIB / 2
                     && store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
     assertThat(store.cluster().localHealth().healthy()).isTrue();
 
@@ -111,7 +111,7 @@ class SmallVolumeTest {
     assertThat(restarted.status().compactRevision()).isEmpty();
 
     isFilling = false;
-    capacity += 2 * MIB;
+    capacity += 4 * MIB;
     restarted.kv().compact(restarted.kv().delete(KEY).header().revision());
     await()
         .atMost(TIMEOUT)

@@ -61,6 +61,9 @@ class SpaceTest {
         .isEqualTo(SpaceReport.Level.OUTGROWN);
     assertThat(new Space(20 * MIB, 80 * MIB, 70 * MIB, 128 * MIB).level(true))
         .isEqualTo(SpaceReport.Level.FULL);
+    assertThat(new Space(4 * MIB, 124 * MIB, 99 * MIB, 128 * MIB).level(false))
+        .as("without a reserve")
+        .isEqualTo(SpaceReport.Level.OUTGROWN);
   }
 
   @Test
