@@ -47,6 +47,11 @@ public record StoreSize(long latestBytes, long supersededBytes, long compactedBy
     return latestBytes + supersededBytes - compactedBytes;
   }
 
+  /** All versions that were ever written, and the leases. */
+  public long writtenBytes() {
+    return latestBytes + supersededBytes;
+  }
+
   /** The size after a put in place of {@code previous}. */
   public StoreSize afterPut(int keyBytes, int valueBytes, @Nullable IndexEntry previous) {
     long replaced = previous == null ? 0 : ofVersion(keyBytes, previous.valueLength());

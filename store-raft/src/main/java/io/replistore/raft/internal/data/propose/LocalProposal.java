@@ -2,6 +2,7 @@ package io.replistore.raft.internal.data.propose;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
@@ -188,6 +189,13 @@ final class LocalProposal extends PendingProposal {
       } else if (response instanceof RpcCodec.Response.Failed failed) {
         if (failed.reason() instanceof IndeterminateException) {
           onUnknown("the leader does not know the outcome");
+        } else if (failed.reason() instanceof NoSpaceException full) {
+          // The wire format has no message, and the default one is about the quota.
+          onNotProposed(
+              new NoSpaceException(
+                  "the disk is full on a voter, so the leader has rejected the write without effect; enlarge the volume, or delete keys and compact",
+                  full.usedBytes(),
+                  full.quotaBytes()));
         } else {
           onNotProposed(failed.reason());
         }

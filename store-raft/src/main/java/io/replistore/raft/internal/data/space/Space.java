@@ -41,10 +41,11 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
   }
 
   /**
-   * The entries between two snapshots. The log takes about 3x as much. Their flush must fit too.
+   * The entries between two snapshots. The log takes about 3x as much. A merge of the log must fit
+   * too.
    */
   long snapshotLogBytes() {
-    return Math.max(MIB, Math.min(capacity() / 16, Math.max(capacity() / 64, freeBytes / 4)));
+    return Math.max(MIB, Math.min(capacity() / 16, Math.max(capacity() / 64, freeBytes / 8)));
   }
 
   /** The entries between two measurements. */

@@ -114,7 +114,7 @@ public final class SpaceGuard {
         space.usedBytes(),
         space.freeBytes(),
         asked.map(leader -> snapshotBytesMax(space, leader)).orElse(stateBytesMax),
-        writtenBytes(size),
+        size.writtenBytes(),
         quota.fileBytes(retained),
         asked.isPresent());
   }
@@ -151,13 +151,9 @@ public final class SpaceGuard {
         .filter(
             leader ->
                 measured.level().isFull() || measured.space().canReceive(leader.snapshotBytes()))
-        .map(leader -> leader.writtenBytes() - writtenBytes(size()))
+        .map(leader -> leader.writtenBytes() - size().writtenBytes())
         .filter(missed -> !measured.space().canReplay(Math.min(missed, quota.fileBytes(missed))))
         .isPresent();
-  }
-
-  private static long writtenBytes(StoreSize size) {
-    return size.latestBytes() + size.supersededBytes();
   }
 
   private StoreSize size() {
@@ -190,7 +186,8 @@ public final class SpaceGuard {
         "the disk is full except for a reserve, so puts are rejected without effect: member "
             + full.member()
             + " "
-            + describe(full.usedBytes(), full.freeBytes()),
+            + describe(full.usedBytes(), full.freeBytes())
+            + " until liveBytes is below 3/4 of that free space",
         full.usedBytes(),
         full.usedBytes() + full.freeBytes());
   }

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.duty.Duty;
 import io.replistore.core.duty.DutyKind;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -51,6 +53,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private final AtomicBoolean isReclaiming = new AtomicBoolean();
   private volatile Space last = Space.unknown(0);
   private volatile boolean isLow;
+  private volatile boolean wasRejecting;
   private volatile boolean closed;
 
   /** The size of the entries since they last caused a check; apply thread only. */
@@ -137,14 +140,14 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private void follow(Space space) {
     reserve.releaseIfNeeded(space.freeBytes());
-    if (reserve.bytes() > 0
-        && (space.freeBytes() + reserve.bytes() < space.headroomBytes() || !canDeleteAll(space))) {
+    if (reserve.bytes() > 0 && isFull(space)) {
       reserve.release();
     }
     boolean mayBeBrief =
         freeBytes().isPresent()
             && capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
     guard.onMeasured(space, reserve.isReleased(), mayBeBrief);
+    logAdmission();
     // Half, because a background merge can start at any time until the next check.
     disk.limitMerges(space.freeBytes() / 2);
     if (isReclaiming.get()) {
@@ -154,6 +157,29 @@ public final class SpaceMonitor implements AutoCloseable {
       reclaimIfDue(space, mayBeBrief);
     }
     snapshots.limitLog(space.snapshotLogBytes());
+  }
+
+  private boolean isFull(Space space) {
+    return space.freeBytes() + reserve.bytes() < space.headroomBytes()
+        || reclaimer.isOutrun()
+        || !canDeleteAll(space);
+  }
+
+  private void logAdmission() {
+    Optional<NoSpaceException> rejection = guard.rejection();
+    if (rejection.isPresent() && !wasRejecting) {
+      log.warn(
+          "disk full, rejecting puts store={} member={} reason={}",
+          context.config().clusterName(),
+          state.self(),
+          rejection.get().getMessage());
+    } else if (rejection.isEmpty() && wasRejecting) {
+      log.info(
+          "disk space is available, accepting puts again store={} member={}",
+          context.config().clusterName(),
+          state.self());
+    }
+    wasRejecting = rejection.isPresent();
   }
 
   private void reclaimIfDue(Space space, boolean mayBeBrief) {

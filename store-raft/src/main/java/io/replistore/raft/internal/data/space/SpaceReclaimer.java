@@ -38,6 +38,12 @@ public final class SpaceReclaimer {
   private final MemberSnapshots snapshots;
   private volatile boolean closed;
 
+  /**
+   * The {@link StoreSize#writtenBytes} at which writes have used the space that the running merge
+   * leaves.
+   */
+  private volatile long writtenBytesMax = Space.UNLIMITED;
+
   /** The compaction whose versions are in no file of the state. */
   private long mergedRevision;
 
@@ -138,19 +144,38 @@ public final class SpaceReclaimer {
       if (!canMerge(table, removed, measure.get()) && disk.obsoleteBytes() > 0) {
         replaceSnapshot(true);
       }
-      if (canMerge(table, removed, measure.get())) {
-        state.store().reclaim(table);
+      Space space = measure.get();
+      if (canMerge(table, removed, space)) {
+        mergeBesideWrites(table, space.freeBytes() - mergedBytes(table, removed));
       } else {
         unmerged.add(table);
       }
     }
   }
 
-  /** The versions that were compacted after {@code removed} may still be in the table. */
+  /** A write takes up to 3x its size: once in the log, and a small value twice in the state. */
+  private void mergeBesideWrites(Table table, long spareBytes) {
+    writtenBytesMax = state.store().meta().size().writtenBytes() + spareBytes / 3;
+    try {
+      state.store().reclaim(table);
+    } finally {
+      writtenBytesMax = Space.UNLIMITED;
+    }
+  }
+
+  /** Whether more puts would take the space that the running merge needs. Any thread. */
+  boolean isOutrun() {
+    return state.store().meta().size().writtenBytes() > writtenBytesMax;
+  }
+
   private boolean canMerge(Table table, StoreSize removed, Space space) {
+    return mergedBytes(table, removed) < space.mergeBytesMax();
+  }
+
+  /** The versions that were compacted after {@code removed} may still be in the table. */
+  private long mergedBytes(Table table, StoreSize removed) {
     long retained = state.store().meta().size().withCompacted(removed.compactedBytes()).liveBytes();
-    return Math.min(retained + state.store().pinnedBytes(), disk.tableBytes(table))
-        < space.mergeBytesMax();
+    return Math.min(retained + state.store().pinnedBytes(), disk.tableBytes(table));
   }
 
   private void replaceSnapshot(boolean isUrgent) {

@@ -20,6 +20,8 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalS
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -209,7 +211,8 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
   /** The error of this member's disk, after which transfers back off; null if the disk works. */
   @Nullable IOException whyTransferFailed() {
     IOException cause = whyNot();
-    if (cause != null) {
+    // Closing the member interrupts the probe, which is no fault of the disk.
+    if (cause != null && !(cause instanceof ClosedByInterruptException)) {
       admission.onWriteFailure(cause);
     }
     return cause;
