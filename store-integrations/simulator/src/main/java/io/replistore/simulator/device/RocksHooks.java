@@ -111,7 +111,15 @@ public final class RocksHooks {
   @Hook(
       value = AFTER,
       type = DB,
-      methods = {"flush", "ingestExternalFile", "compactRange"},
+      methods = {
+        "put",
+        "delete",
+        "deleteRange",
+        "flush",
+        "ingestExternalFile",
+        "compactRange",
+        "setDBOptions"
+      },
       anyArguments = true)
   public static void afterSync() throws RocksDBException {
     if (SystemHooks.disk() instanceof Drive drive) {
