@@ -133,8 +133,10 @@ class WriteIdTest {
     assertThatThrownBy(once.kv().touch(Bytes.utf8("absent"), o -> o)::join)
         .hasCauseInstanceOf(KeyNotFoundException.class);
     once.leases().grant(TTL).join();
-    once.kv().put(Bytes.utf8("k"), Bytes.utf8("v"), o -> o.ttl(TTL)).join();
+    assertThatThrownBy(once.kv().put(Bytes.utf8("k"), Bytes.utf8("v"), o -> o.ttl(TTL))::join)
+        .hasCauseInstanceOf(UnavailableException.class);
 
+    assertThat(store.kv().get("k").exists()).isFalse();
     assertThat(store.status().failure()).isEmpty();
   }
 }

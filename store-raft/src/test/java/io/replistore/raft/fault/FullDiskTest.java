@@ -116,7 +116,11 @@ class FullDiskTest {
                         .awaitTimeout(TIMEOUT)
                         .config(c -> c.requestTimeout(TIMEOUT)))) {
       ReplicatedStore store = cluster.members().get(0).store();
-      assertThatThrownBy(() -> fillWithSmallValues(store)).isInstanceOf(NoSpaceException.class);
+      // A merge can cause a brief rejection before the volume is full.
+      await()
+          .during(Duration.ofSeconds(5))
+          .atMost(TIMEOUT.multipliedBy(2))
+          .until(() -> putUntilRejected(store) == 0);
 
       store.kv().deleteInSteps(KeyRange.prefix("k"));
 
@@ -131,16 +135,23 @@ class FullDiskTest {
     }
   }
 
-  private void fillWithSmallValues(ReplicatedStore store) {
-    Random random = new Random(1);
+  /** Returns how many keys were accepted. */
+  private int putUntilRejected(ReplicatedStore store) {
+    int before = number;
+    Random random = new Random(before);
     byte[] value = new byte[100];
     while (true) {
       Op[] puts = new Op[100];
       for (int i = 0; i < puts.length; i++) {
         random.nextBytes(value);
-        puts[i] = Op.put(Bytes.utf8("k" + i + "/" + ++number), Bytes.of(value));
+        puts[i] = Op.put(Bytes.utf8("k" + i + "/" + (number + i)), Bytes.of(value));
       }
-      store.txn().when().then(puts).commit();
+      try {
+        store.txn().when().then(puts).commit();
+      } catch (NoSpaceException e) {
+        return number - before;
+      }
+      number += puts.length;
     }
   }
 
