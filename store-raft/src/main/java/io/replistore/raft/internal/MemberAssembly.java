@@ -150,6 +150,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               base.capacity(),
               base.compaction(),
               threads.space());
+      requests.proposer().admitBy(space.guard()::admit);
       control =
           new ControlPlane(
               context,

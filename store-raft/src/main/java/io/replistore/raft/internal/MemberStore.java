@@ -4,7 +4,6 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
-import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -328,11 +327,6 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   public boolean isDiskTight() {
     // A state on the heap has no room for a second copy.
     return disk.heapBytes() > 0 || assembly().space().isTight();
-  }
-
-  @Override
-  public Optional<NoSpaceException> diskFull() {
-    return assembly().space().guard().rejection();
   }
 
   @Override

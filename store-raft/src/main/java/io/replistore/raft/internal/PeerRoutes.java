@@ -37,7 +37,7 @@ record PeerRoutes(
     LocalAttributes attributes) {
   List<Route<?, ?>> all() {
     ForwardedWrites writes =
-        new ForwardedWrites(requests.proposer()::proposeAsLeader, space::rejectionOfForwarded);
+        new ForwardedWrites(requests.proposer()::proposeAsLeader, space::admitForwarded);
     LeaseLeader leases = requests.leases();
     return List.of(
         new Route<>(PeerCall.PROPOSE, writes::propose, this::commitFor),

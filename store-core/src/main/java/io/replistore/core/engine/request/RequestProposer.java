@@ -16,7 +16,6 @@ import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.apply.WriteCost;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.state.LocalState;
@@ -222,14 +221,7 @@ public final class RequestProposer {
       Operation operation, Command command, Optional<Duration> timeout) {
     StackGuard.check();
     StoreException rejection = state.serving().rejection();
-    if (rejection == null && !isReserve) {
-      rejection =
-          state
-              .host()
-              .diskFull()
-              .filter(full -> WriteCost.LOWER_BOUND.of(command) > 0)
-              .orElse(null);
-    }
+
     return rejection == null
         ? state
             .timings()

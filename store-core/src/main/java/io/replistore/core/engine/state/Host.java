@@ -1,13 +1,11 @@
 package io.replistore.core.engine.state;
 
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.health.DataCheck;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -56,13 +54,6 @@ public interface Host {
   /** The size that the members' volumes hold. Compaction follows it, but it rejects no writes. */
   default Quota diskQuota() {
     return new Quota(0);
-  }
-
-  /**
-   * The rejection of writes that need space, while this member's or the voters' volumes are full.
-   */
-  default Optional<NoSpaceException> diskFull() {
-    return Optional.empty();
   }
 
   /** Where the state of duties outlives the process. */

@@ -6,6 +6,7 @@ import java.util.List;
 /**
  * What a member reports to the others about its volume.
  *
+ * @param isReclaiming whether it is freeing space, so that a full volume may not stay full
  * @param usedBytes the size of its files
  * @param freeBytes the free space
  * @param stateBytesMax the size at which its state leaves no space for more history
@@ -17,6 +18,7 @@ import java.util.List;
 public record SpaceReport(
     MemberId member,
     Level level,
+    boolean isReclaiming,
     long usedBytes,
     long freeBytes,
     long stateBytesMax,
@@ -44,7 +46,12 @@ public record SpaceReport(
 
   byte[] encode() {
     HessianWriter out = new HessianWriter(64).putInt(FORMAT).putId(member);
-    LEVEL.write(out, level).putLong(usedBytes).putLong(freeBytes).putLong(stateBytesMax);
+    LEVEL
+        .write(out, level)
+        .putBoolean(isReclaiming)
+        .putLong(usedBytes)
+        .putLong(freeBytes)
+        .putLong(stateBytesMax);
     return out.putLong(writtenBytes).putLong(snapshotBytes).putBoolean(needsSnapshot).toByteArray();
   }
 
@@ -57,6 +64,7 @@ public record SpaceReport(
             new SpaceReport(
                 in.takeId(),
                 LEVEL.read(in),
+                in.takeBoolean("reclaiming"),
                 in.takeLong("used bytes"),
                 in.takeLong("free bytes"),
                 in.takeLong("state limit"),

@@ -83,6 +83,14 @@ final class LocalProposal extends PendingProposal {
     if (current.get() == finished) {
       return;
     }
+    Exception obstacle = mayBeAppended ? null : proposer.obstacleTo(command).orElse(null);
+    if (obstacle instanceof StoreException) {
+      end(null, obstacle);
+      return;
+    } else if (obstacle != null) {
+      retry();
+      return;
+    }
     LeaderTracker leadership = proposer.leadership();
     LeaderTracker.View view = leadership.view();
     MemberId leader = view.leader();

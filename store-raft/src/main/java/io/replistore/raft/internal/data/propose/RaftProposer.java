@@ -25,9 +25,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,7 @@ public final class RaftProposer implements Proposer.WithIds {
   private final ByteBudget pendingBytes;
   private final OpenRequests<PendingProposal> pending;
   private volatile @Nullable StoreException rejection;
+  private volatile Function<Command, Optional<Exception>> admission = command -> Optional.empty();
 
   /**
    * Subscribes to leadership changes, which retry the pending proposals.
@@ -95,6 +98,18 @@ public final class RaftProposer implements Proposer.WithIds {
     this.forwards = new ForwardQueue(context.calls(), port, context.timing(), retries.executor());
     this.pendingMax = context.config().limits().pendingRequestsMax();
     leadership.addListener(this::onLeadership);
+  }
+
+  /**
+   * Checks each command of this member first. A {@link StoreException} rejects the command, and any
+   * other delays it.
+   */
+  public void admitBy(Function<Command, Optional<Exception>> check) {
+    admission = check;
+  }
+
+  Optional<Exception> obstacleTo(Command command) {
+    return admission.apply(command);
   }
 
   /** Notifies the pending proposals, on a thread that may send. */

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.wire.SpaceReport;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +29,7 @@ record ClusterSpace(List<MemberId> voters, List<SpaceReport> reports, Set<Member
     return full.stream()
         .filter(
             voter -> voter.level() == SpaceReport.Level.OUTGROWN || withSpace <= voters.size() / 2)
-        .findFirst();
+        .min(Comparator.comparing(SpaceReport::isReclaiming));
   }
 
   List<SpaceReport> fullVoters() {

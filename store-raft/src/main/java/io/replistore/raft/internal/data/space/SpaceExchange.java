@@ -92,7 +92,9 @@ final class SpaceExchange {
               onFailure(peer, Futures.cause(failure));
             } else {
               onReport(response);
-              if (ownReport.apply(peer).level() != sent.level()) {
+              SpaceReport now = ownReport.apply(peer);
+              if (now.level() != sent.level()
+                  || (now.level().isFull() && now.isReclaiming() != sent.isReclaiming())) {
                 exchange(peer);
               }
             }

@@ -9,16 +9,23 @@ import io.replistore.core.command.Command;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.Quota;
 import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.wire.SpaceReport;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Decides from the volumes of all members which writes are admitted, how much history is retained,
  * and whether this member catches up from the log or from a snapshot. Any thread; no method blocks.
  */
 public final class SpaceGuard {
+  /**
+   * One attempt may have begun before the last writes, and truncating the log takes two snapshots.
+   */
+  private static final int ATTEMPTS_MAX = 3;
+
   private final MemberContext context;
   private final LocalState state;
   private final MemberDisk disk;
@@ -29,6 +36,9 @@ public final class SpaceGuard {
   private volatile Measured own = new Measured(Space.unknown(0), SpaceReport.Level.AMPLE, false);
   private volatile long stateBytesMax = Space.UNLIMITED;
   private volatile boolean hasRejectedEntries;
+
+  /** The attempts to free space that have left this member full. */
+  private final AtomicInteger attempts = new AtomicInteger();
 
   /**
    * {@code mayBeBrief} if another program has just filled the volume; see {@link UsualCapacity}.
@@ -47,8 +57,35 @@ public final class SpaceGuard {
   void onMeasured(Space space, boolean isReserveReleased, boolean mayBeBrief) {
     SpaceReport.Level level = space.level(isReserveReleased);
     boolean lacksSpace = level == SpaceReport.Level.AMPLE && disk.isSnapshotTooLarge();
+    if (!own.level().isFull()) {
+      attempts.set(0);
+    }
     own = new Measured(space, lacksSpace ? SpaceReport.Level.LIMITED : level, mayBeBrief);
-    exchangeReports();
+  }
+
+  void onReclaimed(boolean isStillFull) {
+    if (isStillFull) {
+      attempts.updateAndGet(count -> Math.min(count + 1, ATTEMPTS_MAX));
+    }
+  }
+
+  void onNothingToReclaim() {
+    if (delaysWrites()) {
+      attempts.set(ATTEMPTS_MAX);
+      exchangeReports();
+    }
+  }
+
+  boolean isFull() {
+    return own.level().isFull();
+  }
+
+  /**
+   * Whether this member has just become full. Writes may only have outrun a merge, so they wait for
+   * the next ones.
+   */
+  boolean delaysWrites() {
+    return isFull() && !own.mayBeBrief() && attempts.get() < ATTEMPTS_MAX;
   }
 
   void exchangeReports() {
@@ -111,6 +148,7 @@ public final class SpaceGuard {
     return new SpaceReport(
         state.self(),
         level,
+        delaysWrites(),
         space.usedBytes(),
         space.freeBytes(),
         asked.map(leader -> snapshotBytesMax(space, leader)).orElse(stateBytesMax),
@@ -161,24 +199,39 @@ public final class SpaceGuard {
   }
 
   /** The rejection of this member's own writes that need space. */
-  public Optional<NoSpaceException> rejection() {
-    return (own.level().isFull() ? Optional.of(reportFor(state.self())) : exchange.blockingVoter())
-        .map(SpaceGuard::diskFull);
+  Optional<NoSpaceException> rejection() {
+    return blockingMember().filter(full -> !full.isReclaiming()).map(SpaceGuard::diskFull);
+  }
+
+  private Optional<SpaceReport> blockingMember() {
+    return exchange
+        .blockingVoter()
+        .or(() -> own.level().isFull() ? Optional.of(reportFor(state.self())) : Optional.empty());
+  }
+
+  /** Why a command of this member cannot be proposed now; see {@link #obstacle}. */
+  public Optional<Exception> admit(Command command) {
+    return blockingMember().flatMap(full -> obstacle(full, command));
   }
 
   /**
-   * The leader's rejection of a forwarded command, whose sender may have just started or run an
-   * older release. A command with a higher quota is one of those that recipes need in order to free
-   * space.
+   * The same for a forwarded command, whose sender may have just started or run an older release.
    */
-  public Optional<NoSpaceException> rejectionOfForwarded(Command command) {
-    return exchange
-        .blockingVoter()
-        .filter(
-            full ->
-                WriteCost.LOWER_BOUND.of(command) > 0
-                    && command.unconditional().quotaBytes() <= state.quota().bytes())
-        .map(SpaceGuard::diskFull);
+  public Optional<Exception> admitForwarded(Command command) {
+    return exchange.blockingVoter().flatMap(full -> obstacle(full, command));
+  }
+
+  /**
+   * A {@link NoSpaceException}, or while space is being freed the {@link NotLeaderSignal}, after
+   * which every release retries. A command with a higher quota is one of those that recipes need in
+   * order to free space.
+   */
+  private Optional<Exception> obstacle(SpaceReport full, Command command) {
+    if (WriteCost.LOWER_BOUND.of(command) == 0
+        || command.unconditional().quotaBytes() > state.quota().bytes()) {
+      return Optional.empty();
+    }
+    return Optional.of(full.isReclaiming() ? new NotLeaderSignal() : diskFull(full));
   }
 
   private static NoSpaceException diskFull(SpaceReport full) {

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SpaceMonitor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SpaceMonitor.class);
+  private static final Duration RECHECK_DELAY = Duration.ofMillis(50);
 
   private final MemberDisk disk;
   private final LocalState state;
@@ -147,7 +148,7 @@ public final class SpaceMonitor implements AutoCloseable {
         freeBytes().isPresent()
             && capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
     guard.onMeasured(space, reserve.isReleased(), mayBeBrief);
-    logAdmission();
+    guard.exchangeReports();
     // Half, because a background merge can start at any time until the next check.
     disk.limitMerges(space.freeBytes() / 2);
     if (isReclaiming.get()) {
@@ -156,6 +157,7 @@ public final class SpaceMonitor implements AutoCloseable {
       guard.limitHistory(reclaimer.isMerged());
       reclaimIfDue(space, mayBeBrief);
     }
+    logAdmission();
     snapshots.limitLog(space.snapshotLogBytes());
   }
 
@@ -189,17 +191,22 @@ public final class SpaceMonitor implements AutoCloseable {
         state.reclaimsHistory()
             && !guard.awaitsSnapshot()
             && guard.quota().historyToRetain(state.store().meta().size()).isPresent();
-    if (isForMember
-        || hasExcessHistory
-        || canHoldReserve(space)
-        || (!mayBeBrief && reclaimer.isDue(space))) {
+    // Extra snapshots truncate the log, which strands a lagging member unless a snapshot fits
+    // there.
+    boolean isMostlyGarbage =
+        Math.min(space.stateBytes(), state.store().meta().size().liveBytes())
+            < space.capacity() / 4;
+    boolean isDue =
+        !mayBeBrief && ((guard.delaysWrites() && isMostlyGarbage) || reclaimer.isDue(space));
+    if (isForMember || hasExcessHistory || canHoldReserve(space) || isDue) {
       isReclaiming.set(true);
-      if (!Tasks.isTaken(executor, () -> reclaim(space, isForMember, mayBeBrief))) {
+      if (!Tasks.isTaken(executor, () -> reclaim(space, isForMember, isDue))) {
         isReclaiming.set(false);
       }
     } else {
       reclaiming.onIdle();
       reserving.onIdle();
+      guard.onNothingToReclaim();
       report(space);
     }
   }
@@ -226,22 +233,23 @@ public final class SpaceMonitor implements AutoCloseable {
                 - Math.min(space.capacity() / 16, context.config().snapshotLogBytes());
   }
 
-  private void reclaim(Space space, boolean isForMember, boolean mayBeBrief) {
+  private void reclaim(Space space, boolean isForMember, boolean isDue) {
     try {
       if (!reserve.isReleased()) {
         holdReserve(space);
       }
+      long compacted = state.store().meta().compactRevision();
       compaction.get().join();
+      boolean hasCompacted = state.store().meta().compactRevision() > compacted;
       if (isForMember) {
         reclaimer.runForMember(this::measure);
-      } else if (!mayBeBrief && reclaimer.isDue(space)) {
+      } else if (isDue || (hasCompacted && reclaimer.isDue(space))) {
         reclaimer.run(this::measure);
       }
       Space after = measure();
       holdReserve(after);
       report(after);
-      // Admits writes again without waiting for the next periodic check.
-      check();
+
       reclaiming.onSuccess();
     } catch (StoreException | CompletionException e) {
       if (!closed) {
@@ -249,7 +257,13 @@ public final class SpaceMonitor implements AutoCloseable {
       }
       report(space);
     } finally {
+      boolean hasWaiters = guard.delaysWrites() || (guard.isFull() && !reserve.isReleased());
+      guard.onReclaimed(reserve.bytes() == 0);
       isReclaiming.set(false);
+      if (hasWaiters) {
+        // Writes that wait cause no checks, and the next periodic one may be seconds away.
+        context.ticker().schedule(RECHECK_DELAY, () -> Tasks.isTaken(executor, this::check));
+      }
     }
   }
 

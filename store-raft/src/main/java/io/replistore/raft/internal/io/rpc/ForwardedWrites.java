@@ -1,7 +1,6 @@
 package io.replistore.raft.internal.io.rpc;
 
 import io.replistore.api.error.IndeterminateException;
-import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
@@ -27,7 +26,7 @@ import java.util.function.Function;
  */
 public record ForwardedWrites(
     BiFunction<List<EncodedCommand>, Duration, List<CompletableFuture<Outcome>>> proposer,
-    Function<Command, Optional<NoSpaceException>> admission) {
+    Function<Command, Optional<Exception>> admission) {
   /** The size limit for a batch of responses; a single response may be larger. */
   private static final long RESPONSES_BYTES_MAX = 1 << 20;
 
@@ -54,7 +53,7 @@ public record ForwardedWrites(
   private List<CompletableFuture<Outcome>> proposeAdmitted(List<byte[]> commands, Sender sender) {
     // Validate all first, so that an error for the message applies to every command.
     List<EncodedCommand> admitted = new ArrayList<>();
-    Map<Integer, NoSpaceException> rejected = new TreeMap<>();
+    Map<Integer, Exception> rejected = new TreeMap<>();
     for (byte[] bytes : commands) {
       Command command = decodeOrdinary(bytes);
       int position = admitted.size() + rejected.size();

@@ -51,7 +51,8 @@ class ClusterSpaceTest {
   @Test
   void memberForWhichNoSnapshotFits_getsOneMergeAndLimitsNoHistory() {
     ClusterSpace cluster =
-        cluster(Set.of(), new SpaceReport(A, Level.LIMITED, 0, 0, Space.UNLIMITED, 0, 0, true));
+        cluster(
+            Set.of(), new SpaceReport(A, Level.LIMITED, false, 0, 0, Space.UNLIMITED, 0, 0, true));
 
     assertThat(cluster.isSnapshotNeeded(false)).isTrue();
     assertThat(cluster.isSnapshotNeeded(true)).isFalse();
@@ -60,14 +61,14 @@ class ClusterSpaceTest {
 
   @Test
   void report_isDecodedAsItWasEncoded() {
-    SpaceReport report = new SpaceReport(A, Level.FULL, 1, 2, Space.UNLIMITED, 4, 5, true);
+    SpaceReport report = new SpaceReport(A, Level.FULL, true, 1, 2, Space.UNLIMITED, 4, 5, true);
 
     assertThat(PeerCall.SPACE.decodeRequest(PeerCall.SPACE.encodeRequest(report)))
         .isEqualTo(report);
   }
 
   private static SpaceReport report(MemberId member, Level level) {
-    return new SpaceReport(member, level, 0, 0, LIMIT, 0, 0, false);
+    return new SpaceReport(member, level, false, 0, 0, LIMIT, 0, 0, false);
   }
 
   private static ClusterSpace cluster(Set<MemberId> silent, SpaceReport... reports) {

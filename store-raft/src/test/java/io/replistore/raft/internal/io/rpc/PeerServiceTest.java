@@ -56,7 +56,7 @@ class PeerServiceTest {
                           propose.apply(CommandCodec.decode(command.bytes()).command(), timeout))
                   .toList(),
           command ->
-              Optional.of(new NoSpaceException(1, 1))
+              Optional.<Exception>of(new NoSpaceException(1, 1))
                   .filter(full -> withoutSpace.contains(command)));
   private final PeerService service =
       new PeerService(
