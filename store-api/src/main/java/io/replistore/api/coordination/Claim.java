@@ -81,7 +81,7 @@ public interface Claim extends Fenced, AutoCloseable {
    * @throws IndeterminateException if it is not known in which of the two queues the item is; a
    *     retry is safe
    * @throws IllegalStateException if the claim is not from {@link ItemQueue#deadLetters}, or {@link
-   *     #complete} was called
+   *     #complete} may have removed the item
    * @since 0.5.0
    */
   default void redrive() {
@@ -92,9 +92,9 @@ public interface Claim extends Fenced, AutoCloseable {
    * Removes the item permanently. If the response is lost, the outcome is looked up in the history
    * of the store. Completing a claim twice does nothing.
    *
-   * <p>If it fails while the claim is held, call it again, or {@link #close} the claim, which then
-   * completes it in the background. To have the item redelivered instead, call {@link #release}. A
-   * thread that is already interrupted waits at most two seconds, and keeps its interrupt flag.
+   * <p>If it fails while the claim is held, call it again, or {@link #close} the claim, which
+   * returns the item to the queue. A thread that is already interrupted waits at most two seconds,
+   * and keeps its interrupt flag.
    *
    * @throws HoldLostException if the claim is no longer held; nothing has changed
    * @throws UnavailableException if the store could not be reached; the item was not removed
@@ -149,10 +149,7 @@ public interface Claim extends Fenced, AutoCloseable {
     release(delay);
   }
 
-  /**
-   * The same as {@link #release()}, unless {@link #complete} was called and has failed. The work is
-   * then done, so the completion is retried in the background while the claim is held.
-   */
+  /** The same as {@link #release()}, also after {@link #complete} has failed. */
   @Override
   default void close() {
     release();

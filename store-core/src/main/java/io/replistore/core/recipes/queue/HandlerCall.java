@@ -83,7 +83,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
     } else if (failure != null) {
       fail(withRootCause(failure), "the handler threw", failure);
     } else {
-      boolean unused = claim.finish();
+      claim.finish();
     }
     return true;
   }
@@ -104,7 +104,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
   }
 
   private void fail(String error, String logged, @Nullable Throwable cause) {
-    claim.close(backoff(), error);
+    claim.release(backoff(), error);
     log.warn(
         "queue '{}': delivery {} of the item added at revision {} failed: {}",
         storage.printableName(),
@@ -166,7 +166,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
         claim.added().value(),
         MessageText.line(thread.getName()),
         error);
-    claim.closeInBackground(backoff(), error);
+    claim.releaseInBackground(backoff(), error);
     onAbandoned.run();
   }
 }

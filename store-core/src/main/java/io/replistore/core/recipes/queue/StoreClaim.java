@@ -83,7 +83,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   private enum State {
     HELD,
-    /** Still held, but the work is done, so only the application may release the item. */
+    /** Still held, but a worker has seen its handler return. Nothing releases the item. */
     FINISHED,
     /** Still held, and the completion is retried in the background. Nothing releases the item. */
     COMPLETING,
@@ -184,7 +184,6 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public void complete() {
-    boolean unused = finish();
     if (!isHeld() && isKnownToBeDone()) {
       return;
     }
@@ -205,12 +204,9 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     }
   }
 
-  /**
-   * Records that the work is done. Returns false if the claim has ended, or a completion has begun.
-   * Otherwise the caller must see to the completion.
-   */
-  boolean finish() {
-    return state.compareAndSet(State.HELD, State.FINISHED);
+  /** Records that a worker's handler has returned. The worker must see to the completion. */
+  void finish() {
+    state.compareAndSet(State.HELD, State.FINISHED);
   }
 
   /** Whether it is {@linkplain #finish finished}, but not yet known to be completed. */
@@ -304,7 +300,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   @Override
   public void redrive() {
     QueueStorage origin = storage.origin();
-    if (isHeld() && !isFinished()) {
+    boolean mayBeCompleted = isFinished() || (isInDoubt && !isRedriving);
+    if (isHeld() && !mayBeCompleted) {
       isRedriving = true;
       TxnResult result = commitRedrive(origin);
       if (result.succeeded()) {
@@ -312,7 +309,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
       } else if (!isCompletedInHistory()) {
         throw failure();
       }
-    } else if (isFinished() || (isKnownToBeDone() && !isRedriving)) {
+    } else if (isHeld() || (isKnownToBeDone() && !isRedriving)) {
       throw new IllegalStateException("cannot redrive a dead letter after completing its claim");
     }
   }
@@ -453,20 +450,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     beginRelease(delay, error).ifPresent(it -> it.commit(session, monitor, this::untrack));
   }
 
-  @Override
-  public void close() {
-    close(Duration.ZERO, "");
-  }
-
-  /** Releases the item, unless the work is done and only its completion has failed. */
-  void close(Duration delay, String error) {
-    completeInBackground();
-    release(delay, error);
-  }
-
-  /** As {@link #close(Duration, String)}, without blocking. */
-  void closeInBackground(Duration delay, String error) {
-    completeInBackground();
+  /** As {@link #release(Duration, String)}, without blocking. */
+  void releaseInBackground(Duration delay, String error) {
     beginRelease(delay, error).ifPresent(it -> it.send(session, this::untrack));
   }
 
@@ -490,9 +475,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private boolean beginRelease() {
-    if (session.sessionLease().retainsKeys()
-        || !(state.compareAndSet(State.HELD, State.RELEASED)
-            || state.compareAndSet(State.FINISHED, State.RELEASED))) {
+    if (session.sessionLease().retainsKeys() || !state.compareAndSet(State.HELD, State.RELEASED)) {
       return false;
     }
     loss.forget();

@@ -198,7 +198,7 @@ final class StoreWorker implements QueueWorker {
           health.onAbandonedHandlerReturned();
         }
       } catch (RuntimeException | Error e) {
-        claim.closeInBackground(options.backoffMin(), e.getClass().getName());
+        claim.releaseInBackground(options.backoffMin(), e.getClass().getName());
         throw e;
       } finally {
         call = null;

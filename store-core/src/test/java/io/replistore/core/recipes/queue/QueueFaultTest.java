@@ -170,14 +170,12 @@ class QueueFaultTest extends ScriptedFixture {
   }
 
   @Test
-  void close_completionFindsTheClaimLost_keepsTheBound() {
+  void backgroundCompletion_findsTheClaimLost_keepsTheBound() {
     SharedQueue bounded = recipes.queue("q", o -> o.sizeMax(2));
     bounded.add("a");
     Claim claim = consumer.poll().orElseThrow();
     QueueAddition addition = bounded.addition("late");
-    script.reject("txn.commit", new NoLeaderException());
-    assertThatThrownBy(claim::complete).isInstanceOf(NoLeaderException.class);
-    claim.close();
+    completeAsAWorker(claim);
     script.holdSignals();
     store.kv().delete(keys("queue/q/claim").get(0).key());
     clock.advance(BACKOFF);
@@ -194,13 +192,31 @@ class QueueFaultTest extends ScriptedFixture {
   }
 
   @Test
-  void close_afterAFailedCompletion_completesInTheBackground() {
+  void close_afterAFailedCompletion_returnsTheItem_S12_2() {
     Claim claim = claim("a");
     script.reject("txn.commit", new NoLeaderException());
+    assertThatThrownBy(claim::complete).isInstanceOf(NoLeaderException.class);
+
+    claim.close();
+
+    clock.advance(BACKOFF.multipliedBy(3));
+    try (Claim again = consumer.poll().orElseThrow()) {
+      assertThat(again.deliveries()).isEqualTo(2);
+    }
+    assertCloses();
+  }
+
+  private static void completeAsAWorker(Claim claim) {
+    ((StoreClaim) claim).finish();
+    ((StoreClaim) claim).completeInBackground();
+  }
+
+  @Test
+  void backgroundCompletion_fails_isRetried() {
+    Claim claim = claim("a");
     script.reject("async.txn", new NoLeaderException());
 
-    assertThatThrownBy(claim::complete).isInstanceOf(NoLeaderException.class);
-    claim.close();
+    completeAsAWorker(claim);
     assertThat(keys("queue/q/claim")).hasSize(1);
 
     clock.advance(BACKOFF.multipliedBy(3));
@@ -213,9 +229,7 @@ class QueueFaultTest extends ScriptedFixture {
   @Test
   void complete_isPendingWhenTheSessionEnds_reportsTheLoss() {
     Claim claim = claim("a");
-    script.reject("txn.commit", new NoLeaderException());
-    assertThatThrownBy(claim::complete).isInstanceOf(NoLeaderException.class);
-    claim.close();
+    completeAsAWorker(claim);
 
     defaultSession().close();
 

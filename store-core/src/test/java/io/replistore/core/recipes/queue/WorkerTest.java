@@ -234,7 +234,7 @@ class WorkerTest extends ScriptedFixture {
   }
 
   @Test
-  void handlersOwnCompletionFails_theItemDoesNotRepeat() {
+  void handlerThrowsBecauseItsCompletionFailed_theItemIsRedelivered() {
     add("a");
     script.pass("txn.commit");
     script.reject("txn.commit", new NoLeaderException());
@@ -242,7 +242,7 @@ class WorkerTest extends ScriptedFixture {
 
     advanceUntil(() -> queue.size() == 0);
 
-    assertThat(begun).containsExactly("a");
+    assertThat(begun).containsExactly("a", "a");
   }
 
   @Test

@@ -25,7 +25,6 @@ import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +32,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * Each acknowledged item is either completed once or a dead letter, and has one consumer at a time.
  * Its delivery count increases with each claim up to the limit, and no delay is cut short. A
- * finished item is never released, and a redrive neither loses nor duplicates one.
+ * rejected completion has no later effect, and a redrive neither loses nor duplicates an item.
  */
 final class QueueWorkload extends RecipeWorkload {
   private static final String NAME = "jobs";
@@ -66,8 +64,8 @@ final class QueueWorkload extends RecipeWorkload {
     int completions;
 
     /**
-     * Calls of {@link Claim#complete} with an unknown outcome, or that closing retries. Workers
-     * report none. Transactions leave a key.
+     * Calls of {@link Claim#complete} with an unknown outcome. Workers report none. Transactions
+     * leave a key.
      */
     int possibleCompletions;
 
@@ -83,9 +81,6 @@ final class QueueWorkload extends RecipeWorkload {
 
     /** When the delay of a release ends, by the delivery that was released. */
     final Map<Long, Long> delayEnds = new HashMap<>();
-
-    /** The deliveries for which {@link Claim#complete} was called. */
-    final Set<Long> finished = new HashSet<>();
   }
 
   private final Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
@@ -298,23 +293,20 @@ final class QueueWorkload extends RecipeWorkload {
     }
   }
 
-  /** The end of a session cuts a delay short and undoes a completion, so the history decides. */
+  /** The end of a session cuts a delay short , so the history decides. */
   private void checkPreviousDelivery(ReplicatedStore store, Claim claim, Item item) {
     long previous = claim.deliveries() - 1;
     Stay stay = item.stay(claim);
     long now = System.currentTimeMillis();
     if (now < stay.delayEnds.getOrDefault(previous, 0L)) {
       check(
-          !wasReleased(store, claim, notBefore -> notBefore > now),
+          !isDelayedBeyond(now, store, claim),
           item.name + " was delivered before the end of its delay");
     }
-    check(
-        !stay.finished.contains(previous) || !wasReleased(store, claim, notBefore -> true),
-        item.name + " was released after complete()");
   }
 
-  /** Whether the previous delivery ended with a release whose delay {@code matches}. */
-  private boolean wasReleased(ReplicatedStore store, Claim claim, Predicate<Long> matches) {
+  /** Whether the previous delivery ended with a release whose delay is not over. */
+  private boolean isDelayedBeyond(long now, ReplicatedStore store, Claim claim) {
     Revision before = Revision.of(claim.token().value() - 1);
     String released = (claim.deliveries() - 1) + " ";
     try {
@@ -323,7 +315,7 @@ final class QueueWorkload extends RecipeWorkload {
           .filter(key -> key.createRevision().equals(claim.added()))
           .map(key -> key.value().utf8())
           .filter(state -> state.startsWith(released))
-          .anyMatch(state -> matches.test(Long.parseLong(state.substring(released.length()))));
+          .anyMatch(state -> Long.parseLong(state.substring(released.length())) > now);
     } catch (CompactedException e) {
       simulation.note("cannot check the previous delivery of " + claim.utf8());
       return false;
@@ -333,14 +325,12 @@ final class QueueWorkload extends RecipeWorkload {
   private boolean complete(Claim claim, Item item) {
     item.possibleCompletions++;
     Outcome outcome = attempt(claim::complete);
-    if (outcome != Outcome.APPLIED && claim.isHeld()) { // so nothing has released it before
-      item.stay(claim).finished.add(claim.deliveries());
-    }
+
     for (int left = oneIn(2) ? 0 : RETRIES_MAX; outcome == Outcome.UNKNOWN && left > 0; left--) {
       pause(2_000);
       outcome = attempt(() -> completeAgain(claim));
     }
-    if (outcome == Outcome.APPLIED || (outcome == Outcome.REJECTED && !claim.isHeld())) {
+    if (outcome != Outcome.UNKNOWN) {
       item.possibleCompletions--;
     }
     return outcome == Outcome.APPLIED;
