@@ -57,11 +57,13 @@ public record RegistrationOptions(Duration ttl, boolean replaces, boolean retrie
    * Keeps retrying in the background if the store does not respond within its request timeout, for
    * example because the application starts before there is a leader. The call then still returns a
    * registration, which is {@link Registration.State#REJOINING} until the instance is discoverable.
-   * If the ID turns out to be in use, and may not be taken over, it waits for the other lease to
-   * expire, which may be that of this process before a crash. If that lease is being renewed, or
-   * there is none, it ends with {@link Registration.State#REPLACED}. It waits in the same way,
-   * instead of throwing, if the call finds the ID in use with an equal value, or began on a member
-   * without a leader, unless this store instance renews that lease. So listen to its state:
+   *
+   * <p>An ID that is in use may be left from a crash of this process, if its value is equal or the
+   * call began on a member without a leader. The call then observes the other lease for up to 25 s.
+   * It throws if that lease is being renewed, and otherwise returns a registration that waits for
+   * the lease to expire. A live owner that is found only later, as with a TTL above 30 s or after
+   * an outage, ends the registration with {@link Registration.State#REPLACED}. So listen to its
+   * state:
    *
    * <pre>{@code
    * Registration self = registry.register(instance, o -> o.retrying());

@@ -74,9 +74,8 @@ public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
   }
 
   /**
-   * Whether the existing key may be that of this process before a crash: its lease is not renewed
-   * here, and either it has the same value, or this member has just started. Any other conflict is
-   * reported at once.
+   * Whether the existing key may be that of this process before a crash: the key has the same value
+   * or this member has just started, and no process is seen to renew its lease.
    */
   private boolean mayBeLeftOver(Bytes key, Bytes value, boolean isStarting) {
     return store
@@ -84,7 +83,10 @@ public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
         .get(key)
         .find()
         .map(
-            old -> context.mayBeAbandoned(old.lease()) && (isStarting || old.value().equals(value)))
+            old ->
+                context.mayBeAbandoned(old.lease())
+                    && (isStarting || old.value().equals(value))
+                    && !OwnerProbe.awaitRenewals(store, old.lease(), context.ticker()))
         .orElse(true);
   }
 

@@ -1,8 +1,11 @@
 package io.replistore.raft.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.coordination.EphemeralKey;
+import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.api.registry.ServiceInstance;
@@ -114,6 +117,29 @@ class RegistryOnClusterTest {
     assertThat(next.state()).isEqualTo(State.REJOINING);
     await().atMost(TIMEOUT.multipliedBy(2)).until(() -> next.state() == State.REGISTERED);
     awaitBack(next);
+  }
+
+  @Test
+  void equalKeyOfALiveMember_retrying_throws() {
+    EphemeralKey first = host.store().coordination().ephemeralKey("/worker", "up");
+
+    assertThatThrownBy(
+            () -> other.store().coordination().ephemeralKey("/worker", "up", o -> o.retrying()))
+        .isInstanceOf(KeyExistsException.class);
+
+    assertThat(first.state()).isEqualTo(State.REGISTERED);
+  }
+
+  @Test
+  void equalKeyOfAKilledMember_retrying_isPutWhenTheOldOneHasExpired() {
+    var unused = host.store().coordination().ephemeralKey("/worker", "up");
+    host.kill();
+
+    EphemeralKey next =
+        other.store().coordination().ephemeralKey("/worker", "up", o -> o.retrying());
+
+    assertThat(next.state()).isEqualTo(State.REJOINING);
+    await().atMost(TIMEOUT.multipliedBy(2)).until(() -> next.state() == State.REGISTERED);
   }
 
   @Test
