@@ -48,7 +48,9 @@ public interface CandidateListener {
    * unreachable.
    *
    * @param cause such as a {@link io.replistore.api.error.NoSpaceException} or a missing
-   *     permission. The candidate keeps retrying until it is closed, unless the store has failed
+   *     permission. The candidate keeps retrying until it is closed, unless the store has failed.
+   *     Joining again with an equal value and the same class of listener replaces a candidate that
+   *     was denied
    * @since 0.3.0
    */
   default void onJoinRejected(StoreException cause) {}

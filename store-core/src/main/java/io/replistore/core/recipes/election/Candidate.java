@@ -28,6 +28,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -97,6 +98,8 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
 
   /** Joins the election: with an open session at once, so in call order. Does not block. */
   void start() {
+    status.replaceRejected(
+        List.of(sessions.part(), keys.all(), value, listener.getClass()), this::beginLeaving);
     CompletableFuture<BoundSession> session = Futures.of(sessions::next);
     if (session.isDone() && !session.isCompletedExceptionally()) {
       enter(session.join()); // no turn can begin before its request is sent

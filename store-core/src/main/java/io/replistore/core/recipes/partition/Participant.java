@@ -16,6 +16,7 @@ import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.session.BoundSession;
@@ -62,11 +63,9 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
     this.sessions = sessions;
     this.value = value;
     identity = new Identity(keys.name(), options.identity());
-    loop =
-        new RecipeLoop(
-            sessions.context(),
-            sessions.registry().blocked().add("a participant of group", keys.name()),
-            this);
+    BlockedRecipes.Status status =
+        sessions.registry().blocked().add("a participant of group", keys.name());
+    loop = new RecipeLoop(sessions.context(), status, this);
     context =
         new Ownership.Context(
             keys,
@@ -75,6 +74,8 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
             loop::signal);
     group = new GroupState(keys);
     view = sessions.part().watch().view(keys.all());
+    status.replaceRejected(
+        List.of(sessions.part(), keys.all(), value, listener.getClass()), this::beginLeaving);
   }
 
   void start() {
@@ -305,16 +306,19 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
 
   @Override
   public CompletableFuture<Void> withdraw() {
-    isWithdrawing = true;
-    loop.signal();
+    beginLeaving();
     return left.thenRunAsync(
         () -> {}, task -> Tasks.executeOrRun(sessions.context().listeners(), task));
   }
 
-  @Override
-  public void close() {
+  private void beginLeaving() {
     isWithdrawing = true;
     loop.signal();
+  }
+
+  @Override
+  public void close() {
+    beginLeaving();
     if (!context.calls().isInsideListener()) {
       try {
         left.get();

@@ -2,7 +2,9 @@ package io.replistore.core.recipes.request;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.MessageText;
 import java.util.List;
 import java.util.Objects;
@@ -72,20 +74,42 @@ public final class BlockedRecipes {
     private final Object name;
     private final AtomicReference<Condition> condition = new AtomicReference<>(Condition.WORKING);
 
+    private volatile List<Object> identity = List.of();
+    private volatile Runnable onReplaced = () -> {};
+    private volatile boolean isRejected;
+
     private Status(String kind, Object name) {
       this.kind = kind;
       this.name = name;
     }
 
+    /**
+     * Ends the rejected recipes with an equal {@code identity}. Up to 0.4.0 a rejection ended a
+     * recipe, so applications join again without closing the old one.
+     *
+     * @param end ends this recipe when it is replaced in turn; must not block
+     */
+    public void replaceRejected(List<Object> identity, Runnable end) {
+      this.onReplaced = end;
+      this.identity = identity;
+      blocked.stream()
+          .filter(old -> old.isRejected && old.identity.equals(identity))
+          .forEach(old -> old.onReplaced.run());
+    }
+
     /** An attempt has failed. An outage changes nothing, because health already shows it. */
     public void onFailure(StoreException failure) {
       if (!RequestFailures.isUnreached(failure)) {
+        isRejected =
+            !(failure instanceof UnavailableException
+                || failure instanceof PartitionCountMismatchException);
         block(StoreException.describe(failure), failure instanceof OverloadedException);
       }
     }
 
     /** The recipe cannot work, although no request has failed. */
     public void onBlocked(String reason) {
+      isRejected = false;
       block(reason, false);
     }
 
