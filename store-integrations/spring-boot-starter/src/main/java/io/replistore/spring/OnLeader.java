@@ -28,10 +28,11 @@ import java.lang.annotation.Target;
  *   <li>While the election is undecided, as at startup, a call waits up to 30 s for the outcome.
  *   <li>An instance on which the method's schedule is disabled does not join for that method,
  *       except for the duration of a direct call.
- *   <li>At shutdown no new run starts, and the instance resigns when the running ones have
- *       returned. A run that outlasts Spring's shutdown timeout is interrupted.
- *   <li>If the election has scheduled methods and another candidate, the instance resigns before
- *       its web server drains, and also while its liveness state is {@code BROKEN}.
+ *   <li>At shutdown no new run starts, and the instance resigns when its web server has drained and
+ *       the running calls have returned. A run that outlasts Spring's shutdown timeout is
+ *       interrupted.
+ *   <li>If the election has scheduled methods and another candidate, the instance resigns while its
+ *       liveness state is {@code BROKEN}.
  *   <li>If the leadership is lost, the thread is interrupted, and {@link LeaderElections#isLeader}
  *       returns false for the rest of the run.
  * </ul>

@@ -38,10 +38,10 @@ import org.springframework.util.ClassUtils;
 /**
  * Declares the store and the beans built on it. Each backs off if the application declares its own.
  *
- * <p><b>Shutdown order.</b> The instance deregisters, so that it receives no new requests, and
- * leaves its scheduled jobs to the other instances. The web server finishes its in-flight requests.
- * The instance resigns its leaderships and hands over its partitions. Finally the store closes,
- * after all beans that depend on it, which releases the locks that are still held.
+ * <p><b>Shutdown order.</b> The instance deregisters, so that it receives no new requests. The web
+ * server finishes its in-flight requests. The instance resigns its leaderships and hands over its
+ * partitions. Finally the store closes, after all beans that depend on it, which releases the locks
+ * that are still held.
  *
  * @since 0.2.0
  */

@@ -18,6 +18,9 @@ public final class ScheduledRun {
    * late, or that {@link OnLeader#catchUp} repeats, keeps the due time of its tick. So use it
    * instead of the clock to choose the period to process, and as the idempotency key of the run's
    * effects.
+   *
+   * <p>A cron job that calls this method in every run gets each tick of a downtime of up to 5
+   * minutes. Other jobs get one late run.
    */
   public static Optional<Instant> dueTime() {
     return FencedRun.dueTime();

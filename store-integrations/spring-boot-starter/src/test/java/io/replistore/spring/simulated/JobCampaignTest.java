@@ -84,7 +84,7 @@ class JobCampaignTest {
     simulation.sleep(JobLedger.LATENESS_MAX);
 
     ledger.checkEveryTickWasCalled(from, to);
-    ledger.checkIntervals(from, plan.initialDelay());
+    ledger.checkIntervals(from, plan.initialDelay(), plan.drain());
   }
 
   private void injectFaults() {

@@ -101,11 +101,17 @@ final class JobLedger {
     }
   }
 
-  /** New owners may postpone a run of {@link Job#DELAY} by twice its {@code initialDelay}. */
-  void checkIntervals(Instant from, Duration initialDelay) {
+  /**
+   * New owners may postpone a run of {@link Job#DELAY} by twice its {@code initialDelay}. An owner
+   * starts no run during its {@code drain}, and its successor may be deployed next.
+   */
+  void checkIntervals(Instant from, Duration initialDelay, Duration drain) {
     for (Slot slot : slots(Kind.DELAY, Kind.RATE)) {
       Job job = slot.job();
-      Duration lateness = LATENESS_MAX.plus(initialDelay.multipliedBy(job == Job.DELAY ? 2 : 0));
+      Duration lateness =
+          LATENESS_MAX
+              .plus(drain.multipliedBy(2))
+              .plus(initialDelay.multipliedBy(job == Job.DELAY ? 2 : 0));
       Instant earliest = Instant.EPOCH;
       Instant latest = from.plus(lateness);
       for (Call call : callsIn(slot).toList()) {

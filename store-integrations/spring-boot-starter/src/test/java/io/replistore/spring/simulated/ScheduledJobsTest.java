@@ -64,6 +64,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
@@ -78,6 +79,7 @@ class ScheduledJobsTest {
 
   private final List<Call> calls = new CopyOnWriteArrayList<>();
   private volatile Consumer<Call> work = call -> {};
+  private volatile boolean readsDueTime = true;
   private Simulation simulation;
   private ReplicatedStore store;
 
@@ -148,7 +150,11 @@ class ScheduledJobsTest {
         IntConsumer.class,
         () ->
             partition -> {
-              Call call = new Call(name, partition, ScheduledRun.dueTime().orElseThrow());
+              Call call =
+                  new Call(
+                      name,
+                      partition,
+                      readsDueTime ? ScheduledRun.dueTime().orElseThrow() : Instant.now());
               calls.add(call);
               work.accept(call);
             });
@@ -390,10 +396,133 @@ class ScheduledJobsTest {
   }
 
   @Test
-  void closing_handsOverBeforeTheWebServerHasDrained() {
-    var first = start("a", Leading.class, "delay=1s");
-    start("b", Leading.class, "delay=1s");
-    List<String> whileDraining = new ArrayList<>();
+  void downtime_jobIgnoresItsDueTime_makesOneLateRun() {
+    readsDueTime = false;
+    for (String threads : List.of("threads=pool", "threads=virtual")) {
+      start("a", Leading.class, MINUTELY).close();
+      sleep(240);
+
+      try (var context = start("a", Leading.class, MINUTELY, threads)) {
+        assertThat(ranFailedSkippedMissed(context)).containsExactly(1, 0, 0, 3);
+        assertThat(summary().lastFailure().orElseThrow().outcome())
+            .isEqualTo(JobSummary.Outcome.MISSED);
+        sleep(60);
+        assertThat(ranFailedSkippedMissed(context)).containsExactly(2, 0, 0, 3);
+      }
+    }
+  }
+
+  @Test
+  void downtime_partitionsMoveOnBeforeTheirLateRun_eachMakesOne() {
+    readsDueTime = false;
+    start("a", Partitioned.class, MINUTELY).close();
+    sleep(180);
+    work = call -> sleep(4);
+
+    start("a", Partitioned.class, MINUTELY);
+    start("b", Partitioned.class, MINUTELY);
+    sleep(30);
+
+    assertThat(calls).extracting(Call::partition).containsExactlyInAnyOrder(0, 1, 2, 3);
+    assertThat(instances()).containsOnly("a", "b");
+  }
+
+  @Test
+  void downtime_withCatchUp_keepsEachTick() {
+    readsDueTime = false;
+    start("a", Leading.class, MINUTELY, "catch-up=1h").close();
+    sleep(240);
+
+    assertThat(ranFailedSkippedMissed(start("a", Leading.class, MINUTELY, "catch-up=1h")))
+        .containsExactly(4, 0, 0, 0);
+  }
+
+  @Test
+  void disabledForADeployment_owesNothing_butALaterDowntimeCounts() {
+    start("a", Leading.class, MINUTELY, "catch-up=1h").close();
+    try (var disabled = start("a", Leading.class, "cron=-", "catch-up=1h")) {
+      sleep(120);
+    }
+
+    try (var enabled = start("a", Leading.class, MINUTELY, "catch-up=1h")) {
+      assertThat(ranFailedSkippedMissed(enabled)).containsOnly(0);
+    }
+    sleep(120);
+    start("a", Leading.class, MINUTELY, "catch-up=1h");
+    assertThat(calls).hasSize(2);
+  }
+
+  @Test
+  void disabledOnAnotherInstance_downtimeOfTheOwnerCounts() {
+    start("web", Leading.class, "cron=-");
+    assertThat(part.kv().stream(KeyRange.prefix("/"))).isEmpty();
+    start("worker", Leading.class, MINUTELY).close();
+    sleep(120);
+
+    start("worker", Leading.class, MINUTELY);
+
+    assertThat(calls).hasSize(2);
+  }
+
+  private void pauseForTwoMinutes(ApplicationContext context) {
+    context
+        .getBean(ScheduledTaskHolder.class)
+        .getScheduledTasks()
+        .forEach(task -> task.cancel(false));
+    sleep(120);
+  }
+
+  @Test
+  void paused_isResumedOrHandedOver_owesNothing() {
+    var first = start("a", Leading.class, MINUTELY, "catch-up=1h");
+    var second = start("b", Leading.class, MINUTELY, "catch-up=1h");
+
+    pauseForTwoMinutes(first);
+    first
+        .getBean(ScheduledAnnotationBeanPostProcessor.class)
+        .postProcessAfterInitialization(first.getBean(Leading.class), "job");
+    sleep(60);
+    assertThat(ranFailedSkippedMissed(first)).containsExactly(1, 0, 0, 0);
+
+    pauseForTwoMinutes(first);
+    first.close();
+    sleep(60);
+    assertThat(ranFailedSkippedMissed(second)).containsExactly(1, 0, 5, 0);
+  }
+
+  @Test
+  void errorHandlerThrows_endsTheJobAndReportsIt() {
+    for (String schedule : List.of("cron=*/10 * * * * *", "delay=10s")) {
+      failIf(call -> false);
+      try (var context = start("a", Leading.class, schedule)) {
+        calls.clear();
+        failIf(call -> true);
+        context
+            .getBean(ThreadPoolTaskScheduler.class)
+            .setErrorHandler(
+                failure -> {
+                  if (calls.size() == 3) {
+                    throw new IllegalStateException("giving up", failure);
+                  }
+                });
+
+        sleep(60);
+
+        assertThat(calls).hasSize(3);
+        assertThat(context.getBean(Jobs.class).problems())
+            .singleElement()
+            .asString()
+            .contains("has ended");
+      }
+    }
+  }
+
+  @Test
+  void closing_leadsUntilTheWebServerHasDrained_andLosesNoTick() {
+    readsDueTime = false;
+    var first = start("a", Leading.class, "cron=*/5 * * * * *");
+    LeaderElections elections = first.getBean(LeaderElections.class);
+    List<Boolean> whileDraining = new ArrayList<>();
     first
         .getBeanFactory()
         .registerSingleton(
@@ -404,7 +533,10 @@ class ScheduledJobsTest {
 
               @Override
               public void stop() {
-                whileDraining.add(owner());
+                sleep(12);
+                ScheduledJobsTest.this.start("b", Leading.class, "cron=*/5 * * * * *");
+                sleep(6);
+                whileDraining.add(part.txn().when(elections.guard("e")).commit().succeeded());
               }
 
               @Override
@@ -420,7 +552,9 @@ class ScheduledJobsTest {
 
     first.close();
 
-    assertThat(whileDraining).containsExactly("b");
+    sleep(1);
+    assertThat(whileDraining).containsExactly(true);
+    assertThat(instances()).containsExactly("b", "b", "b", "b");
   }
 
   @Test

@@ -30,8 +30,8 @@ final class JobCatalog {
   private final ConfigurableListableBeanFactory beans;
   private final StringValueResolver placeholders;
 
-  /** The methods of all beans so far. */
-  private final Set<Method> methods = ConcurrentHashMap.newKeySet();
+  /** The methods of all beans so far, each with the classes of its beans. */
+  private final Map<Method, Set<Class<?>>> methods = new ConcurrentHashMap<>();
 
   // Resolved once, because properties may change.
   private final Map<String, String> texts = new ConcurrentHashMap<>();
@@ -59,8 +59,10 @@ final class JobCatalog {
     return jobs.ownership(definitionOf(method).scope());
   }
 
-  void add(Set<Method> added) {
-    methods.addAll(added);
+  void add(Class<?> type, Set<Method> added) {
+    for (Method method : added) {
+      methods.computeIfAbsent(method, first -> ConcurrentHashMap.newKeySet()).add(type);
+    }
     if (beans.isConfigurationFrozen()) { // Placeholders may be unknown before.
       added.forEach(this::definitionOf);
     }
@@ -80,7 +82,7 @@ final class JobCatalog {
   void start() {
     canJoin = true;
     if (!methods.isEmpty()) {
-      join(methods);
+      join(methods.keySet());
     }
   }
 
@@ -124,11 +126,9 @@ final class JobCatalog {
           MessageText.line(names.toString(), 1_000));
     }
     for (Method method : added) {
-      if (!isDisabled(method)) {
-        ownershipOf(method).ifPresent(ownership -> join(ownership, method));
-      }
+      ownershipOf(method).ifPresent(ownership -> joinUnlessDisabled(ownership, method));
     }
-    for (Method method : methods) {
+    for (Method method : methods.keySet()) {
       if (isDisabled(method)
           && ownershipOf(method).filter(Ownership::isPermanent).isPresent()
           && warned.add(method)) {
@@ -144,9 +144,15 @@ final class JobCatalog {
     }
   }
 
-  private void join(Ownership ownership, Method method) {
+  private void joinUnlessDisabled(Ownership ownership, Method method) {
+    if (isDisabled(method)) {
+      methods
+          .getOrDefault(method, Set.of())
+          .forEach(type -> jobs.onDisabled(ownership, type, method));
+      return;
+    }
     if (!JobMethods.schedules(method).isEmpty()) {
-      jobs.storeOf(ownership.host()).announce();
+      jobs.storeOf(ownership.host()).instances().announce();
     }
     ownership.join();
   }

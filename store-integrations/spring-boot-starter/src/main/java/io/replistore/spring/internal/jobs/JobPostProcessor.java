@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.ComposablePointcut;
@@ -33,6 +34,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.util.ClassUtils;
 
 /**
  * Restricts {@link OnLeader} methods to the leader and {@link OnPartitions} methods to the owned
@@ -221,14 +223,14 @@ public final class JobPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     }
     methods.keySet().forEach(method -> JobMethods.check(method, AopUtils.getTargetClass(bean)));
     Object proxy = super.postProcessAfterInitialization(bean, name);
-    catalog.add(methods.keySet());
+    catalog.add(ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)), methods.keySet());
     return proxy;
   }
 
   /** Joins this late because a class with such a method may declare a bean that the store needs. */
   @Override
   public void afterSingletonsInstantiated() {
-    jobs().electionRegistries(); // may create lazy beans with jobs, whose lookup would be circular
+    jobs().start(); // may create lazy beans with jobs, whose lookup would be circular
     reportBeansWithoutProxy();
     misuse.report();
     catalog.start();

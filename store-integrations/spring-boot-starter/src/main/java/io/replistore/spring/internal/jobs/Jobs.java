@@ -6,11 +6,14 @@ import io.replistore.spring.internal.jobs.ownership.JobHost;
 import io.replistore.spring.internal.jobs.ownership.JobRegistry;
 import io.replistore.spring.internal.jobs.ownership.JobScope;
 import io.replistore.spring.internal.jobs.ownership.Ownership;
+import io.replistore.spring.internal.jobs.schedule.InstanceStates;
 import io.replistore.spring.internal.jobs.schedule.JobSetup;
 import io.replistore.spring.internal.jobs.schedule.JobStatus;
 import io.replistore.spring.internal.jobs.schedule.JobStore;
 import io.replistore.spring.internal.jobs.schedule.JobTask;
 import io.replistore.spring.internal.jobs.schedule.ScheduledJob;
+import java.lang.reflect.Method;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -29,18 +33,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * The jobs of an application context. It passes the context's state on to them, so that an instance
- * that is closing or broken hands them over. Thread-safe.
- *
- * <p>It stops in the first phase: Spring has then shut its scheduler down, the listeners of {@code
- * ContextClosedEvent} have run, and the web server has yet to drain.
+ * The jobs of an application context. It passes the context's liveness state on to them, so that a
+ * broken instance hands them over. Thread-safe.
  */
-public final class Jobs implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<?>> {
+public final class Jobs
+    implements ApplicationContextAware, ApplicationListener<AvailabilityChangeEvent<?>> {
   private final ObjectProvider<LeaderElections> elections;
   private final Function<LeaderElections, @Nullable JobRegistry> registryOf;
   private final ObjectProvider<JobRegistry> groups;
@@ -50,7 +54,7 @@ public final class Jobs implements SmartLifecycle, ApplicationListener<Availabil
   private final Set<String> names = ConcurrentHashMap.newKeySet();
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
   private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
-  private volatile boolean isRunning;
+  private volatile BooleanSupplier isClosing = () -> true;
 
   /**
    * Looks nothing up yet.
@@ -102,7 +106,7 @@ public final class Jobs implements SmartLifecycle, ApplicationListener<Availabil
     if (ownership == null) {
       return Optional.empty();
     }
-    String base = ClassUtils.getShortName(task.type()) + "." + task.method().getName();
+    String base = nameOf(task.type(), task.method());
     JobStore store = storeOf(ownership.host());
     String name = claim(base, names::add);
     // Counted per election or group, so that the jobs of others cannot change a stored key.
@@ -110,6 +114,7 @@ public final class Jobs implements SmartLifecycle, ApplicationListener<Availabil
     ScheduledJob job =
         create.apply(new JobSetup(name, id, task, ownership, store, definition.catchUp()));
     scheduled.put(name, job);
+    store.instances().onScheduled(id);
     job.start();
     listeners.forEach(listener -> listener.accept(name));
     return Optional.of(
@@ -117,10 +122,26 @@ public final class Jobs implements SmartLifecycle, ApplicationListener<Availabil
             job,
             () -> {
               if (scheduled.remove(name, job)) {
+                if (!isClosing.getAsBoolean()) {
+                  store.instances().onSwitchedOff(id);
+                }
                 names.remove(name);
                 ids.remove(id);
               }
             }));
+  }
+
+  /** Records that the schedules of a method are disabled on this instance. */
+  void onDisabled(Ownership ownership, Class<?> type, Method method) {
+    String base = JobStore.idOf(ownership.scope(), nameOf(type, method));
+    Set<String> taken = new HashSet<>();
+    InstanceStates instances = storeOf(ownership.host()).instances();
+    JobMethods.schedules(method)
+        .forEach(schedule -> instances.onSwitchedOff(claim(base, taken::add)));
+  }
+
+  private static String nameOf(Class<?> type, Method method) {
+    return ClassUtils.getShortName(type) + "." + method.getName();
   }
 
   private static String claim(String base, Predicate<String> tryClaim) {
@@ -179,24 +200,16 @@ public final class Jobs implements SmartLifecycle, ApplicationListener<Availabil
   }
 
   @Override
-  public void start() {
-    // Also without jobs, so that the records of removed ones are deleted.
+  public void setApplicationContext(ApplicationContext context) {
+    if (context instanceof ConfigurableApplicationContext closeable) {
+      isClosing = closeable::isClosed;
+    }
+  }
+
+  /**
+   * Starts the upkeep of the records, also without jobs, so that those of removed jobs are deleted.
+   */
+  void start() {
     electionRegistries().forEach(registry -> storeOf(registry.host()));
-    setRunning(true);
-  }
-
-  @Override
-  public void stop() {
-    setRunning(false);
-  }
-
-  private void setRunning(boolean running) {
-    isRunning = running;
-    stores.keySet().forEach(host -> host.fitness().setClosing(!running));
-  }
-
-  @Override
-  public boolean isRunning() {
-    return isRunning;
   }
 }

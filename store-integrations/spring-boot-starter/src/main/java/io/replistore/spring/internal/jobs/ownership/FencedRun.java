@@ -3,6 +3,7 @@ package io.replistore.spring.internal.jobs.ownership;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One call of an annotated method, bound to its thread and to one leadership or partition. */
@@ -23,7 +24,7 @@ public final class FencedRun {
 
   private volatile boolean isTimedOut;
   private volatile Runnable onAbandoned = () -> {};
-  private @Nullable Instant due;
+  private @Nullable Supplier<Instant> due;
 
   private FencedRun(Object owner, Hold hold) {
     this.owner = owner;
@@ -52,11 +53,11 @@ public final class FencedRun {
     while (run != null && run.due == null) {
       run = run.caller;
     }
-    return run == null ? Optional.empty() : Optional.ofNullable(run.due);
+    return run == null ? Optional.empty() : Optional.ofNullable(run.due).map(Supplier::get);
   }
 
   /** Makes it a scheduled run. {@code abandoned} is called if its hold stops waiting for it. */
-  public void bind(Instant dueTime, Runnable abandoned) {
+  public void bind(Supplier<Instant> dueTime, Runnable abandoned) {
     due = dueTime;
     onAbandoned = abandoned;
   }

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 public final class Fitness {
   /** Why it should leave them to another instance. */
   enum Defect {
-    CLOSING("the application is shutting down"),
     BROKEN("the application is BROKEN"),
     HUNG("a run ignores its interrupt, and may block the scheduler"),
     TIMED_OUT("a run has exceeded its runTimeout");
@@ -24,13 +23,8 @@ public final class Fitness {
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final AtomicInteger hungRuns = new AtomicInteger();
-  private volatile boolean isClosing;
-  private volatile boolean isBroken;
 
-  public void setClosing(boolean closing) {
-    isClosing = closing;
-    listeners.forEach(Runnable::run);
-  }
+  private volatile boolean isBroken;
 
   public void setBroken(boolean broken) {
     isBroken = broken;
@@ -48,9 +42,7 @@ public final class Fitness {
   }
 
   @Nullable Defect defect() {
-    if (isClosing) {
-      return Defect.CLOSING;
-    }
+
     if (isBroken) {
       return Defect.BROKEN;
     }

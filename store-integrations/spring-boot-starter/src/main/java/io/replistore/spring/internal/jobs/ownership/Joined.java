@@ -8,6 +8,7 @@ abstract sealed class Joined permits JoinedElection, JoinedGroup {
   final String self;
   final FencedRuns runs;
   final DecisionWait decision;
+  final long sinceNanos = System.nanoTime();
 
   Joined(Ownership ownership, Runnable onUndecided) {
     this.ownership = ownership;

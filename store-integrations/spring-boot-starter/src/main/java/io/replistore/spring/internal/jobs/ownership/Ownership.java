@@ -281,6 +281,12 @@ public final class Ownership {
     return joined == null ? List.of() : joined.runs.holds();
   }
 
+  /** For how long this instance has been a candidate or participant without a break. */
+  public Duration joinedFor() {
+    Joined joined = latest;
+    return Duration.ofNanos(joined == null ? 0 : System.nanoTime() - joined.sinceNanos);
+  }
+
   public boolean admits(Hold hold) {
     return isLatest(joined -> joined.runs.admits(hold));
   }

@@ -76,9 +76,7 @@ final class Standby {
     check();
   }
 
-  /**
-   * A leadership without scheduled jobs may serve requests, so it stays until the web server stops.
-   */
+  /** A leadership without scheduled jobs may serve requests, so it stays. */
   private @Nullable Defect defect() {
     Defect general = ownership.hasSchedules() ? host.fitness().defect() : null;
     return general == null && penalties > 0 ? Defect.TIMED_OUT : general;
@@ -86,7 +84,7 @@ final class Standby {
 
   private void decide(@Nullable Defect defect) {
     if (ownership.isSuspended()) {
-      boolean isNeeded = defect == null || (defect != Defect.CLOSING && candidates() == 0);
+      boolean isNeeded = defect == null || candidates() == 0;
       if (isNeeded && ownership.resume()) {
         log.info("this instance takes jobs again {}", ownership.scope());
       }
@@ -103,7 +101,7 @@ final class Standby {
    * So a leader first only pauses its schedules, in case the defect ends before that run.
    */
   private void handOver(Defect defect) {
-    if (defect != Defect.CLOSING && ownership.scope().kind() == JobKind.LEADER) {
+    if (ownership.scope().kind() == JobKind.LEADER) {
       ownership.setPaused(true);
       if (ownership.hasSoundRuns()) {
         return;
@@ -113,7 +111,7 @@ final class Standby {
   }
 
   private void suspend(Defect defect) {
-    if (ownership.suspend() && defect != Defect.CLOSING) {
+    if (ownership.suspend()) {
       log.warn(
           "handing jobs over to another instance {} reason=\"{}\"", ownership.scope(), defect.text);
     }

@@ -34,6 +34,12 @@ abstract sealed class Cadence permits CronCadence, IntervalCadence {
   /** How a new owner continues. */
   abstract Plan resume(Takeover takeover);
 
+  /**
+   * What follows the one late run that stands for all runs of a downtime, which lasted until {@code
+   * end}.
+   */
+  abstract Plan afterDowntime(Plan plan, Instant end);
+
   /** The run to start {@code now}, which may be long after the time of {@code plan}. */
   abstract Plan onDue(Plan plan, Instant now);
 

@@ -93,6 +93,10 @@ final class CronCadence extends Cadence {
   private Plan continueFrom(JobRecord record, Takeover takeover) {
     Instant now = takeover.now();
     Instant vacant = takeover.vacantSince();
+    Instant resumed = takeover.switchedOffUntil();
+    if (resumed.isAfter(record.updated()) && resumed.isAfter(record.next())) {
+      return skip(after(Times.max(coveredUntil(record), resumed)), vacant, now);
+    }
     if (!takeover.recordLag().isZero()) {
       Instant unknownUntil = Times.min(now, record.updated().plus(takeover.recordLag()));
       return skip(after(Times.max(coveredUntil(record), unknownUntil)), vacant, now);
@@ -141,6 +145,11 @@ final class CronCadence extends Cadence {
     Instant latest = latest(first, now);
     Plan plan = catchesUp(latest, now) ? Plan.catchingUp(latest, catchUp) : Plan.at(after(through));
     return plan.givingUp(between(first, plan.due()));
+  }
+
+  @Override
+  Plan afterDowntime(Plan plan, Instant end) {
+    return catchUp.isZero() && !plan.due().isAfter(end) ? skip(plan.due(), end, end) : plan;
   }
 
   @Override

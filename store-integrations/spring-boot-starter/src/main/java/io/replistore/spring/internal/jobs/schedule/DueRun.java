@@ -150,7 +150,10 @@ public final class DueRun {
             });
     // As in the record, so that a repeated run sees the same due time.
     run.bind(
-        due.truncatedTo(ChronoUnit.MILLIS),
+        () -> {
+          job.onDueTimeRead();
+          return due.truncatedTo(ChronoUnit.MILLIS);
+        },
         () -> outcome.complete(outcomeOf(run, Outcome.INTERRUPTED)));
     try {
       body.run(run);

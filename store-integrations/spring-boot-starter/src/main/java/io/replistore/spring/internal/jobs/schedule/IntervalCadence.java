@@ -111,6 +111,11 @@ final class IntervalCadence extends Cadence {
   }
 
   @Override
+  Plan afterDowntime(Plan plan, Instant end) {
+    return plan;
+  }
+
+  @Override
   Plan afterRun(Instant due, Duration took, Instant now) {
     return Plan.at(following(due, now)).asBacklog(true);
   }

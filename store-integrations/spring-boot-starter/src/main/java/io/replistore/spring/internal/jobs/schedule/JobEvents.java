@@ -35,6 +35,7 @@ public final class JobEvents {
   private String missedReason = "";
   private @Nullable Long rejectedSinceNanos;
   private volatile boolean isRejected;
+  private volatile boolean hasEnded;
   private volatile @Nullable String problem;
 
   JobEvents(String name, JobScope scope) {
@@ -47,7 +48,18 @@ public final class JobEvents {
 
   /** Why the runs are not started or not recorded. */
   public Optional<String> problem() {
+    if (hasEnded) {
+      return Optional.of("has ended, because the scheduler's error handler threw");
+    }
     return Optional.ofNullable(isRejected ? "is rejected by its scheduler" : problem);
+  }
+
+  void onEnded(Throwable failure) {
+    hasEnded = true;
+    log.warn(
+        "a job has ended on this instance, because the scheduler's error handler threw {}",
+        job,
+        failure);
   }
 
   void onRejected() {

@@ -16,10 +16,8 @@ import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.job.RerunRequest;
 import io.replistore.core.recipes.job.StoredJob;
 import io.replistore.core.recipes.job.Times;
-import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
-import io.replistore.core.util.Futures;
 import io.replistore.spring.internal.jobs.ownership.JobHost;
 import io.replistore.spring.internal.jobs.ownership.JobKind;
 import io.replistore.spring.internal.jobs.ownership.JobScope;
@@ -33,39 +31,24 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The keys of the scheduled jobs in one store. Thread-safe.
- *
- * <pre>
- * /coordination/job-instance/NAME/state   running|stopped EPOCH_MILLIS
- * </pre>
- *
- * <p>Besides the {@link JobKeys}, this key distinguishes an owner that has died before it wrote a
- * record from one of release 0.4.0, which runs jobs without writing any.
- */
+/** The keys of the scheduled jobs in one store. Thread-safe. */
 public final class JobStore {
   private static final Logger log = LoggerFactory.getLogger(JobStore.class);
 
   /** How overdue a record must be. Other applications, and a rollback, may have the job. */
   static final Duration RECORD_RETENTION = Duration.ofDays(30);
 
-  private static final Duration INSTANCE_RETENTION = Duration.ofDays(3);
   private static final Duration FIRST_SWEEP = Duration.ofMinutes(1);
   private static final Duration SWEEP_INTERVAL = Duration.ofDays(1);
-  private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final Pattern INSTANCE = Pattern.compile("(?:running|stopped) (\\d{1,18})");
 
   /** A scrape must not hang with a client's endpoint. It then uses the previous read. */
   private static final Duration READ_WAIT = Duration.ofMillis(250);
 
   private final JobHost host;
-  private final AtomicBoolean isAnnounced = new AtomicBoolean();
+  private final InstanceStates instances;
 
   /** The number of partitions of each job of this instance, by ID. */
   private final Map<String, Integer> declared = new ConcurrentHashMap<>();
@@ -74,6 +57,7 @@ public final class JobStore {
 
   public JobStore(JobHost host) {
     this.host = host;
+    this.instances = new InstanceStates(host);
     host.after(FIRST_SWEEP, () -> host.offload(this::maintain));
   }
 
@@ -123,50 +107,8 @@ public final class JobStore {
         });
   }
 
-  private static Bytes instanceKey(String name) {
-    return RecipeKind.JOB_INSTANCE.keys(name).key("state");
-  }
-
-  /** Declares that this instance records its runs. Call it before joining. Does not block. */
-  public void announce() {
-    if (isAnnounced.compareAndSet(false, true)) {
-      writeRunning();
-      host.onClose(() -> JobShutdown.await(writeState("stopped"), RETRY, () -> {}));
-    }
-  }
-
-  private void writeRunning() {
-    CompletableFuture<?> unused =
-        writeState("running")
-            .whenComplete(
-                (written, failure) -> {
-                  if (failure != null) {
-                    boolean isOutage = RequestFailures.isUnreached(Futures.cause(failure));
-                    host.after(isOutage ? RETRY : FIRST_SWEEP, this::writeRunning);
-                  }
-                });
-  }
-
-  private CompletableFuture<?> writeState(String state) {
-    Bytes value = Bytes.utf8(state + " " + System.currentTimeMillis());
-    return Futures.of(() -> store().async().kv().put(instanceKey(host.name()), value, o -> o));
-  }
-
-  /** The revision until which the instance with that name has recorded its runs; 0 if never. */
-  long recordingUntil(String name) {
-    if (name.isEmpty()) {
-      return 0;
-    }
-    return store()
-        .kv()
-        .get(instanceKey(name))
-        .find()
-        .map(
-            key ->
-                key.value().utf8().startsWith("running")
-                    ? Long.MAX_VALUE
-                    : key.modRevision().value())
-        .orElse(0L);
+  public InstanceStates instances() {
+    return instances;
   }
 
   private void maintain() {
@@ -177,11 +119,11 @@ public final class JobStore {
     } catch (StoreException e) {
       log.warn("cannot delete the records of removed jobs; will retry in a day", e);
     }
-    if (isAnnounced.get()) {
+    if (instances.isInUse()) {
       host.after(
           SWEEP_INTERVAL,
           () -> {
-            CompletableFuture<?> unused = writeState("running");
+            instances.refresh();
             host.offload(this::maintain);
           });
     }
@@ -205,7 +147,7 @@ public final class JobStore {
         .distinct()
         .forEach(id -> pendingReruns(RecipeKind.JOB.keys(id)));
     store().kv().stream(RecipeKind.JOB_INSTANCE.all())
-        .filter(key -> isGone(key, now))
+        .filter(key -> InstanceStates.State.of(key).isGone(now))
         .forEach(this::delete);
   }
 
@@ -225,12 +167,6 @@ public final class JobStore {
                     record.updated().plus(Duration.ofDays(366))))
         .filter(expected -> expected.plus(RECORD_RETENTION).isBefore(now))
         .isPresent();
-  }
-
-  private static boolean isGone(KeyValue instance, Instant now) {
-    Matcher state = INSTANCE.matcher(instance.value().utf8());
-    return state.matches()
-        && Long.parseLong(state.group(1)) < now.minus(INSTANCE_RETENTION).toEpochMilli();
   }
 
   private boolean delete(KeyValue key) {

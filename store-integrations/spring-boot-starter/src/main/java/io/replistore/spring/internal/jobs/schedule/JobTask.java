@@ -6,10 +6,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
@@ -46,10 +51,17 @@ public record JobTask(TaskScheduler scheduler, Runnable runnable, Class<?> type,
   /**
    * Runs {@code work} once, and calls {@code onReady} when the scheduler would plan the next run:
    * after {@code work}, or at once if it starts a thread for each run.
+   *
+   * @param onReady gets the exception with which the scheduler has ended the task, if it has
    */
-  @Nullable Future<?> submit(Runnable work, boolean isFixedDelay, Runnable onReady) {
-    CompletableFuture<Void> ready = new CompletableFuture<>();
-    CompletableFuture<?> unused = ready.thenRun(onReady);
+  @Nullable Future<?> submit(
+      Runnable work,
+      boolean isFixedDelay,
+      Executor blocking,
+      Consumer<Optional<Throwable>> onReady) {
+    CompletableFuture<Optional<Throwable>> ready = new CompletableFuture<>();
+    CompletableFuture<Void> failed = new CompletableFuture<>();
+    CompletableFuture<?> unused = ready.thenAccept(onReady);
     AtomicBoolean hasRun = new AtomicBoolean();
     Runnable once =
         inPlaceOfTask(
@@ -58,25 +70,49 @@ public record JobTask(TaskScheduler scheduler, Runnable runnable, Class<?> type,
                 if (!hasRun.getAndSet(true)) {
                   work.run();
                 }
-              } finally {
-                ready.complete(null);
+              } catch (Throwable e) {
+                failed.complete(null);
+                throw e;
               }
+              ready.complete(Optional.empty());
             });
+    Future<?> task;
     if (isFixedDelay) {
       // With virtual threads, only tasks of this kind share one thread, and exclude each other.
-      Future<?> periodic = scheduler.scheduleWithFixedDelay(once, Duration.ofSeconds(1));
+      Future<?> periodic = scheduler.scheduleWithFixedDelay(once, Duration.ofMillis(20));
       unused = ready.thenRun(() -> periodic.cancel(false));
-      return periodic;
+      task = periodic;
+    } else {
+      task =
+          scheduler.schedule(
+              once,
+              context -> {
+                if (context.lastScheduledExecution() == null) {
+                  return context.getClock().instant();
+                }
+                ready.complete(Optional.empty());
+                return null;
+              });
     }
-    return scheduler.schedule(
-        once,
-        context -> {
-          if (context.lastScheduledExecution() == null) {
-            return context.getClock().instant();
-          }
-          ready.complete(null);
-          return null;
-        });
+    unused =
+        failed.thenRunAsync(
+            () -> ready.complete(Optional.ofNullable(task).flatMap(JobTask::awaitFailure)),
+            blocking);
+    return task;
+  }
+
+  /** Only the task's future shows whether the error handler has thrown. */
+  private static Optional<Throwable> awaitFailure(Future<?> task) {
+    try {
+      task.get();
+    } catch (ExecutionException e) {
+      return Optional.ofNullable(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (CancellationException e) {
+      // The scheduler has continued with the task, or was shut down.
+    }
+    return Optional.empty();
   }
 
   /** Gives {@code work} the task's name, and its qualifier, which selects the scheduler. */

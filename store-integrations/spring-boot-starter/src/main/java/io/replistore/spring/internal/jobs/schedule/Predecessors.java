@@ -19,15 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /** What the store says about the previous owners of a job, read once for all new holds. */
 final class Predecessors {
+  private final String id;
   private final RecipeKeys keys;
   private final Ownership ownership;
   private final Map<Bytes, KeyValue> records = new HashMap<>();
   private final Map<Integer, OtherOwners.Predecessor> seen = new HashMap<>();
-  private final Map<String, Long> recordingUntil = new HashMap<>();
+  private final Map<String, InstanceStates.State> states = new HashMap<>();
   private final Instant acquired;
   private boolean isRead;
+  private boolean wasSwitchedOffHere;
 
-  Predecessors(RecipeKeys keys, Ownership ownership, List<Hold> holds, Instant acquired) {
+  Predecessors(
+      String id, RecipeKeys keys, Ownership ownership, List<Hold> holds, Instant acquired) {
+    this.id = id;
     this.keys = keys;
     this.ownership = ownership;
     this.acquired = acquired;
@@ -39,8 +43,8 @@ final class Predecessors {
   /** Blocks. The result is final, because the guards of the previous owners no longer hold. */
   void read(JobStore store) {
     store.store().kv().stream(keys.all()).forEach(record -> records.put(record.key(), record));
-    seen.values()
-        .forEach(owner -> recordingUntil.computeIfAbsent(owner.name(), store::recordingUntil));
+    seen.values().forEach(owner -> states.computeIfAbsent(owner.name(), store.instances()::read));
+    wasSwitchedOffHere = store.instances().wasSwitchedOff(id);
     isRead = true;
   }
 
@@ -62,8 +66,9 @@ final class Predecessors {
     JobRecord record = stored(hold).flatMap(key -> JobRecord.decode(key.value())).orElse(null);
     Duration lag = record == null || record.isReleased() ? Duration.ZERO : sampling;
     OtherOwners.Predecessor other = seen.get(hold.number());
-    Instant vacant =
-        Times.max(Times.min(started, now), acquired.minus(ownership.host().undecidedWait()));
+    Instant scheduled = Times.min(started, now);
+    Instant waitingSince = acquired.minus(ownership.host().undecidedWait());
+    Instant vacant = Times.max(scheduled, waitingSince);
     if (other != null) {
       vacant = Times.max(vacant, acquired.minus(other.goneFor()));
     }
@@ -77,9 +82,18 @@ final class Predecessors {
       from = Takeover.From.STARTUP;
     } else if (other != null
         && (record == null || record.token() < other.token())
-        && recordingUntil.getOrDefault(other.name(), 0L) < other.token()) {
+        && stateOf(other).recordingUntil() < other.token()) {
       from = Takeover.From.UNRECORDED;
     }
-    return new Takeover(record, from, vacant, lag, now);
+    Instant switchedOffUntil = wasSwitchedOffHere ? scheduled : Instant.EPOCH;
+    if (other != null && stateOf(other).isSwitchedOff(id)) {
+      switchedOffUntil = now.minus(other.goneFor());
+    }
+    Instant standingBy = Times.max(waitingSince, now.minus(ownership.joinedFor()));
+    return new Takeover(record, from, vacant, standingBy, switchedOffUntil, lag, now);
+  }
+
+  private InstanceStates.State stateOf(OtherOwners.Predecessor owner) {
+    return states.getOrDefault(owner.name(), InstanceStates.State.UNKNOWN);
   }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.Trigger;
@@ -148,6 +149,10 @@ public final class ScheduledJob implements HoldListener, RunListener {
     return ownership;
   }
 
+  void onDueTimeRead() {
+    slots.onDueTimeRead();
+  }
+
   boolean catchesUp() {
     return !cadence.catchUp.isZero();
   }
@@ -199,7 +204,9 @@ public final class ScheduledJob implements HoldListener, RunListener {
     nextHere = active.stream().map(slot -> slot.plan.startAt()).reduce(Times::min).orElse(ownTick);
     reruns.poll(active);
     if (!isWithScheduler && !ownership.isPaused()) {
-      List<Slot> due = active.stream().filter(slot -> !startOf(slot, now).isAfter(now)).toList();
+      Predicate<Slot> isDue = slot -> !startOf(slot, now).isAfter(now);
+      active.stream().filter(isDue).forEach(slots::settleDowntime);
+      List<Slot> due = active.stream().filter(isDue).toList();
       Map<Slot, RerunRequest> requested =
           wasRerunLast && !due.isEmpty() ? Map.of() : reruns.ready(active);
       if (!requested.isEmpty()) {
@@ -282,7 +289,17 @@ public final class ScheduledJob implements HoldListener, RunListener {
 
   private boolean submit(DueRun run, Runnable onReady) {
     try {
-      submitted = task.submit(run::run, cadence.isFixedDelay(), () -> host.post(onReady));
+      submitted =
+          task.submit(
+              run::run,
+              cadence.isFixedDelay(),
+              host::offload,
+              failure ->
+                  host.post(
+                      () -> {
+                        failure.ifPresent(this::end);
+                        onReady.run();
+                      }));
     } catch (RejectedExecutionException e) {
       events.onRejected();
       return false;
@@ -291,6 +308,12 @@ public final class ScheduledJob implements HoldListener, RunListener {
     isWithScheduler = true;
     openRuns++;
     return true;
+  }
+
+  /** The scheduler's error handler has thrown, which ends any periodic task. */
+  private void end(Throwable failure) {
+    events.onEnded(failure);
+    cancel(false);
   }
 
   private void planNext(List<Slot> dispatched, DueRun run, long begunNanos) {

@@ -37,6 +37,12 @@ final class Slot {
 
   Instant lastDispatched = Times.NEVER;
 
+  /** The downtime before this tenure, until it is decided which of its runs are made. */
+  @Nullable Downtime downtime;
+
+  /** The time from the release of {@code found} until {@code end}. */
+  record Downtime(JobRecord found, Instant end) {}
+
   Slot(Hold hold, long foundRevision, JobRecord record, Plan plan) {
     this.hold = hold;
     this.foundRevision = foundRevision;

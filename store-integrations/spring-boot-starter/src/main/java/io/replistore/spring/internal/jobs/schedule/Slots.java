@@ -32,6 +32,7 @@ final class Slots {
   private static final Duration CHECKPOINT_PER_PARTITION = Duration.ofMillis(250);
   private static final Duration CLOCK_JUMP_MIN = Duration.ofSeconds(1);
 
+  private final String id;
   private final Ownership ownership;
   private final JobHost host;
   private final JobStore store;
@@ -47,6 +48,7 @@ final class Slots {
   /** The latest tenure of each partition, also after it has ended. */
   private final Map<Integer, Slot> latest = new ConcurrentHashMap<>();
 
+  private volatile boolean readsDueTime;
   private boolean isReading;
   private boolean isClosed;
   private long checkpointNanos = System.nanoTime();
@@ -54,6 +56,7 @@ final class Slots {
   private Instant clockTime;
 
   Slots(JobSetup setup, Cadence cadence, Clock clock, JobEvents events, Runnable onAdopted) {
+    this.id = setup.id();
     this.ownership = setup.ownership();
     this.host = ownership.host();
     this.store = setup.store();
@@ -122,7 +125,7 @@ final class Slots {
     }
     if (!added.isEmpty() && !isReading && !isSettling) {
       isReading = true;
-      Predecessors found = new Predecessors(keys, ownership, added, now());
+      Predecessors found = new Predecessors(id, keys, ownership, added, now());
       read(added, found, System.nanoTime());
     }
     if (System.nanoTime() - checkpointNanos >= 0
@@ -177,7 +180,11 @@ final class Slots {
                 now);
         JobRecord before = Objects.requireNonNullElse(takeover.record(), JobRecord.first(now));
         newest = Times.max(newest, before.updated());
-        adopted.add(adopt(hold, found.revisionOf(hold), before, cadence.resume(takeover), now));
+        Slot slot = adopt(hold, found.revisionOf(hold), before, cadence.resume(takeover), now);
+        if (takeover.followsDowntime() && slot.plan.isBacklog()) {
+          slot.downtime = new Slot.Downtime(before, now);
+        }
+        adopted.add(slot);
       }
     }
     if (newest.isAfter(now.plus(CronCadence.SKEW_MAX))) {
@@ -215,6 +222,28 @@ final class Slots {
                 : "only the latest runs, within catchUp"));
     latest.put(hold.number(), slot);
     return slot;
+  }
+
+  /** The job distinguishes its runs, so one cannot stand for others. Thread-safe. */
+  void onDueTimeRead() {
+    readsDueTime = true;
+  }
+
+  /**
+   * The oldest run of a downtime is made first, and shows whether the job reads its due time. If
+   * not, that run was as good as any other, and the remaining ones are given up.
+   */
+  void settleDowntime(Slot slot) {
+    Slot.Downtime downtime = slot.downtime;
+    if (downtime == null || Objects.equals(slot.record.last(), downtime.found().last())) {
+      return;
+    }
+    slot.downtime = null;
+    Plan next = cadence.afterDowntime(Plan.at(slot.record.next()), downtime.end());
+    if (!readsDueTime && next.missed() != null) {
+      plan(slot, next, "no instance was running; one late run has replaced these");
+      CompletableFuture<?> unused = save(slot, slot.record.withNext(next.due(), now()));
+    }
   }
 
   /** Sets the plan, and reports the runs that it gives up. */
@@ -291,7 +320,10 @@ final class Slots {
     if (slot == null || !hold.isHeld()) {
       return CompletableFuture.completedFuture(false);
     }
-    slot.record = slot.record.released(now());
+    settleDowntime(slot);
+    // A downtime goes on for the next owner if this one has made no run.
+    slot.record =
+        slot.record.released(slot.downtime == null ? now() : slot.downtime.found().updated());
     return writer.write(slot);
   }
 

@@ -46,7 +46,8 @@ class CadenceTest {
   }
 
   private static Plan resume(Cadence cadence, JobRecord record, From from, String now) {
-    return cadence.resume(new Takeover(record, from, at(now), NONE, at(now)));
+    return cadence.resume(
+        new Takeover(record, from, at(now), at(now), Instant.EPOCH, NONE, at(now)));
   }
 
   private static int missed(Plan plan) {

@@ -53,8 +53,9 @@ class JobStoreTest {
     Bytes monthly = put(RecipeKind.JOB.keys("monthly"), 0, 30);
     Bytes laterLayout = JobKeys.record(RecipeKind.JOB.keys("later"), 0);
     store.kv().put(laterLayout, Bytes.utf8("2 x"));
-    jobs.announce();
-    await().until(() -> jobs.recordingUntil("local") > 0);
+    jobs.instances().announce();
+    jobs.instances().onSwitchedOff("a b");
+    await().until(() -> jobs.instances().read("local").isSwitchedOff("a b"));
 
     jobs.sweep(now.plus(Duration.ofDays(31)));
 
