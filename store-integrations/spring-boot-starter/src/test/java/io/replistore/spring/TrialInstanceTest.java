@@ -6,6 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import jakarta.annotation.PreDestroy;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +26,9 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.Assert;
 import org.springframework.validation.annotation.Validated;
 
-/** Which changes of stored properties create a temporary instance, and that it is closed. */
+/** Which changes of stored properties create a temporary instance. */
 class TrialInstanceTest {
   private static final List<Class<?>> created = new CopyOnWriteArrayList<>();
-  private static final List<Class<?>> closed = new CopyOnWriteArrayList<>();
 
   abstract static class Counted {
     Counted() {
@@ -43,21 +43,11 @@ class TrialInstanceTest {
   }
 
   @ConfigurationProperties("my-cache")
-  static class Cache extends Counted implements AutoCloseable {
-    @Override
-    public void close() {
-      closed.add(getClass());
-    }
-  }
+  static class Cache extends Counted {}
 
-  static class Pool extends Counted implements DisposableBean {
-    @Override
-    public void destroy() {
-      closed.add(getClass());
-    }
-  }
+  static class Pool extends Counted {}
 
-  /** Only the real bean can be bound and closed. */
+  /** Only the real bean can be bound. */
   @ConfigurationProperties("wired")
   static class Wired extends Counted {
     @Autowired ApplicationContext context;
@@ -65,29 +55,74 @@ class TrialInstanceTest {
     public void setProfile(String profile) {
       Assert.notNull(context, "is not injected");
     }
-
-    @PreDestroy
-    void stop() {
-      closed.add(getClass());
-      Assert.notNull(context, "is not injected");
-    }
   }
 
   @Validated
   @ConfigurationProperties("limit")
-  record Limit(@Max(9) int size) implements AutoCloseable {
+  record Limit(@Max(9) int size) {
     Limit {
       created.add(Limit.class);
     }
-
-    @Override
-    public void close() {
-      closed.add(Limit.class);
-    }
   }
 
-  @EnableConfigurationProperties({Cache.class, Wired.class, Limit.class})
+  @Validated
+  @ConfigurationProperties(prefix = "spool", ignoreUnknownFields = false)
+  static class Spool extends Counted {
+    @Max(9)
+    int files;
+
+    void setFiles(int files) {
+      this.files = files;
+    }
+
+    public void setPorts(List<Integer> ports) {}
+
+    @PreDestroy
+    void stop() {}
+  }
+
+  @ConfigurationProperties("disposable")
+  static class Disposable extends Counted implements DisposableBean {
+    @Override
+    public void destroy() {}
+  }
+
+  @Validated
+  @ConfigurationProperties("socket")
+  record Socket(@Max(9) int size) implements AutoCloseable {
+    Socket {
+      created.add(Socket.class);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  @Validated
+  @ConfigurationProperties("outer")
+  record Outer(@Valid Socket socket, List<Socket> spares) {}
+
+  static class Executor extends Counted {
+    public void shutdown() {}
+  }
+
+  @EnableConfigurationProperties({
+    Cache.class,
+    Wired.class,
+    Limit.class,
+    Spool.class,
+    Disposable.class,
+    Socket.class,
+    Outer.class
+  })
   static class Application {
+    @Bean
+    @Validated
+    @ConfigurationProperties("executor")
+    Executor executor() {
+      return new Executor();
+    }
+
     @Bean
     @Validated
     @ConfigurationProperties("pool")
@@ -125,14 +160,12 @@ class TrialInstanceTest {
   /** Puts or, for null, deletes a property, and returns the classes that this has instantiated. */
   private static List<String> change(ApplicationContext context, String name, String value) {
     created.clear();
-    closed.clear();
     var kv = context.getBean(ReplicatedStore.class).kv();
     String key = "/app/" + name;
     context
         .getBean(LiveConfigurations.class)
         .await(value == null ? kv.delete(key).revision() : kv.put(key, value).revision())
         .join();
-    assertThat(closed).isEqualTo(created);
     return created.stream().map(Class::getSimpleName).distinct().toList();
   }
 
@@ -177,11 +210,38 @@ class TrialInstanceTest {
     "pool/max-size, -1, Pool",
     "limit/size, 10, Limit"
   })
-  void invalidValue_isRejected_andTheInstanceIsClosed(String name, String value, String type) {
+  void invalidValue_isRejected(String name, String value, String type) {
     runner.run(
         context -> {
           assertThat(change(context, name, value)).containsExactly(type);
           assertThat(isRejected(context)).isTrue();
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "spool/files, 9, false",
+    "spool/files, 10, true",
+    "spool/ports, '1,2', false",
+    "spool/ports, '1,x', true",
+    "spool/fils, 1, true",
+    "disposable/maxSize, 1, false",
+    "disposable/maxSize, many, true",
+    "socket/size, 9, false",
+    "socket/size, 10, true",
+    "socket/size, many, true",
+    "outer/socket/size, 9, false",
+    "outer/socket/size, 10, true",
+    "outer/spares[0].size, 1, false",
+    "executor/max-size, 1, false",
+    "executor/max-size, many, true"
+  })
+  void classThatNeedsCleanup_isCheckedWithoutAnInstance(
+      String name, String value, boolean isInvalid) {
+    runner.run(
+        context -> {
+          assertThat(change(context, name, value)).isEmpty();
+          assertThat(isRejected(context)).isEqualTo(isInvalid);
         });
   }
 }

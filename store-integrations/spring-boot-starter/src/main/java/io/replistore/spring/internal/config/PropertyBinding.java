@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -13,12 +14,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.boot.convert.ApplicationConversionService;
@@ -28,6 +31,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.format.support.FormattingConversionService;
 import org.springframework.util.ClassUtils;
@@ -108,16 +112,29 @@ final class PropertyBinding {
     return binder -> binder.bindOrCreate(name, Bindable.of(type), handler(options, validators));
   }
 
-  /** The same for a {@link TrialInstance}. The annotations may come from a {@code Bean} method. */
+  /** The same for a temporary instance. The annotations may come from a {@code Bean} method. */
   Consumer<Binder> trial(Class<?> type, ConfigurationProperties options, boolean isValidated) {
     Validator[] validators = validators(type, isValidated);
     return binder ->
-        TrialInstance.check(binder, options.prefix(), type, handler(options, validators));
+        binder.bindOrCreate(options.prefix(), Bindable.of(type), handler(options, validators));
+  }
+
+  /** As much of {@link #trial} as is possible without an instance. */
+  BiConsumer<Binder, MutablePropertySources> declarationTrial(
+      Class<?> type, ConfigurationProperties options, boolean isValidated) {
+    DeclarationCheck.Constraints constraints =
+        isValidated && hasBeanValidation()
+            ? BeanValidation.constraints(beanValidator())
+            : DeclarationCheck.Constraints.NONE;
+    return (binder, sources) ->
+        new DeclarationCheck(
+                binder, ConfigurationPropertySources.from(sources), options, this::advised)
+            .check(ConfigurationPropertyName.of(options.prefix()), type, constraints);
   }
 
   /** Whether a constructor or a validator can reject a {@code type} for a missing property. */
   boolean mayRequireProperties(Class<?> type, boolean isValidated) {
-    return !TrialInstance.isBoundBySetters(type)
+    return BindConstructorProvider.DEFAULT.getBindConstructor(type, false) != null
         || Stream.of(validators(type, isValidated)).anyMatch(one -> one.supports(type));
   }
 
@@ -130,7 +147,10 @@ final class PropertyBinding {
     if (options != null && !options.ignoreUnknownFields()) {
       handler = new NoUnboundElementsBindHandler(handler, new UnboundElementsSourceFilter());
     }
-    handler = new ValidationBindHandler(handler, validators);
+    return advised(new ValidationBindHandler(handler, validators));
+  }
+
+  private BindHandler advised(BindHandler handler) {
     for (ConfigurationPropertiesBindHandlerAdvisor advisor : advisors) {
       handler = advisor.apply(handler);
     }
@@ -139,8 +159,7 @@ final class PropertyBinding {
 
   private Validator[] validators(Class<?> type, boolean isValidated) {
     List<Validator> validators = new ArrayList<>(sharedValidators);
-    if (isValidated
-        && ClassUtils.isPresent("jakarta.validation.Validator", context.getClassLoader())) {
+    if (isValidated && hasBeanValidation()) {
       validators.add(Validator.forType(type, beanValidator()::validate));
     }
     if (Validator.class.isAssignableFrom(type)) {
@@ -148,6 +167,10 @@ final class PropertyBinding {
           Validator.forType(type, (self, errors) -> ((Validator) self).validate(self, errors)));
     }
     return validators.toArray(Validator[]::new);
+  }
+
+  private boolean hasBeanValidation() {
+    return ClassUtils.isPresent("jakarta.validation.Validator", context.getClassLoader());
   }
 
   private synchronized Validator beanValidator() {
@@ -159,6 +182,24 @@ final class PropertyBinding {
 
   /** A separate class, so that the outer one loads without the Bean Validation API. */
   private static final class BeanValidation {
+    static DeclarationCheck.Constraints constraints(Validator validator) {
+      var beans = (jakarta.validation.Validator) validator;
+      return (type, property, value) -> {
+        var declared = beans.getConstraintsForClass(type).getConstraintsForProperty(property);
+        // A setter may convert its argument to another type of field.
+        if (declared != null && ClassUtils.isAssignableValue(declared.getElementClass(), value)) {
+          List<String> violations =
+              beans.validateValue(type, property, value).stream()
+                  .map(one -> one.getMessage())
+                  .sorted()
+                  .toList();
+          if (!violations.isEmpty()) {
+            throw new IllegalArgumentException(String.join(", ", violations));
+          }
+        }
+      };
+    }
+
     static Validator validator(ApplicationContext context) {
       LocalValidatorFactoryBean validator = new LocalValidatorFactoryBean();
       validator.setApplicationContext(context);

@@ -35,7 +35,8 @@ import org.springframework.validation.annotation.Validated;
  * otherwise stop every instance from starting, and with them the store in which to correct it. So
  * every {@code ConfigurationProperties} class and {@code Value} is bound on trial, as are the log
  * levels. Constructors and setters can have side effects, so a class is instantiated only if its
- * {@link StoredInputs} have changed, or at startup if it may require a deleted key.
+ * {@link StoredInputs} have changed, or at startup if it may require a deleted key, and never if it
+ * {@linkplain LifeCycles needs cleanup}.
  *
  * <p>A trial can fail although the bean works, for example if a {@code Bean} method sets a required
  * property. Trials are therefore {@linkplain #relax relaxed}, but only if no known values pass
@@ -67,9 +68,9 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     List<String> problems(StoredProperties stored, MutablePropertySources sources);
   }
 
-  /** The trials of a properties class, with and without an instance. */
+  /** The trials of a properties class: the most complete one, and that of its setters. */
   private record ClassTrial(
-      String prefix, Trial instance, Trial setters, boolean mayRequireProperties) {}
+      String prefix, Trial full, Trial setters, boolean mayRequireProperties) {}
 
   StorePropertiesReader(
       String prefix, ConfigurableApplicationContext context, PropertyBinding binding) {
@@ -116,7 +117,12 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
                     .check(ConfigurationPropertyName.of(bound.prefix()), type);
               }
             });
-    if (onlyHoldsProperties && canInstantiate(type, definition)) {
+    if (!onlyHoldsProperties || !canInstantiate(type, definition)) {
+      trials.add(setters);
+    } else if (LifeCycles.needsCleanup(type, definition)) {
+      Trial declarations = trial(binding.declarationTrial(type, bound, isValidated));
+      classes.add(new ClassTrial(bound.prefix(), declarations, setters, isValidated));
+    } else {
       Consumer<Binder> instance = binding.trial(type, bound, isValidated);
       classes.add(
           new ClassTrial(
@@ -124,8 +130,6 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
               trial((binder, sources) -> instance.accept(binder)),
               setters,
               binding.mayRequireProperties(type, isValidated)));
-    } else {
-      trials.add(setters);
     }
   }
 
@@ -212,7 +216,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
       // The start does not try such a class without the store, and so does not relax for it.
       tolerated = tolerated == Tolerance.NONE ? Tolerance.SAME_PROBLEMS : tolerated;
     }
-    List<String> problems = problems(trial.instance(), tolerated, stored, sources);
+    List<String> problems = problems(trial.full(), tolerated, stored, sources);
     if (problems.isEmpty()) {
       acceptedInputs.put(trial, inputs);
     }
