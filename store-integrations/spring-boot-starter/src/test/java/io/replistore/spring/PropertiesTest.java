@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -390,5 +391,35 @@ class PropertiesTest {
     assertThat(config().finalizeUpgradeAfter()).isZero();
     set("finalize-upgrade-after", "never");
     assertThat(config().finalizeUpgradeAfter()).isEqualTo(ChronoUnit.FOREVER.getDuration());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "zone, Zürich",
+    "zone, ~a",
+    "zone, ${NONE}",
+    "never-votes, sometimes",
+    "cache-bytes, lots",
+    "snapshot-entries, 0",
+    "learners-max, 100000",
+    "autopilot-grace-period, 1ms",
+    "rocks-db-memory-bytes, 1KB",
+    "also-bind, yes",
+    "also-bind, 127.0.0.1:0",
+    "also-bind, 0.0.0.0:7500"
+  })
+  void invalidValueOfANewerProperty_failsOnlyIfTheApplicationSetsIt(String property, String value) {
+    variables(
+        Map.of(
+            "REPLISTORE_" + property.toUpperCase(Locale.ROOT).replace('-', '_'),
+            value,
+            "REPLISTORE_LEADER_LEASE_READS",
+            "maybe",
+            "REPLISTORE_SNAPSHOT_LOG_BYTES",
+            "1MB"));
+    assertThat(config().snapshotLogBytes()).isEqualTo(1 << 20);
+
+    set(property, value);
+    assertThat(failure().option()).isEqualTo("replistore." + property);
   }
 }

@@ -21,8 +21,8 @@ import org.springframework.util.unit.DataSize;
  * @param modes where the property has an effect
  * @param value the setter's argument; null leaves the builder unchanged
  * @param errorNames the options that the library's errors name if this property is invalid
- * @param isLenient whether the start continues if it is set on a client, or misspelt in an
- *     environment variable
+ * @param isLenient whether the start continues if it is set on a client, or misspelt or invalid in
+ *     an environment variable
  */
 record Option(
     String property,

@@ -6,14 +6,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -36,6 +41,8 @@ public final class PropertyReader {
   /** The lists of {@code name=host:port}, which may also be written as maps. */
   static final Set<String> MEMBER_LISTS = Set.of("replistore.peers", "replistore.join");
 
+  private static final Logger log = LoggerFactory.getLogger(PropertyReader.class);
+
   private final Binder binder;
   private final Iterable<ConfigurationPropertySource> sources;
   private final Map<String, String> written = new HashMap<>();
@@ -52,6 +59,10 @@ public final class PropertyReader {
    * @throws InvalidConfigException if one is unknown, malformed, or not for this mode
    */
   public static WrittenProperties read(Environment environment) {
+    return read(environment, Set.of());
+  }
+
+  private static WrittenProperties read(Environment environment, Set<String> ignored) {
     Map<String, Class<?>> types = new LinkedHashMap<>();
     collect(PREFIX, ReplistoreProperties.class, types);
     boolean isClient = ClientProperties.isClientMode(environment);
@@ -60,7 +71,18 @@ public final class PropertyReader {
     }
     FormerProperties.addTo(types);
     PropertyReader reader = new PropertyReader(environment);
-    types.forEach(reader::read);
+    Function<InvalidConfigException, WrittenProperties> retry =
+        failure -> read(environment, reader.ignore(failure, ignored));
+    try {
+      types.forEach(
+          (name, type) -> {
+            if (!ignored.contains(name)) {
+              reader.read(name, type);
+            }
+          });
+    } catch (InvalidConfigException e) {
+      return retry.apply(e);
+    }
     new UnknownProperties(types, reader.written.keySet()).check(reader.sources);
     if (isClient) {
       ClientProperties.rejectMemberProperties(reader.written);
@@ -69,7 +91,35 @@ public final class PropertyReader {
     ReplistoreProperties properties =
         new Binder(new MapConfigurationPropertySource(values))
             .bindOrCreate(PREFIX, ReplistoreProperties.class);
-    return new WrittenProperties(properties, reader.written);
+    return new WrittenProperties(properties, reader.written, retry);
+  }
+
+  /**
+   * Adds the property of {@code failure} if its variable may be meant for another program;
+   * otherwise throws {@code failure}.
+   */
+  private Set<String> ignore(InvalidConfigException failure, Set<String> ignored) {
+    String name = failure.option();
+    if (!Options.isLenient(name)
+        || ignored.contains(name)
+        || isSetByApplication(ConfigurationPropertyName.of(name))) {
+      throw failure;
+    }
+    log.warn(
+        "ignoring an invalid value in the environment or system properties: {}",
+        failure.getMessage());
+    Set<String> more = new HashSet<>(ignored);
+    more.add(name);
+    return more;
+  }
+
+  private boolean isSetByApplication(ConfigurationPropertyName name) {
+    return StreamSupport.stream(sources.spliterator(), false)
+        .filter(source -> !UnknownProperties.isShared(source))
+        .anyMatch(
+            source ->
+                source.getConfigurationProperty(name) != null
+                    || source.getConfigurationProperty(name.append("[0]")) != null);
   }
 
   /** The trimmed value of a single property; empty if it is unset or blank. */

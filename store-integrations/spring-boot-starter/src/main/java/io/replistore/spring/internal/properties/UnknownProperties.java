@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -86,7 +85,7 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
     }
     boolean isTypo =
         distance <= 1 && !set.contains(closest) && !value.isBlank() && !Options.isLenient(closest);
-    if ((isVariable || isSystemProperties(underlying)) && !isTypo) {
+    if (isShared(source) && !isTypo) {
       log.warn(
           "ignoring unknown property {} in the environment or system properties{}",
           spelling,
@@ -106,9 +105,10 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
             : "is not a known property (" + advice + ")");
   }
 
-  private static boolean isSystemProperties(@Nullable Object source) {
-    return source instanceof PropertySource<?> named
-        && named.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
+  static boolean isShared(ConfigurationPropertySource source) {
+    return source.getUnderlyingSource() instanceof PropertySource<?> named
+        && (named instanceof SystemEnvironmentPropertySource
+            || named.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME));
   }
 
   private static String letters(String name) {

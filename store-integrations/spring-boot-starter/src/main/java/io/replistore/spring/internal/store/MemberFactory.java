@@ -45,6 +45,16 @@ public final class MemberFactory {
 
   /** The configuration of a replicated store. */
   public RaftStoreConfig configure(Stream<RaftStoreCustomizer> customizers) {
+    List<RaftStoreCustomizer> all = customizers.toList();
+    try {
+      return build(all);
+    } catch (InvalidConfigException e) {
+      return new MemberFactory(written.withoutVariable().apply(e), applicationName, bundles)
+          .configure(all.stream());
+    }
+  }
+
+  private RaftStoreConfig build(List<RaftStoreCustomizer> customizers) {
     written.requireExpanded(Options.ofBuilder(ReplistoreProperties.Mode.RAFT));
     written.requireExpanded("replistore.backup.");
     try {
