@@ -19,7 +19,8 @@ import java.util.function.Function;
  * configuration is invalid.
  *
  * <p>A value that cannot be parsed with its trailing LF or CRLF, as {@code echo} writes it, is
- * parsed without it. Text and the input of a codec are never changed.
+ * parsed without it. So is one that yields a {@code Boolean}, because {@link Boolean#parseBoolean}
+ * rejects nothing. Text and the input of a codec are never changed.
  */
 public interface ConfigValues {
   /** The names of all values, in the order of their UTF-8 encodings. */
@@ -59,12 +60,16 @@ public interface ConfigValues {
       return parser.apply(text);
     }
     String line = text.substring(0, text.length() - (text.endsWith("\r\n") ? 2 : 1));
+    V value;
     try {
-      V value = parser.apply(text);
-      // Boolean.parseBoolean rejects nothing.
-      return value instanceof Boolean ? parser.apply(line) : value;
+      value = parser.apply(text);
     } catch (RuntimeException e) {
       return parser.apply(line);
+    }
+    try {
+      return value instanceof Boolean ? parser.apply(line) : value;
+    } catch (RuntimeException e) {
+      return value; // The parser requires the newline.
     }
   }
 

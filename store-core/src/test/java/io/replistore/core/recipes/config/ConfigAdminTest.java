@@ -280,6 +280,7 @@ class ConfigAdminTest {
     assertThat(values.text("n", "")).isEqualTo("7\n");
     assertThat(values.flag("b", false)).isTrue();
     assertThat(values.parse("b", Boolean::valueOf, false)).isTrue();
+    assertThat(values.parse("b", text -> text.charAt(4) == '\r', false)).isTrue();
     assertThat(values.duration("d", Duration.ZERO)).hasSeconds(1);
     assertThat(values.parse("e", TimeUnit::valueOf, TimeUnit.HOURS)).isEqualTo(TimeUnit.DAYS);
   }
