@@ -15,9 +15,12 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.recipes.view.RangeView;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -33,6 +36,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** JSON, health and metrics on the gRPC port. */
 class HttpTest {
@@ -387,5 +392,33 @@ class HttpTest {
       served.post("/v3/auth/role/add", "{\"name\":\"a\\nb\"}");
       assertThat(served.post("/v3/auth/role/list", "{}").body()).contains("a\\nb");
     }
+  }
+
+  @Test
+  void json_writes_areLoggedWithTheirUser() throws Exception {
+    // The tests' logging backend has no API to change a level.
+    Object logger = LoggerFactory.getLogger("io.replistore.gateway.http.WriteLog");
+    Field level = logger.getClass().getDeclaredField("currentLogLevel");
+    level.setAccessible(true);
+    Object configured = level.get(logger);
+    level.set(logger, Level.INFO.toInt());
+    PrintStream before = System.err;
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    try (Served served = Served.open()) {
+      String[] root = {"Authorization", Login.enable(served.channel()).token()};
+      String key = "{\"key\":\"Zm9v\"}";
+      for (String call : List.of("put", "range")) {
+        served.post("/v3/kv/" + call, key, root);
+        served.post("/v3/kv/txn", "{\"success\":[{\"request_" + call + "\":" + key + "}]}", root);
+      }
+    } finally {
+      System.setErr(before);
+      level.set(logger, configured);
+    }
+    assertThat(log.toString(StandardCharsets.UTF_8))
+        .containsOnlyOnce("call=Put user=\"root\"")
+        .containsOnlyOnce("call=Txn user=\"root\"")
+        .doesNotContain("call=Range");
   }
 }

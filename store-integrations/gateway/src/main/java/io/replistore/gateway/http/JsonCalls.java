@@ -79,7 +79,8 @@ public final class JsonCalls {
   private <Q extends Message, A extends Message> void respond(
       Call.Single<Q, A> call, String body, Exchange exchange, Caller caller) {
     Q request = parse(call.method(), body);
-    CompletableFuture<A> response = limiter.respond(call, request, caller, failure -> false);
+    CompletableFuture<A> response =
+        limiter.respond(WriteLog.around(call), request, caller, failure -> false);
     PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
     exchange.whenDone(
