@@ -18,6 +18,7 @@ import io.replistore.api.coordination.SharedQueue;
 import java.security.Principal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -127,26 +128,34 @@ class AdminEndpointTest {
             });
   }
 
-  @Test
-  void locks_pagesSpanAllKinds() {
-    EXPOSED.run(
-        context -> {
-          Coordination recipes = context.getBean(Coordination.class);
-          recipes.lock(NAME).lock(WAIT);
-          recipes.lock("z").lock(WAIT);
-          recipes.readWriteLock("a").readLock().lock(WAIT);
-          for (int limit = 1; limit <= 3; limit++) {
-            List<String> names = new ArrayList<>();
-            String after = "";
-            do {
-              JsonNode page = get(context, 200, "locks", Map.of("limit", limit, "after", after));
-              assertThat(page.get("items").size()).isBetween(1, limit);
-              names.addAll(page.findValuesAsText("name"));
-              after = page.path("next").asText();
-            } while (!after.isEmpty());
-            assertThat(names).containsExactly(NAME, "z", "a");
-          }
-        });
+  @ParameterizedTest
+  @CsvSource({"always", "never"})
+  void locks_pagesSpanAllKinds(String show) {
+    EXPOSED
+        .withPropertyValues(SHOW + show)
+        .run(
+            context -> {
+              Coordination recipes = context.getBean(Coordination.class);
+              recipes.lock(NAME).lock(WAIT);
+              recipes.lock("z").lock(WAIT);
+              recipes.readWriteLock("a").readLock().lock(WAIT);
+              for (int limit = 1; limit <= 3; limit++) {
+                List<String> names = new ArrayList<>();
+                String after = "";
+                do {
+                  JsonNode page =
+                      get(context, 200, "locks", Map.of("limit", limit, "after", after));
+                  assertThat(page.get("items").size()).isBetween(1, limit);
+                  names.addAll(page.findValuesAsText("name"));
+                  after = page.path("next").asText();
+                } while (!after.isEmpty());
+                assertThat(names)
+                    .isEqualTo(
+                        show.equals("always")
+                            ? List.of(NAME, "z", "a")
+                            : Collections.nCopies(3, "******"));
+              }
+            });
   }
 
   @Test
@@ -300,6 +309,57 @@ class AdminEndpointTest {
           assertThat(registry.getMeters())
               .isNotEmpty()
               .allMatch(meter -> meter.getId().getTag("cluster") != null);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"never, false", "when-authorized, true"})
+  void names_followShowValues(String show, boolean isShown) {
+    EXPOSED
+        .withPropertyValues(SHOW + show, "replistore.elections=secret")
+        .run(
+            context -> {
+              ReplicatedStore store = context.getBean(ReplicatedStore.class);
+              store.coordination().lock("secret").lock(WAIT);
+              store.coordination().queue("secret").add("x");
+              store.kv().put("/secret/rate", "1");
+              context.getBean(LiveConfigurations.class).view("/secret/", Limits.class);
+              plantLimits(context).change(edit -> edit.put("secret", "2"));
+              await().until(() -> get(context, 200, "history", LIMITS).get("items").size() > 1);
+              await().until(() -> !get(context, 200, "elections", Map.of()).get("items").isEmpty());
+              List<JsonNode> views = new ArrayList<>();
+              for (String view :
+                  List.of("locks", "elections", "queues", "configurations", "usage")) {
+                views.add(get(context, 200, view, Map.of()));
+              }
+              for (String view : List.of("history", "configurations", "usage")) {
+                views.add(get(context, 200, view, LIMITS));
+              }
+              assertThat(views)
+                  .allMatch(view -> view.toString().contains("secret") == isShown)
+                  .allMatch(view -> view.has("maskedBy") != isShown);
+            });
+  }
+
+  @Test
+  void maskedNames_areNotRevealedByCursorsOrPrefixes() {
+    EXPOSED.run(
+        context -> {
+          context.getBean(Coordination.class).lock("order/ab").lock(WAIT);
+          context.getBean(Coordination.class).lock("order/ab-c").lock(WAIT);
+          assertThat(
+                  get(context, 200, "locks", Map.of("prefix", "order/", "limit", 1))
+                      .get("next")
+                      .asText())
+              .isEqualTo("1");
+          assertThat(get(context, 200, "locks", Map.of("prefix", "order/a")).toString())
+              .isEqualTo(get(context, 200, "locks", Map.of("prefix", "order/x")).toString())
+              .contains("warning");
+          assertThat(
+                  get(context, 200, "locks", Map.of("prefix", "order/ab")).findValuesAsText("name"))
+              .containsExactly("order/ab");
+          get(context, 400, "locks", Map.of("after", "MG9yZGVy"));
+          get(context, 403, "usage", Map.of("prefix", "/tokens/9"));
         });
   }
 }

@@ -7,11 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.HeldLock;
+import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.PreviousRelease;
+import io.replistore.core.recipes.Proxies;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.spring.internal.actuator.MembershipOperations;
@@ -254,6 +259,57 @@ class ReplistoreEndpointTest {
                   .isEqualTo(200);
               assertThat(endpoint.health()).doesNotContainKey("rollbackWindow");
               AdminEndpointTest.post(context, 200, "upgrade/finalize", Map.of());
+            });
+  }
+
+  @Test
+  void read_wrappedCoordinationWithoutAdmin_showsLocksAndElections() {
+    ReplicatedStore real = InMemoryStore.create();
+    Coordination recipes =
+        Proxies.of(
+            Coordination.class,
+            real.coordination(),
+            (method, args) -> {
+              if (method.getName().equals("admin")) {
+                throw new UnsupportedOperationException();
+              }
+              return Proxies.call(real.coordination(), method, args);
+            });
+    ReplicatedStore wrapped =
+        Proxies.of(
+            ReplicatedStore.class,
+            real,
+            (method, args) ->
+                method.getName().equals("coordination")
+                    ? recipes
+                    : Proxies.call(real, method, args));
+    ENDPOINT
+        .withBean(ReplicatedStore.class, () -> wrapped)
+        .withPropertyValues("replistore.elections=billing")
+        .run(
+            context -> {
+              ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
+              HeldLock lock = recipes.lock("jobs/1%").lock(Duration.ofMinutes(1));
+              assertThat(endpoint.health())
+                  .doesNotContainKey("error")
+                  .extractingByKey("locks", MAP)
+                  .extractingByKey("jobs/1%", MAP)
+                  .containsEntry("holder", "local")
+                  .containsEntry("token", lock.token().value());
+              await()
+                  .untilAsserted(
+                      () ->
+                          assertThat(endpoint.health().get("elections"))
+                              .extracting("billing.leader")
+                              .isEqualTo("local"));
+              assertThat(AdminEndpointTest.get(context, 501, "queues", Map.of()).toString())
+                  .contains("admin(options)");
+              SimpleMeterRegistry registry = new SimpleMeterRegistry();
+              context
+                  .getBeansOfType(MeterBinder.class)
+                  .values()
+                  .forEach(one -> one.bindTo(registry));
+              assertThat(registry.getMetersAsString()).contains("replistore");
             });
   }
 }

@@ -4,18 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.HeldLock;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Which HTTP requests can release a lock. */
+/** Which HTTP requests can write. */
 @Tag("sockets")
 class ActuatorAccessTest {
   private final HttpClient http = HttpClient.newHttpClient();
@@ -54,9 +59,62 @@ class ActuatorAccessTest {
     }
   }
 
-  private int post(String url, String type, String body) throws Exception {
+  @Test
+  void writes_rejectOtherSites_acceptScripts_andAreLogged() throws Exception {
+    PrintStream before = System.out;
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(log, true, StandardCharsets.UTF_8));
+    try (ConfigurableApplicationContext context =
+        SpringApplication.run(
+            SettingsService.class,
+            "--management.endpoint.replistore.access=unrestricted",
+            "--replistore.mode=memory",
+            "--server.address=127.0.0.1",
+            "--server.port=0",
+            "--logging.level.root=warn")) {
+      String own = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
+      String url = own + "/actuator/replistore/upgrade/finalize";
+      for (String type : List.of("", "application/x-www-form-urlencoded", "text/plain;a=json")) {
+        assertThat(post(url, type, "", "Origin", "http://other.example")).isEqualTo(403);
+        assertThat(post(url, type, "", "Origin", "null")).isEqualTo(403);
+        assertThat(post(url, type, "", "Sec-Fetch-Site", "same-site")).isEqualTo(403);
+        assertThat(post(url, type, "")).isEqualTo(200);
+        assertThat(post(url, type, "", "Origin", own)).isEqualTo(200);
+        assertThat(
+                post(
+                    url,
+                    type,
+                    "",
+                    "Origin",
+                    "https://proxy.example",
+                    "Sec-Fetch-Site",
+                    "same-origin"))
+            .isEqualTo(200);
+      }
+      assertThat(
+              post(
+                  own + "/actuator/replistore",
+                  "application/json",
+                  "{\"leader\": \"local\"}",
+                  "Origin",
+                  "https://proxy.example"))
+          .isEqualTo(200);
+    } finally {
+      System.setOut(before);
+    }
+    assertThat(log.toString(StandardCharsets.UTF_8))
+        .contains(
+            "\"upgrade/finalize\" user=\"\" status=403",
+            "\"upgrade/finalize\" user=\"\" status=200",
+            "transfer leadership to local");
+  }
+
+  private int post(String url, String type, String body, String... headers) throws Exception {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url)).POST(HttpRequest.BodyPublishers.ofString(body));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
     if (!type.isEmpty()) {
       request.header("Content-Type", type);
     }

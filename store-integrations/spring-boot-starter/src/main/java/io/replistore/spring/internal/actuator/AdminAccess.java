@@ -39,10 +39,14 @@ public final class AdminAccess {
 
   Caller caller(SecurityContext security) {
     String user = Optional.ofNullable(security.getPrincipal()).map(Principal::getName).orElse("");
-    return new Caller(
-        store.kv(),
-        store.coordination().admin(o -> o.user(user)),
-        new ValueMask(sanitizer, showValues.isShown(security, roles)));
+    try {
+      return new Caller(
+          store.kv(),
+          store.coordination().admin(o -> o.user(user)),
+          new ValueMask(sanitizer, showValues.isShown(security, roles)));
+    } catch (UnsupportedOperationException e) {
+      throw new Rejection(Rejection.NOT_IMPLEMENTED, HolderKeys.NO_ADMIN);
+    }
   }
 
   void checkEnabled(Route operation) {

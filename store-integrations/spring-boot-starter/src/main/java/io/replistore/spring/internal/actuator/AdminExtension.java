@@ -1,12 +1,16 @@
 package io.replistore.spring.internal.actuator;
 
+import io.replistore.api.admin.Admin;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -21,6 +25,8 @@ import org.springframework.lang.Nullable;
  * checked here. Spring Boot 3.5 only recognizes Spring's {@link Nullable}.
  */
 public abstract class AdminExtension {
+  private static final Logger log = LoggerFactory.getLogger(Admin.class);
+
   private final AdminAccess access;
 
   AdminExtension(AdminAccess access) {
@@ -101,14 +107,43 @@ public abstract class AdminExtension {
         });
   }
 
-  WebEndpointResponse<Map<String, Object>> post(
+  private WebEndpointResponse<Map<String, Object>> post(
       String path, Function<Route, Map<String, Object>> operation) {
-    return respond(
-        () -> {
-          Route route = Route.find(AdminOperations.ROUTES, path);
-          access.checkEnabled(route);
-          return operation.apply(route);
-        });
+    return write(path, () -> dispatch(path, operation));
+  }
+
+  Map<String, Object> dispatch(String path, Function<Route, Map<String, Object>> operation) {
+    Route route = Route.find(AdminOperations.ROUTES, path);
+    access.checkEnabled(route);
+    return operation.apply(route);
+  }
+
+  /** Every write passes here. One that is a servlet request is checked and logged. */
+  static WebEndpointResponse<Map<String, Object>> write(
+      String description, Supplier<Map<String, Object>> operation) {
+    CurrentRequest request = CurrentRequest.find().orElse(null);
+    if (request == null) {
+      return respond(operation);
+    }
+    int status = WebEndpointResponse.STATUS_INTERNAL_SERVER_ERROR;
+    try {
+      WebEndpointResponse<Map<String, Object>> response =
+          CrossSiteCheck.rejects(request.method(), request::header)
+              ? error(CrossSiteCheck.REASON, Rejection.FORBIDDEN)
+              : respond(operation);
+      status = response.getStatus();
+      return response;
+    } finally {
+      logWrite(description, request.user(), status);
+    }
+  }
+
+  static void logWrite(String description, String user, int status) {
+    log.warn(
+        "actuator write operation={} user={} status={}",
+        MessageText.quoted(description),
+        MessageText.quoted(user),
+        status);
   }
 
   private Map<String, Object> handle(Route route, SecurityContext security, Parameters request) {
@@ -119,7 +154,8 @@ public abstract class AdminExtension {
     }
   }
 
-  static WebEndpointResponse<Map<String, Object>> respond(Supplier<Map<String, Object>> operation) {
+  private static WebEndpointResponse<Map<String, Object>> respond(
+      Supplier<Map<String, Object>> operation) {
     try {
       return new WebEndpointResponse<>(operation.get());
     } catch (Rejection e) {

@@ -8,11 +8,16 @@ import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.LockKind;
 import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.Page;
+import io.replistore.api.admin.PageOptions;
+import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueKind;
+import io.replistore.api.admin.QueueStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The views of {@link Admin}. */
 final class AdminViews {
@@ -48,8 +53,8 @@ final class AdminViews {
     Page<LockStatus> page =
         request.optional("name").isPresent()
             ? new Page<>(named(caller.admin(), kinds, request.text("name")), Optional.empty())
-            : Pages.read(request, kinds, caller.admin()::locks);
-    return json(page, RecipeJson::lock);
+            : page(caller, request, kinds, caller.admin()::locks, LockStatus::name);
+    return withNames(caller, request, page, RecipeJson::lock);
   }
 
   static List<LockStatus> named(Admin admin, List<LockKind> kinds, String name) {
@@ -61,12 +66,25 @@ final class AdminViews {
   }
 
   private static Map<String, Object> partitions(Caller caller, Parameters request) {
-    return json(Pages.read(request, caller.admin()::partitionGroups), RecipeJson::group);
+    return withNames(
+        caller,
+        request,
+        page(
+            caller,
+            request,
+            List.of(caller.admin()),
+            Admin::partitionGroups,
+            PartitionGroupStatus::name),
+        RecipeJson::group);
   }
 
   private static Map<String, Object> queues(Caller caller, Parameters request) {
     List<QueueKind> kinds = request.kinds(List.of(QueueKind.values()));
-    return json(Pages.read(request, kinds, caller.admin()::queues), RecipeJson::queue);
+    return withNames(
+        caller,
+        request,
+        page(caller, request, kinds, caller.admin()::queues, QueueStatus::name),
+        RecipeJson::queue);
   }
 
   private static Map<String, Object> claims(Caller caller, Parameters request) {
@@ -83,8 +101,15 @@ final class AdminViews {
   }
 
   private static Map<String, Object> configurations(Caller caller, Parameters request) {
-    Page<ConfigStatus> page = Pages.read(request, caller.admin()::configurations);
-    return withValues(caller, page, status -> RecipeJson.configuration(status, caller));
+    Page<ConfigStatus> page =
+        page(
+            caller,
+            request,
+            List.of(caller.admin()),
+            Admin::configurations,
+            one -> one.prefix().utf8());
+    return withNames(
+        caller, request, page, (status, names) -> RecipeJson.configuration(status, caller, names));
   }
 
   private static Map<String, Object> history(Caller caller, Parameters request) {
@@ -95,17 +120,63 @@ final class AdminViews {
           Rejection.NOT_FOUND,
           "'" + prefix.utf8() + "' has no history; GET configurations lists the exact prefixes");
     }
-    return withValues(caller, page, change -> RecipeJson.change(change, prefix, caller.mask()));
+    return withValues(
+        caller,
+        page,
+        change -> RecipeJson.change(change, prefix, caller.mask(), names(caller, request)));
   }
 
   private static Map<String, Object> usage(Caller caller, Parameters request) {
-    return RecipeJson.usage(
-        caller.admin().usage(Bytes.utf8(request.optional("prefix").orElse(""))));
+    String prefix = request.optional("prefix").orElse("");
+    if (!caller.mask().isShown() && request.hasPartialPrefix()) {
+      // The totals would reveal a key letter by letter.
+      throw new Rejection(
+          Rejection.FORBIDDEN,
+          "the prefix '"
+              + prefix
+              + "' must end with a slash while keys are masked; add one, or set "
+              + AdminAccess.SHOW_VALUES);
+    }
+    return marked(
+        caller, RecipeJson.usage(caller.admin().usage(Bytes.utf8(prefix)), names(caller, request)));
+  }
+
+  private static <K, T> Page<T> page(
+      Caller caller,
+      Parameters request,
+      List<K> kinds,
+      BiFunction<K, UnaryOperator<PageOptions>, Page<T>> list,
+      Function<T, String> name) {
+    return caller.mask().isShown()
+        ? Pages.read(request, kinds, list)
+        : Pages.readMasked(request, kinds, list, name);
+  }
+
+  private static UnaryOperator<String> names(Caller caller, Parameters request) {
+    return name -> caller.mask().name(name, request);
+  }
+
+  private static <T> Map<String, Object> withNames(
+      Caller caller,
+      Parameters request,
+      Page<T> page,
+      BiFunction<T, UnaryOperator<String>, Map<String, Object>> item) {
+    Map<String, Object> response =
+        withValues(caller, page, one -> item.apply(one, names(caller, request)));
+    if (!caller.mask().isShown() && request.hasPartialPrefix()) {
+      response.put(
+          "warning",
+          "names are masked, so a prefix without a final slash matches only a whole name");
+    }
+    return response;
   }
 
   private static <T> Map<String, Object> withValues(
       Caller caller, Page<T> page, Function<T, Map<String, Object>> item) {
-    Map<String, Object> response = json(page, item);
+    return marked(caller, json(page, item));
+  }
+
+  private static Map<String, Object> marked(Caller caller, Map<String, Object> response) {
     if (!caller.mask().isShown()) {
       response.put("maskedBy", AdminAccess.SHOW_VALUES);
     }

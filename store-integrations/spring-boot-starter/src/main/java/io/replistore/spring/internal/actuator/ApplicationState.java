@@ -24,12 +24,19 @@ public record ApplicationState(ReplicatedStore store, Jobs jobs) {
     state.put("jobs", scheduled);
     try {
       state.put("rejectedConfigurations", rejected());
-      new Overview(store, state, Overview.TIME_MAX).addAll(jobs.electionNames());
+      addRecipes(state);
     } catch (StoreException | UnsupportedOperationException e) {
-      // An application's own Coordination may have no admin API.
       state.put("error", StoreException.describe(e));
     }
     return state;
+  }
+
+  private void addRecipes(Map<String, Object> state) {
+    try {
+      new Overview(store, state, Overview.TIME_MAX).addAll(jobs.electionNames());
+    } catch (UnsupportedOperationException e) {
+      new HolderKeys(store.kv(), state).addAll(jobs.electionNames());
+    }
   }
 
   private Map<String, Object> rejected() {

@@ -37,6 +37,7 @@ public final class MembershipOperations extends WebOperations {
   public WebEndpointResponse<Map<String, Object>> add(
       @Selector String member, @Nullable String address) {
     return change(
+        "add member " + member + " at " + address,
         () -> {
           String at = required("address", address);
           return cluster.membership().add(MemberId.of(member), at, CATCH_UP);
@@ -45,23 +46,22 @@ public final class MembershipOperations extends WebOperations {
 
   @DeleteOperation
   public WebEndpointResponse<Map<String, Object>> remove(@Selector String member) {
-    return change(() -> cluster.membership().remove(MemberId.of(member)));
+    return change(
+        "remove member " + member, () -> cluster.membership().remove(MemberId.of(member)));
   }
 
   @Override
-  WebEndpointResponse<Map<String, Object>> post(
-      String path, Function<Route, Map<String, Object>> operation) {
+  Map<String, Object> dispatch(String path, Function<Route, Map<String, Object>> operation) {
     if (!path.equals("upgrade/finalize")) {
-      return super.post(path, operation);
+      return super.dispatch(path, operation);
     }
-    return respond(
-        () -> {
-          cluster.finalizeUpgrade();
-          return Map.of("finalized", true);
-        });
+    cluster.finalizeUpgrade();
+    return Map.of("finalized", true);
   }
 
-  private static WebEndpointResponse<Map<String, Object>> change(Supplier<List<Member>> change) {
-    return respond(() -> Map.of("members", change.get().stream().map(MemberView::of).toList()));
+  private static WebEndpointResponse<Map<String, Object>> change(
+      String description, Supplier<List<Member>> change) {
+    return write(
+        description, () -> Map.of("members", change.get().stream().map(MemberView::of).toList()));
   }
 }

@@ -65,7 +65,8 @@ final class Overview {
     read("configurations", List.of(admin), Admin::configurations).forEach(attention::configuration);
     read("usage", List.of(store), (one, o) -> new Page<>(List.of(one.status()), Optional.empty()))
         .forEach(status -> attention.quota(status, store.monitoring().reclaimableBytes()));
-    state.put("queues", queues.stream().map(RecipeJson::queue).toList());
+    state.put(
+        "queues", queues.stream().map(queue -> RecipeJson.queue(queue, name -> name)).toList());
     state.put("attention", attention.problems());
   }
 

@@ -43,6 +43,46 @@ final class Pages {
     return new Page<>(items, Optional.empty());
   }
 
+  /**
+   * As {@link #read}, for a caller that may not see names. The cursor is a position, and a prefix
+   * matches only whole segments, because either would let the caller find a name letter by letter.
+   */
+  static <K, T> Page<T> readMasked(
+      Parameters request,
+      List<K> kinds,
+      BiFunction<K, UnaryOperator<PageOptions>, Page<T>> list,
+      Function<T, String> name) {
+    PageOptions options = options(request);
+    String after = request.optional("after").orElse("0");
+    if (!after.matches("[0-9]{1,9}")) {
+      throw invalidCursor(request);
+    }
+    int start = Integer.parseInt(after);
+    int end = start + options.limit();
+    List<T> items = new ArrayList<>();
+    int position = 0;
+    for (K kind : kinds) {
+      Optional<String> next = Optional.of("");
+      while (next.isPresent()) {
+        String cursor = next.get();
+        Page<T> page = list.apply(kind, o -> o.prefix(options.prefix()).after(cursor));
+        for (T item : page.items()) {
+          if (request.hasPartialPrefix() && !name.apply(item).equals(options.prefix())) {
+            continue;
+          }
+          if (position == end) {
+            return new Page<>(items, Optional.of(Integer.toString(end)));
+          }
+          if (position++ >= start) {
+            items.add(item);
+          }
+        }
+        next = page.next();
+      }
+    }
+    return new Page<>(items, Optional.empty());
+  }
+
   private static PageOptions options(Parameters request) {
     PageOptions options = PageOptions.DEFAULT.prefix(request.optional("prefix").orElse(""));
     return request.optional("limit").isEmpty()
@@ -58,8 +98,7 @@ final class Pages {
   private static String cursor(Parameters request, int kinds) {
     String cursor = request.optional("after").map(Pages::decode).orElse("0");
     if (cursor.isEmpty() || cursor.charAt(0) < '0' || cursor.charAt(0) >= '0' + kinds) {
-      throw request.invalid(
-          "after must be the field next of the previous page: " + request.text("after"));
+      throw invalidCursor(request);
     }
     return cursor;
   }
@@ -70,5 +109,10 @@ final class Pages {
     } catch (IllegalArgumentException e) {
       return "";
     }
+  }
+
+  private static Rejection invalidCursor(Parameters request) {
+    return request.invalid(
+        "after must be the field next of the previous page: " + request.text("after"));
   }
 }

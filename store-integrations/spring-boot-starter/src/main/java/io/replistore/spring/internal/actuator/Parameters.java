@@ -40,6 +40,11 @@ final class Parameters {
     return optional(name).orElseThrow(() -> invalid(name + " is missing"));
   }
 
+  /** Whether the prefix may end within a segment of a name. */
+  boolean hasPartialPrefix() {
+    return optional("prefix").filter(prefix -> !prefix.endsWith("/")).isPresent();
+  }
+
   long number(String name, long max) {
     String text = text(name);
     long number = text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;

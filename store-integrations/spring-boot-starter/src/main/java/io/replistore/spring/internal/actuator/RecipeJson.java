@@ -13,14 +13,15 @@ import io.replistore.api.admin.Usage;
 import io.replistore.api.coordination.DeadLetter;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/** The records of {@link Admin} as JSON objects. */
+/** The records of {@link Admin} as JSON objects. {@code names} masks keys and recipe names. */
 final class RecipeJson {
   private RecipeJson() {}
 
-  static Map<String, Object> lock(LockStatus lock) {
+  static Map<String, Object> lock(LockStatus lock, UnaryOperator<String> names) {
     return new Fields()
-        .put("name", lock.name())
+        .put("name", names.apply(lock.name()))
         .put("kind", Fields.text(lock.kind()))
         .since(lock.heldFor())
         .age("heldFor", lock.heldFor())
@@ -40,9 +41,9 @@ final class RecipeJson {
         .toMap();
   }
 
-  static Map<String, Object> group(PartitionGroupStatus group) {
+  static Map<String, Object> group(PartitionGroupStatus group, UnaryOperator<String> names) {
     return new Fields()
-        .put("name", group.name())
+        .put("name", names.apply(group.name()))
         .put("count", group.count())
         .put("unowned", group.unowned())
         .put("participants", group.participants())
@@ -80,9 +81,9 @@ final class RecipeJson {
         .toMap();
   }
 
-  static Map<String, Object> queue(QueueStatus queue) {
+  static Map<String, Object> queue(QueueStatus queue, UnaryOperator<String> names) {
     return new Fields()
-        .put("name", queue.name())
+        .put("name", names.apply(queue.name()))
         .put("kind", Fields.text(queue.kind()))
         .put("depth", queue.depth())
         .age("oldestAge", queue.oldestAge())
@@ -116,45 +117,48 @@ final class RecipeJson {
         .toMap();
   }
 
-  static Map<String, Object> configuration(ConfigStatus status, Caller caller) {
+  static Map<String, Object> configuration(
+      ConfigStatus status, Caller caller, UnaryOperator<String> names) {
     return new Fields()
-        .put("prefix", status.prefix())
+        .put("prefix", names.apply(Fields.text(status.prefix())))
         .put("revision", status.revision())
         .put("inEffect", status.inEffect())
         .put("rejection", status.rejection().map(why -> caller.maskRejection(status.prefix(), why)))
-        .put("unread", status.unread())
+        .put("unread", status.unread().stream().map(names).toList())
         .toMap();
   }
 
-  static Map<String, Object> change(ConfigChange change, Bytes prefix, ValueMask mask) {
+  static Map<String, Object> change(
+      ConfigChange change, Bytes prefix, ValueMask mask, UnaryOperator<String> names) {
     return new Fields()
         .put("revision", change.revision())
         .put("time", change.time())
         .put("instance", change.instance())
         .put("user", change.user())
-        .put("edits", change.edits().stream().map(edit -> edit(edit, prefix, mask)).toList())
+        .put("edits", change.edits().stream().map(edit -> edit(edit, prefix, mask, names)).toList())
         .toMap();
   }
 
-  private static Map<String, Object> edit(ConfigChange.Edit edit, Bytes prefix, ValueMask mask) {
+  private static Map<String, Object> edit(
+      ConfigChange.Edit edit, Bytes prefix, ValueMask mask, UnaryOperator<String> names) {
     return new Fields()
-        .put("name", edit.name())
+        .put("name", names.apply(edit.name()))
         .put("before", edit.before().map(value -> mask.setting(prefix, edit.name(), value)))
         .put("after", edit.after().map(value -> mask.setting(prefix, edit.name(), value)))
         .toMap();
   }
 
-  static Map<String, Object> usage(Usage usage) {
+  static Map<String, Object> usage(Usage usage, UnaryOperator<String> names) {
     return new Fields()
-        .put("total", part(usage.total()))
-        .put("parts", usage.parts().stream().map(RecipeJson::part).toList())
+        .put("total", part(usage.total(), names))
+        .put("parts", usage.parts().stream().map(part -> part(part, names)).toList())
         .put("exact", usage.isExact())
         .toMap();
   }
 
-  private static Map<String, Object> part(Usage.Part part) {
+  private static Map<String, Object> part(Usage.Part part, UnaryOperator<String> names) {
     return new Fields()
-        .put("prefix", part.prefix())
+        .put("prefix", names.apply(Fields.text(part.prefix())))
         .put("keys", part.keys())
         .put("currentBytes", part.currentBytes())
         .put("historyBytes", part.historyBytes())

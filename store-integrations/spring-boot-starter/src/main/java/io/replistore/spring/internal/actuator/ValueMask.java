@@ -3,6 +3,7 @@ package io.replistore.spring.internal.actuator;
 import io.replistore.api.Bytes;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.core.env.MapPropertySource;
@@ -16,6 +17,15 @@ record ValueMask(Sanitizer sanitizer, boolean isShown) {
     return Objects.toString(
         sanitizer.sanitize(new SanitizableData(SOURCE, key, value), isShown),
         SanitizableData.SANITIZED_VALUE);
+  }
+
+  /** Masks a key or the name of a recipe, unless the caller has sent it. */
+  String name(String name, Parameters request) {
+    boolean isSent =
+        Stream.of("name", "prefix")
+            .flatMap(one -> request.optional(one).stream())
+            .anyMatch(name::equals);
+    return isShown || isSent || name.isEmpty() ? name : SanitizableData.SANITIZED_VALUE;
   }
 
   /** A function may match the name that {@code env} shows, or the key in the store. */

@@ -26,7 +26,8 @@ public class WebOperations extends AdminExtension {
 
   @WriteOperation
   public WebEndpointResponse<Map<String, Object>> transfer(@Nullable String leader) {
-    return respond(() -> endpoint.transfer(required("leader", leader)));
+    return write(
+        "transfer leadership to " + leader, () -> endpoint.transfer(required("leader", leader)));
   }
 
   static String required(String name, @Nullable String value) {
