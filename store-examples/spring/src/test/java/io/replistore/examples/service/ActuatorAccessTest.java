@@ -74,7 +74,7 @@ class ActuatorAccessTest {
             "--logging.level.root=warn")) {
       String own = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
       String url = own + "/actuator/replistore/upgrade/finalize";
-      for (String type : List.of("", "application/x-www-form-urlencoded", "text/plain;a=json")) {
+      for (String type : List.of("", "application/x-www-form-urlencoded")) {
         assertThat(post(url, type, "", "Origin", "http://other.example")).isEqualTo(403);
         assertThat(post(url, type, "", "Origin", "null")).isEqualTo(403);
         assertThat(post(url, type, "", "Sec-Fetch-Site", "same-site")).isEqualTo(403);

@@ -45,7 +45,7 @@ final class WriteLog {
         call.method(),
         (request, caller) -> {
           if (isWrite(request)) {
-            String user = Objects.requireNonNullElse(caller.permit().access().name(), "");
+            String user = caller.user();
             log.info("HTTP write requested call={} user={}", name, MessageText.quoted(user));
           }
           return call.action().respond(request, caller);

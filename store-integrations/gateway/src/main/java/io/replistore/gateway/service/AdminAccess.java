@@ -8,7 +8,6 @@ import io.replistore.gateway.auth.Users;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.translate.ReservedKeys;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -64,7 +63,7 @@ public final class AdminAccess {
     Access access = user.permit().access();
     AdminOptions options =
         new AdminOptions(
-            Objects.requireNonNullElse(access.name(), ""),
+            user.user(),
             range -> isVisible(range) && access.mayRead(range),
             range -> isVisible(range) && access.mayWrite(range));
     return GatewayContext.on(

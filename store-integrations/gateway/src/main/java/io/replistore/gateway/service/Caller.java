@@ -77,6 +77,11 @@ public record Caller(
     return Objects.requireNonNull(admitted, "the request was not admitted");
   }
 
+  /** The user of an admitted request; empty without authentication. */
+  public String user() {
+    return Objects.requireNonNullElse(permit().access().name(), "");
+  }
+
   public GetOptions limited(GetOptions options) {
     return options.timeout(timeout);
   }

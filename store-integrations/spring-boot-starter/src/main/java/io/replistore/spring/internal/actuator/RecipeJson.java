@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.actuator;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ClaimedItem;
 import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.admin.ConfigStatus;
