@@ -124,7 +124,7 @@ class ClientModeTest {
               assertThat(
                       AdminEndpointTest.get(context, 200, "locks", Map.of())
                           .findValuesAsText("name"))
-                  .containsExactly("a/b");
+                  .containsExactly("******");
               AdminEndpointTest.post(
                   context, 200, "locks/release", Map.of("name", "a/b", "token", token));
               assertThat(context.getBean(ClientEndpoint.class).health())
