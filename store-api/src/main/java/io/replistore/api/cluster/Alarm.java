@@ -113,8 +113,10 @@ public enum Alarm {
   LOW_DISK_SPACE(false),
 
   /**
-   * An empty instance was started with the name of a running member. That instance stops and keeps
-   * the alarm; the member raises it for 10 minutes. {@link LocalHealth#reason} has both addresses.
+   * An empty instance was started with the name of a running member. That instance keeps the alarm
+   * while it waits to replace the member, and stops with it after 10 minutes. The member raises the
+   * alarm for 10 minutes from the start and from that stop. {@link LocalHealth#reason} has both
+   * addresses.
    *
    * @since 0.5.0
    */

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @NeedsProcesses
 class DuplicateNameTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration OVERLAP_MAX = Duration.ofMinutes(10);
   private static final int MEMBER = 2;
   private static final int DUPLICATE = 3;
 
@@ -43,6 +44,8 @@ class DuplicateNameTest {
   @TempDir Path root;
   private final List<ReplicatedStore> stores = new ArrayList<>();
   private Contact contact = Contact.PEERS;
+  private int voters = 3;
+  private int replaced = MEMBER;
 
   private static String address(int instance) {
     return "127.0.0.1:740" + instance;
@@ -56,10 +59,10 @@ class DuplicateNameTest {
     RaftStoreConfig.Builder config =
         RaftStoreConfig.builder()
             .clusterName("names")
-            .self("m-" + Math.min(instance, MEMBER), address(instance))
+            .self("m-" + (instance == DUPLICATE ? replaced : instance), address(instance))
             .dataDirectory(root.resolve(directory));
     if (contact == Contact.DISCOVERY) {
-      config.voters(3).discover(Discovery.of(address(0), address(1), address(2), address(3)));
+      config.voters(voters).discover(Discovery.of(address(0), address(1), address(2), address(3)));
     } else if (contact == Contact.JOIN && instance == DUPLICATE) {
       config.join(peer(0));
     } else {
@@ -79,15 +82,29 @@ class DuplicateNameTest {
     stores.get(MEMBER).kv().put("k", "v");
   }
 
-  private ReplicatedStore openDuplicate() {
-    ReplicatedStore duplicate = open(DUPLICATE, "duplicate");
-    await().atMost(TIMEOUT).until(() -> duplicate.status().failure().isPresent());
-    for (ReplicatedStore store : List.of(duplicate, stores.get(MEMBER))) {
-      assertThat(store.status().alarms()).contains(Alarm.DUPLICATE_NAME);
+  private ReplicatedStore openWaiting() {
+    ReplicatedStore second = open(DUPLICATE, "duplicate");
+    for (ReplicatedStore store : List.of(second, stores.get(replaced))) {
+      await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.DUPLICATE_NAME));
       assertThat(store.cluster().localHealth().reason())
-          .contains(address(MEMBER), address(DUPLICATE));
+          .contains(address(replaced), address(DUPLICATE));
     }
+    assertThat(second.cluster().isReady()).isFalse();
+    return second;
+  }
+
+  private ReplicatedStore openDuplicate() {
+    ReplicatedStore duplicate = openWaiting();
+    Simulation.current().sleep(OVERLAP_MAX.minusSeconds(10));
+    assertThat(duplicate.status().failure()).isEmpty();
+    await().atMost(TIMEOUT).until(() -> duplicate.status().failure().isPresent());
     return duplicate;
+  }
+
+  private static void assertTakesOver(ReplicatedStore replacement) {
+    replacement.cluster().awaitReady(TIMEOUT);
+    assertThat(replacement.kv().get("k").utf8()).isEqualTo("v");
+    assertThat(replacement.status().alarms()).isEmpty();
   }
 
   private void awaitVoterAt(int instance) {
@@ -104,6 +121,101 @@ class DuplicateNameTest {
 
   @ParameterizedTest
   @CsvSource({"PEERS,0", "PEERS,2", "JOIN,0", "JOIN,2", "DISCOVERY,0", "DISCOVERY,2"})
+  void replacement_overlapsTheShutdown_takesOver(Contact how, int leader) {
+    openCluster(how, leader);
+    ReplicatedStore replacement = openWaiting();
+    Simulation.current().sleep(Duration.ofSeconds(30));
+
+    stores.get(MEMBER).close();
+
+    assertTakesOver(replacement);
+    awaitVoterAt(DUPLICATE);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void replacement_isRestartedDuringTheOverlap_takesOver(Contact how) {
+    openCluster(how, 0);
+    IntStream.range(0, 5).forEach(restart -> openWaiting().close());
+    ReplicatedStore replacement = openWaiting();
+
+    stores.get(MEMBER).close();
+
+    assertTakesOver(replacement);
+    awaitVoterAt(DUPLICATE);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void waitingInstance_peersReconnect_theyStayWithTheMember(Contact how) {
+    openCluster(how, 0);
+    ReplicatedStore waiting = openWaiting();
+
+    // Too brief to count as gone, but the peers try the address that was announced last.
+    stores.get(MEMBER).close();
+    ReplicatedStore member = open(MEMBER, "m-2");
+    member.cluster().awaitReady(TIMEOUT);
+    stores.get(0).close();
+    Simulation.current().sleep(Duration.ofSeconds(20));
+
+    member.kv().put("k", "needs the member's vote");
+    assertThat(member.cluster().members())
+        .contains(new Member(member.cluster().self(), address(MEMBER), true));
+    assertThat(waiting.cluster().isReady()).isFalse();
+  }
+
+  private void openWithOneVoter(int instances) {
+    contact = Contact.DISCOVERY;
+    voters = 1;
+    replaced = instances - 1;
+    IntStream.range(0, instances).forEach(i -> open(i, "m-" + i).cluster().awaitReady(TIMEOUT));
+    stores.get(0).kv().put("k", "v");
+  }
+
+  @Test
+  void replacement_ofALearner_takesOver() {
+    openWithOneVoter(2);
+    ReplicatedStore replacement = openWaiting();
+
+    stores.get(replaced).close();
+
+    assertTakesOver(replacement);
+  }
+
+  @Test
+  void replacement_ofTheOnlyMember_neverServesAnEmptyStore(Simulation simulation) {
+    openWithOneVoter(1);
+    ReplicatedStore replacement = openWaiting();
+    simulation.sleep(TIMEOUT);
+
+    stores.get(replaced).close();
+    simulation.sleep(TIMEOUT);
+    assertThat(replacement.cluster().isReady()).isFalse();
+    replacement.close();
+    ReplicatedStore restarted = open(DUPLICATE, "duplicate");
+    simulation.sleep(TIMEOUT);
+
+    assertThat(restarted.cluster().isReady()).isFalse();
+  }
+
+  @Test
+  void duplicate_isRestarted_onlyItsRunningTimeAddsUp(Simulation simulation) {
+    openCluster(Contact.PEERS, 0);
+    for (int run = 0; run < 3; run++) {
+      try (ReplicatedStore duplicate = openWaiting()) {
+        simulation.sleep(Duration.ofMinutes(3));
+        assertThat(duplicate.status().failure()).isEmpty();
+      }
+      simulation.sleep(Duration.ofMinutes(1));
+    }
+
+    ReplicatedStore duplicate = openWaiting();
+
+    await().atMost(Duration.ofSeconds(70)).until(() -> duplicate.status().failure().isPresent());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PEERS,0", "JOIN,2", "DISCOVERY,0", "DISCOVERY,2"})
   void duplicate_memberRestartsAndLeaderFails_doesNotReplaceIt(Contact how, int leader) {
     openCluster(how, leader);
     Path identity = root.resolve("m-2/IDENTITY");
@@ -135,7 +247,9 @@ class DuplicateNameTest {
     openCluster(Contact.PEERS, 0);
     ReplicatedStore duplicate = openDuplicate();
 
-    simulation.sleep(Duration.ofSeconds(605));
+    simulation.sleep(Duration.ofSeconds(590));
+    assertThat(stores.get(MEMBER).status().alarms()).contains(Alarm.DUPLICATE_NAME);
+    simulation.sleep(Duration.ofSeconds(15));
 
     assertThat(stores.get(MEMBER).status().alarms()).isEmpty();
     assertThat(duplicate.status().alarms()).contains(Alarm.DUPLICATE_NAME);
@@ -145,7 +259,7 @@ class DuplicateNameTest {
   @EnumSource
   void newDirectory_memberHasStopped_replacesIt(Contact how) {
     openCluster(how, 0);
-    openDuplicate().close();
+    openWaiting().close();
     stores.get(MEMBER).close();
 
     ReplicatedStore replacement = open(DUPLICATE, "replacement");

@@ -171,7 +171,7 @@ public final class ControlPlane implements ControlLoop.Round {
     addresses = new AddressUpdates(context, prober);
     lookup = new AddressLookup(context, base.storeThreads().events(), loop::react);
     reporter = new SettingsReporter(context, loop);
-    names = new NameCheck(context, prober, reporter.own(), loop, clones, base.disk()::base);
+    names = new NameCheck(context, prober, reporter.own(), loop, clones, base.disk());
     slowDisk = new SlowDiskCheck(context, node::syncTimes);
     slowNetwork = new SlowNetworkCheck(context, peers, replication);
     controller =
@@ -214,6 +214,10 @@ public final class ControlPlane implements ControlLoop.Round {
   @Override
   public Optional<Duration> react() {
     names.step();
+    if (context.members().isolation().isWaiting()) {
+      bootstrap().onNamesake();
+      return Optional.empty(); // The silence of peers is no evidence during the isolation.
+    }
     Optional<Duration> nextStep = bootstrap().step();
     List<HeaderProbe> wanted = new ArrayList<>(bootstrap().probes());
     wanted.addAll(splitBrain.probes());

@@ -10,9 +10,22 @@ import java.util.UUID;
 public final class Isolation {
   private final MemberId prober = MemberId.of("probe-" + UUID.randomUUID());
   private volatile boolean isOn;
+  private volatile boolean isWaiting;
 
   public boolean isOn() {
-    return isOn;
+    return isOn || isWaiting;
+  }
+
+  /**
+   * Whether this instance is isolated until the member of its name has gone. Its port then rejects
+   * connections too, because peers stay with the first address at which a name responds.
+   */
+  public boolean isWaiting() {
+    return isWaiting;
+  }
+
+  public void setWaiting(boolean waits) {
+    isWaiting = waits;
   }
 
   public void set(boolean on) {

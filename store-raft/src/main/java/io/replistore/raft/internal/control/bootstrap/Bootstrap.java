@@ -281,6 +281,18 @@ public final class Bootstrap {
     }
   }
 
+  /** Rules out a bootstrap, because the member of this name was found running with data. */
+  public void onNamesake() {
+    if (lifecycle.state() == State.DECIDING) {
+      int incarnation = Incarnation.newNumber(new SecureRandom());
+      try {
+        begin(new Start(incarnation, false, false, "a member with its name is running"));
+      } catch (RuntimeException | Error e) {
+        node.fail(e);
+      }
+    }
+  }
+
   /** Decides without peers, because this member is isolated from them. Any thread. */
   public void beginAlone() {
     loop.execute(

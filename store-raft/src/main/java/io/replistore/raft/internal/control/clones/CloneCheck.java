@@ -189,8 +189,9 @@ public final class CloneCheck implements AutoCloseable {
   }
 
   /**
-   * Isolates this instance and marks its directory, because {@link NameCheck} has found the member
-   * of its name. Stopping closes the connections, so that follows {@code lastCall}.
+   * Isolates this instance and marks its directory, because {@link NameCheck} has waited too long
+   * for the member of its name to stop. Stopping closes the connections, so that follows {@code
+   * lastCall}.
    */
   void rejectAsDuplicate(String reason, Supplier<CompletableFuture<Boolean>> lastCall) {
     end(

@@ -9,22 +9,22 @@ import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.MemberSettings;
 import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops an empty instance whose name belongs to a running member. It looks like that member after
- * the loss of its disk, so the leader would let it take over at the member's next restart. The
- * instance stops itself and marks its directory, which outlasts failovers and restarts, and works
- * with leaders of any release.
+ * Isolates an empty instance while its name belongs to a running member. A replacement takes over
+ * when that member has shut down. A duplicate would do so at the member's next restart, so after an
+ * overlap that is longer than any shutdown, the instance stops and marks its directory. The empty
+ * instance decides alone, which outlasts failovers and works with members of any release.
  *
  * <p>A step of the control loop; any thread may read the alarm.
  */
@@ -34,6 +34,12 @@ public final class NameCheck {
   /** The member gets no notice of the duplicate's end. */
   private static final Duration ALARM_TIME = Duration.ofMinutes(10);
 
+  /** Covers a load balancer's drain of 5 minutes, and the grace period that follows. */
+  private static final Duration OVERLAP_MAX = Duration.ofMinutes(10);
+
+  /** One failed probe, as after a connection reset, does not show that the member has gone. */
+  private static final Duration ABSENCE_MIN = Duration.ofSeconds(5);
+
   private final MemberContext context;
   private final Members members;
   private final KnownPeers peers;
@@ -41,23 +47,27 @@ public final class NameCheck {
   private final MemberSettings own;
   private final Executor loop;
   private final CloneCheck clones;
-  private final LongSupplier base;
+  private final MemberDisk disk;
+  private final Overlap overlap;
   private final Set<MemberId> asked = new HashSet<>();
   private boolean hasProbedDiscovered;
-  private volatile @Nullable Conflict conflict;
+  private volatile boolean isRejected;
 
-  private record Conflict(String text, boolean isDuplicate, long nanos) {}
+  /** On the empty instance: the address of the member that it waits for. */
+  private volatile @Nullable String awaited;
 
-  /**
-   * {@code base} identifies the backup that this member's directory was restored from; 0 for none.
-   */
+  /** On the member: the last notice from an empty instance. */
+  private volatile @Nullable Notice notice;
+
+  private record Notice(String text, long nanos) {}
+
   public NameCheck(
       MemberContext context,
       Prober prober,
       MemberSettings own,
       Executor loop,
       CloneCheck clones,
-      LongSupplier base) {
+      MemberDisk disk) {
     this.context = context;
     this.members = context.members();
     this.peers = prober.known();
@@ -65,14 +75,15 @@ public final class NameCheck {
     this.own = own;
     this.loop = loop;
     this.clones = clones;
-    this.base = base;
+    this.disk = disk;
+    this.overlap = new Overlap(disk.overlap(), context.ticker());
   }
 
   /**
    * Asks each member that has data where this name runs, and looks there. At most once per round.
    */
   public void step() {
-    if (!isEmpty()) {
+    if (awaited != null || !isEmpty()) {
       return;
     }
     for (MemberId id : members.contacts()) {
@@ -98,27 +109,64 @@ public final class NameCheck {
   public void onRound() {
     asked.clear();
     hasProbedDiscovered = false;
+    String original = awaited;
+    if (original == null || isRejected) {
+      return;
+    }
+    if (peers.own().hasEntries()) {
+      waitFor(null); // The leader had admitted this instance just before the isolation.
+    } else {
+      CompletableFuture<?> unused =
+          search
+              .originalAt(original)
+              .thenAcceptAsync(
+                  found -> found.ifPresentOrElse(any -> onFound(original), this::onMissed), loop);
+    }
   }
 
   /** A restored member starts a cluster of its own, so it replaces no member of the old one. */
   private boolean isEmpty() {
     return context.lifecycle().state().isTentative()
         && !peers.own().hasEntries()
-        && base.getAsLong() == 0;
+        && disk.base() == 0;
   }
 
   private void onFound(String original) {
-    if (conflict != null || !isEmpty()) {
+    if (isRejected || !isEmpty()) {
       return;
     }
-    conflict = new Conflict("", true, context.ticker().nanos()); // The failure has the text.
-    // An announcement of its own name shows the member the conflict.
+    if (awaited == null) {
+      waitFor(original);
+      warn(describeWait(original));
+      CompletableFuture<?> unused = notifyMember(original);
+    }
+    if (overlap.extend().compareTo(OVERLAP_MAX) > 0) {
+      isRejected = true;
+      clones.rejectAsDuplicate(
+          "belongs to a duplicate: "
+              + describe(original, members.selfAddress())
+              + ". Both have run for more than "
+              + OVERLAP_MAX.toMinutes()
+              + " minutes, so a replacement needs a new data directory too. The rejected directory is",
+          () -> notifyMember(original));
+    }
+  }
+
+  private void onMissed() {
+    if (!isRejected && overlap.sinceSighting().compareTo(ABSENCE_MIN) >= 0) {
+      waitFor(null);
+    }
+  }
+
+  private void waitFor(@Nullable String original) {
+    awaited = original;
+    members.isolation().setWaiting(original != null);
+  }
+
+  /** An announcement of its own name shows the member the conflict. */
+  private CompletableFuture<Boolean> notifyMember(String original) {
     PeerCalls.Target member = new PeerCalls.Target(members.self(), original, true);
-    clones.rejectAsDuplicate(
-        "belongs to a duplicate: "
-            + describe(original, members.selfAddress())
-            + ". The rejected directory is",
-        () -> context.calls().call(member, PeerCall.ANNOUNCE, own, Prober.FIRST_CONTACT_TIMEOUT));
+    return context.calls().call(member, PeerCall.ANNOUNCE, own, Prober.FIRST_CONTACT_TIMEOUT);
   }
 
   /**
@@ -128,15 +176,21 @@ public final class NameCheck {
     loop.execute(
         () -> {
           String text = describe(members.selfAddress(), address);
-          if (peers.own().hasEntries() && !alarm().equals(Optional.of(text))) {
-            conflict = new Conflict(text, false, context.ticker().nanos());
-            log.warn(
-                "duplicate member name: {} store={} member={}",
-                MessageText.line(text, 1_000),
-                members.cluster(),
-                members.self());
+          if (peers.own().hasEntries()) {
+            if (!alarm().equals(Optional.of(text))) {
+              warn(text);
+            }
+            notice = new Notice(text, context.ticker().nanos());
           }
         });
+  }
+
+  private void warn(String text) {
+    log.warn(
+        "duplicate member name: {} store={} member={}",
+        MessageText.line(text, 1_000),
+        members.cluster(),
+        members.self());
   }
 
   private String describe(String original, String duplicate) {
@@ -146,16 +200,24 @@ public final class NameCheck {
         + original
         + ", and an instance with the same name was started at "
         + duplicate
-        + ". Give that instance its own name and a new data directory. To replace the member instead, stop it first, and then restart that instance with a new data directory";
+        + ". Give that instance its own name and a new data directory. To replace the member instead, stop the member";
+  }
+
+  private String describeWait(String original) {
+    return describe(original, members.selfAddress())
+        + ". The new instance waits up to "
+        + OVERLAP_MAX.toMinutes()
+        + " minutes for that";
   }
 
   /** The text of the alarm; empty if it is not raised. */
   public Optional<String> alarm() {
-    return Optional.ofNullable(conflict)
-        .filter(
-            last ->
-                last.isDuplicate()
-                    || context.ticker().nanos() - last.nanos() < ALARM_TIME.toNanos())
-        .map(Conflict::text);
+    String original = awaited;
+    if (original != null) {
+      return Optional.of(isRejected ? "" : describeWait(original)); // A failure has its own text.
+    }
+    return Optional.ofNullable(notice)
+        .filter(last -> context.ticker().nanos() - last.nanos() < ALARM_TIME.toNanos())
+        .map(Notice::text);
   }
 }

@@ -253,8 +253,8 @@ final class DataDirectory implements AutoCloseable {
   private void clearStaging() throws IOException {
     List<String> kept =
         identity.version() == ClusterVersion.CURRENT
-            ? List.of(SpaceReserve.NAME, DutyFile.NAME)
-            : List.of(SpaceReserve.NAME, DutyFile.NAME, UpgradeFile.NAME);
+            ? List.of(SpaceReserve.NAME, DutyFile.NAME, DutyFile.OVERLAP)
+            : List.of(SpaceReserve.NAME, DutyFile.NAME, DutyFile.OVERLAP, UpgradeFile.NAME);
     if (kept.stream().map(stagingDirectory()::resolve).noneMatch(Files::exists)) {
       DurableFiles.deleteTree(stagingDirectory());
       return;

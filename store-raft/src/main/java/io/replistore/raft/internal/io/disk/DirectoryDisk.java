@@ -45,12 +45,14 @@ public final class DirectoryDisk implements MemberDisk {
   private final long rocksDbMemoryBytes;
   private final DirectoryFiles files;
   private final DutyFile duties;
+  private final DutyFile overlap;
   private volatile @Nullable RocksDbStorage state;
   private volatile @Nullable LogCheck log;
 
   private DirectoryDisk(DataDirectory directory, long rocksDbMemoryBytes) {
     this.directory = directory;
     this.files = new DirectoryFiles(directory);
+    this.overlap = new DutyFile(directory.stagingDirectory(), DutyFile.OVERLAP);
     this.duties = new DutyFile(directory.stagingDirectory());
     this.rocksDbMemoryBytes = rocksDbMemoryBytes;
   }
@@ -232,6 +234,7 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void abandon() {
     duties.close();
+    overlap.close();
     directory.abandon();
   }
 
@@ -362,6 +365,11 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public DutyStorage overlap() {
+    return overlap;
+  }
+
+  @Override
   public UpgradeStorage upgrade() {
     return directory.upgrade();
   }
@@ -425,6 +433,7 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void close() {
     duties.close();
+    overlap.close();
     directory.close();
   }
 }

@@ -20,6 +20,9 @@ import java.nio.file.Path;
 final class DutyFile implements DutyStorage {
   static final String NAME = "DUTIES";
 
+  /** A second file of this kind, with the time that an empty instance has waited for its name. */
+  static final String OVERLAP = "OVERLAP";
+
   private static final int BYTES = 2_048;
 
   private final Path directory;
@@ -31,8 +34,12 @@ final class DutyFile implements DutyStorage {
   private boolean isNameDurable;
 
   DutyFile(Path directory) {
+    this(directory, NAME);
+  }
+
+  DutyFile(Path directory, String name) {
     this.directory = directory;
-    this.file = directory.resolve(NAME);
+    this.file = directory.resolve(name);
   }
 
   /** Also allocates a missing file, while the volume is likely to have space. */

@@ -92,6 +92,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     return DutyStorage.NONE;
   }
 
+  /** Keeps how long this storage, while empty, was open beside the running member of its name. */
+  default DutyStorage overlap() {
+    return DutyStorage.NONE;
+  }
+
   default UpgradeStorage upgrade() {
     return UpgradeStorage.NONE;
   }

@@ -67,7 +67,8 @@ public final class MemberConnections implements AutoCloseable {
             members.self().name(),
             config.selfAddress(),
             config.bindHost(),
-            config.bindPort());
+            config.bindPort(),
+            members.isolation()::isWaiting);
     peers =
         Peers.open(network, local, new Addresses(members.addresses()), incoming, threads.ticker());
   }

@@ -27,6 +27,9 @@ public record Hello(String cluster, String from, String to) {
     if (!to.isEmpty() && !to.equals(local.name())) {
       return Optional.of(HandshakeRejection.otherMember(local.name(), to));
     }
+    if (local.isNameTaken().getAsBoolean()) {
+      return Optional.of(HandshakeRejection.otherMember("a waiting replacement", local.name()));
+    }
     return Optional.empty();
   }
 }

@@ -62,7 +62,7 @@ public final class Peers implements AutoCloseable {
     failures = new FailureLog(ticker);
     sweep = new Sweep(ticker, SWEEP, this::endExpired, this::hasPending);
     idleSweep = new Sweep(ticker, IDLE_SWEEP, this::endIdle, () -> !closed);
-    port = network.open(local, this::accept);
+    port = network.open(local, from -> accept(local, from));
   }
 
   /**
@@ -83,12 +83,12 @@ public final class Peers implements AutoCloseable {
     return opened;
   }
 
-  private ConnectionListener accept(String from) {
+  private ConnectionListener accept(LocalMember local, String from) {
     PeerLink link = links.get(from);
     if (link != null) {
       link.onSignOfLife();
     }
-    return new ServerConnection(handler, failures);
+    return new ServerConnection(handler, failures, local.isNameTaken());
   }
 
   /**

@@ -8,6 +8,7 @@ import io.replistore.raft.internal.io.transport.Reasons;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ final class ServerConnection implements ConnectionListener {
 
   private final RequestHandler handler;
   private final FailureLog failures;
+  private final BooleanSupplier isNameTaken;
   private @Nullable SerialExecutor ordered;
   private volatile @Nullable Connection connection;
 
@@ -32,7 +34,8 @@ final class ServerConnection implements ConnectionListener {
   @GuardedBy("this")
   private boolean paused;
 
-  ServerConnection(RequestHandler handler, FailureLog failures) {
+  ServerConnection(RequestHandler handler, FailureLog failures, BooleanSupplier isNameTaken) {
+    this.isNameTaken = isNameTaken;
     this.handler = handler;
     this.failures = failures;
   }
@@ -49,6 +52,10 @@ final class ServerConnection implements ConnectionListener {
 
   @Override
   public void onFrame(Frame frame) {
+    if (isNameTaken.getAsBoolean()) {
+      close("another instance runs with this name");
+      return;
+    }
     switch (frame.kind()) {
       case REQUEST -> onRequest(frame);
       case PING -> send(Frame.of(Frame.Kind.PONG));

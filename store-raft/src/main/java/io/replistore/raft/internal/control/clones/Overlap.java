@@ -1,0 +1,52 @@
+package io.replistore.raft.internal.control.clones;
+
+import io.replistore.core.duty.DutyStorage;
+import io.replistore.core.time.Ticker;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How long an empty instance has seen the member of its name running. The time adds up over
+ * restarts, because a supervisor restarts an instance that is not ready. Only used by the control
+ * loop.
+ */
+final class Overlap {
+  private static final Logger log = LoggerFactory.getLogger(Overlap.class);
+
+  /** One sighting is no evidence about a longer gap, such as a pause of this process. */
+  private static final Duration STEP_MAX = Duration.ofSeconds(10);
+
+  private final DutyStorage storage;
+  private final Ticker ticker;
+  private @Nullable Duration total;
+  private long seenNanos;
+
+  Overlap(DutyStorage storage, Ticker ticker) {
+    this.storage = storage;
+    this.ticker = ticker;
+    seenNanos = ticker.nanos();
+  }
+
+  /** Records a sighting of the member, and returns the total. Blocks. */
+  Duration extend() {
+    if (total == null) {
+      String saved = storage.load().strip();
+      total = saved.isEmpty() ? Duration.ZERO : Duration.parse(saved);
+    }
+    total = total.plusNanos(Math.min(sinceSighting().toNanos(), STEP_MAX.toNanos()));
+    seenNanos = ticker.nanos();
+    try {
+      storage.save(total + "\n");
+    } catch (IOException e) {
+      log.debug("cannot save the overlap; a restart prolongs the wait", e);
+    }
+    return total;
+  }
+
+  Duration sinceSighting() {
+    return Duration.ofNanos(ticker.nanos() - seenNanos);
+  }
+}
