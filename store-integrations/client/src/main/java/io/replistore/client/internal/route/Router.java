@@ -16,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,11 +31,16 @@ public final class Router implements Endpoint.Observer {
   private static final Logger log = LoggerFactory.getLogger(Router.class);
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration STANDBY_PROBE_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration RESOLVE_INTERVAL = Duration.ofSeconds(30);
 
   private final Transport transport;
   private final Login login;
   private final Position position;
-  private final Resolver resolver;
+  private final List<Target> targets;
+
+  /** The result for each target that has had one; empty if its name has never resolved. */
+  private final Map<Target, List<Address>> resolved = new LinkedHashMap<>();
+
   private final Map<Address, Endpoint> endpoints = new LinkedHashMap<>();
   private final ClusterVote vote = new ClusterVote(endpoints.values());
   private final Set<Target> warned = new HashSet<>();
@@ -42,6 +49,8 @@ public final class Router implements Endpoint.Observer {
   /** The endpoint that was chosen last, even if it has failed since. */
   private @Nullable Endpoint chosen;
 
+  private boolean isClosed;
+  private long failedNanos;
   private boolean wasSearching = true;
   private @Nullable Long firstResponseNanos;
 
@@ -49,7 +58,9 @@ public final class Router implements Endpoint.Observer {
     this.transport = transport;
     this.login = login;
     this.position = position;
-    this.resolver = new Resolver(targets, transport, this::isSearching, this::onResolved);
+    this.targets = new ArrayList<>(targets.stream().distinct().toList());
+    Collections.shuffle(this.targets, ThreadLocalRandom.current());
+    failedNanos = transport.loop().nanos();
   }
 
   /** Calls {@code listener} whenever an endpoint may have changed. */
@@ -58,7 +69,7 @@ public final class Router implements Endpoint.Observer {
   }
 
   public void start() {
-    resolver.start();
+    targets.forEach(this::resolve);
   }
 
   /** The endpoint for requests; null if none is usable. */
@@ -113,7 +124,9 @@ public final class Router implements Endpoint.Observer {
             .toList();
     List<String> reasons = new ArrayList<>();
     failed.forEach(one -> reasons.add(one.address() + ": " + one.problem()));
-    reasons.addAll(resolver.failures());
+    targets.stream()
+        .filter(this::isUnresolvable)
+        .forEach(target -> reasons.add(target + ": the name cannot be resolved"));
     String reason =
         reasons.isEmpty() ? "no endpoint has responded yet" : String.join("; ", reasons);
     Throwable cause = failed.isEmpty() ? null : failed.get(0).failure();
@@ -122,7 +135,46 @@ public final class Router implements Endpoint.Observer {
         : NoLeaderException.notConnected(reason, cause);
   }
 
-  private void onResolved(Set<Address> addresses) {
+  private boolean isUnresolvable(Target target) {
+    return List.of().equals(resolved.get(target));
+  }
+
+  private void resolve(Target target) {
+    CompletableFuture<?> unused =
+        transport
+            .resolve(target)
+            .exceptionally(failure -> List.of())
+            .thenAccept(found -> onResolved(target, found));
+  }
+
+  /** A former address may be silent, so its probes are too slow to trigger the lookups. */
+  private void resolveWhenDue(Target target, long resolvedNanos) {
+    transport
+        .loop()
+        .schedule(
+            PROBE_INTERVAL,
+            () -> {
+              boolean isDue =
+                  isSearching()
+                      || isUnresolvable(target)
+                      || failedNanos - resolvedNanos > 0
+                      || transport.loop().nanos() - resolvedNanos >= RESOLVE_INTERVAL.toNanos();
+              if (isDue) {
+                resolve(target);
+              } else {
+                resolveWhenDue(target, resolvedNanos);
+              }
+            });
+  }
+
+  private void onResolved(Target target, List<Address> found) {
+    if (isClosed) {
+      return;
+    }
+    resolveWhenDue(target, transport.loop().nanos());
+    resolved.put(target, found);
+    Set<Address> addresses =
+        resolved.values().stream().flatMap(List::stream).collect(Collectors.toSet());
     // A name may drop an address that still works, as that of a pod which is not ready.
     for (Endpoint endpoint : endpoints()) {
       if (!addresses.contains(endpoint.address())
@@ -184,7 +236,8 @@ public final class Router implements Endpoint.Observer {
       firstResponseNanos = now;
     }
     long undecided =
-        resolver.unresolvedCount()
+        (long) targets.size()
+            - resolved.size()
             + endpoints.values().stream()
                 .filter(one -> one.failure() == null && !one.cluster().isKnown())
                 .count();
@@ -236,7 +289,7 @@ public final class Router implements Endpoint.Observer {
           .forEach(other -> other.probeIn(Duration.ZERO));
     }
     if (isSearching || endpoint.failure() != null) {
-      resolver.refresh();
+      failedNanos = transport.loop().nanos();
     }
     if (!isSearching && endpoint.failure() != null) {
       warnIfNeverUsable(endpoint);
@@ -267,7 +320,7 @@ public final class Router implements Endpoint.Observer {
   }
 
   public void close() {
-    resolver.close();
+    isClosed = true;
     endpoints.values().forEach(Endpoint::close);
   }
 }

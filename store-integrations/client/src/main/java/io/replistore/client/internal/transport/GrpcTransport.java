@@ -5,7 +5,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Nanos;
 import io.replistore.core.util.DaemonThreadFactory;
 import io.replistore.core.util.Futures;
-import io.replistore.core.util.HostNames;
+import io.replistore.core.util.Resolver;
 import io.replistore.gateway.shaded.grpc.netty.InternalNettyChannelBuilder;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import io.replistore.gateway.shaded.netty.channel.EventLoop;
@@ -21,9 +21,7 @@ import io.replistore.gateway.shaded.netty.handler.ssl.ClientAuth;
 import io.replistore.gateway.shaded.netty.handler.ssl.JdkSslContext;
 import io.replistore.gateway.shaded.netty.handler.ssl.SslContext;
 import io.replistore.gateway.shaded.netty.handler.ssl.SupportedCipherSuiteFilter;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +54,7 @@ public final class GrpcTransport implements Transport {
   private final Loop loop = new NettyLoop();
   private final Optional<Supplier<SSLContext>> tls;
   private final Executor blocking;
+  private final Resolver resolver;
   private final int responseBytesMax;
 
   /**
@@ -75,6 +74,7 @@ public final class GrpcTransport implements Transport {
     this.events = group.next();
     this.tls = tls;
     this.blocking = blocking;
+    this.resolver = new Resolver(blocking, loop::schedule);
     this.responseBytesMax = (int) Math.min(responseBytesMax, Integer.MAX_VALUE);
   }
 
@@ -85,27 +85,18 @@ public final class GrpcTransport implements Transport {
 
   @Override
   public CompletableFuture<List<Address>> resolve(Target target) {
-    return offLoop(
-        () -> {
-          try {
-            return HostNames.SYSTEM.resolve(target.host()).stream()
-                .map(ip -> new Address(target, ip))
-                .toList();
-          } catch (UnknownHostException e) {
-            throw new UncheckedIOException("cannot resolve " + target.host(), e);
-          }
-        });
+    return onLoop(resolver.resolve(target.host()))
+        .thenApply(found -> found.addresses().stream().map(ip -> new Address(target, ip)).toList());
   }
 
   @Override
   public CompletableFuture<Connection> connect(Address address, Runnable onLost) {
-    return offLoop(() -> builder(address))
+    return onLoop(Futures.of(() -> CompletableFuture.supplyAsync(() -> builder(address), blocking)))
         .thenApply(builder -> new GrpcConnection(builder, this::executeUnlessClosed, onLost));
   }
 
-  private <T> CompletableFuture<T> offLoop(Supplier<T> work) {
-    return Futures.of(() -> CompletableFuture.supplyAsync(work, blocking))
-        .whenCompleteAsync((result, failure) -> {}, this::executeUnlessClosed);
+  private <T> CompletableFuture<T> onLoop(CompletableFuture<T> work) {
+    return work.whenCompleteAsync((result, failure) -> {}, this::executeUnlessClosed);
   }
 
   private void executeUnlessClosed(Runnable task) {

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 public interface Transport extends AutoCloseable {
   Loop loop();
 
+  /** The known addresses of {@code target}, which this refreshes. Fails while there are none. */
   CompletableFuture<List<Address>> resolve(Target target);
 
   /**

@@ -7,6 +7,7 @@ import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
 import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /**
  * The handshake on the connecting side: sends its identity and the name of the member it expects.
@@ -15,15 +16,15 @@ final class ClientHandshake extends HandshakeHandler {
   private final TcpPort port;
   private final RemoteMember remote;
   private final DialAttempt attempt;
-  private final Destinations destinations;
+  private final Consumer<RemoteMember> onReached;
   private boolean isTlsEstablished;
 
-  ClientHandshake(DialAttempt attempt, Destinations destinations) {
+  ClientHandshake(DialAttempt attempt, Consumer<RemoteMember> onReached) {
     super(attempt.port().limits());
     this.port = attempt.port();
-    this.remote = attempt.destination().member();
+    this.remote = attempt.member();
     this.attempt = attempt;
-    this.destinations = destinations;
+    this.onReached = onReached;
   }
 
   @Override
@@ -49,7 +50,7 @@ final class ClientHandshake extends HandshakeHandler {
       HandshakeRejection rejection = HandshakeRejection.otherMember(name, remote.name());
       throw new Handshake.RejectedException(rejection.text(), rejection);
     }
-    destinations.onReached(remote.address(), name, context.channel().remoteAddress());
+    onReached.accept(new RemoteMember(remote.address(), name));
     succeed(context, port, attempt.listener(), (kind, reason) -> {});
   }
 

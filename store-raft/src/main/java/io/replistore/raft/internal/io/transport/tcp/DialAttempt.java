@@ -1,19 +1,21 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
+import io.replistore.core.util.Resolver.Status;
 import io.replistore.raft.internal.io.transport.ConnectFailure;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.HandshakeRejection;
-import io.replistore.raft.internal.io.transport.tcp.Destinations.Destination;
+import io.replistore.raft.internal.io.transport.RemoteMember;
 
 /**
  * One attempt to connect, which reports its failure to {@code listener}.
  *
- * <p>Only success counts at a fallback address. If the name is permanently gone, that IP address
- * may drop packets or belong to another process, and neither shows that the member is running.
+ * <p>Only success counts at an address that is not current. If the name is permanently gone, that
+ * IP address may drop packets or belong to another process, and neither shows that the member is
+ * running.
  */
-record DialAttempt(TcpPort port, Destination destination, ConnectionListener listener) {
+record DialAttempt(TcpPort port, RemoteMember member, Status status, ConnectionListener listener) {
   void onRejected(HandshakeRejection rejection) {
-    if (!port.isClosed() && !destination.isFallback()) {
+    if (!port.isClosed() && status == Status.CURRENT) {
       listener.onRejected(rejection);
     }
   }
@@ -26,12 +28,15 @@ record DialAttempt(TcpPort port, Destination destination, ConnectionListener lis
     if (port.isClosed()) {
       return;
     }
-    if (destination.isFallback()) {
-      listener.onConnectFailed(
-          ConnectFailure.NOT_RUNNING,
-          "the host cannot be resolved, and its last IP address failed (" + reason + ")");
-    } else {
-      listener.onConnectFailed(failure, reason);
+    String atLast = ", and its last IP address failed (" + reason + ")";
+    switch (status) {
+      case CURRENT -> listener.onConnectFailed(failure, reason);
+      case UNCONFIRMED ->
+          listener.onConnectFailed(
+              ConnectFailure.INCONCLUSIVE, "the host is still being resolved" + atLast);
+      case UNRESOLVABLE ->
+          listener.onConnectFailed(
+              ConnectFailure.NOT_RUNNING, "the host cannot be resolved" + atLast);
     }
   }
 }

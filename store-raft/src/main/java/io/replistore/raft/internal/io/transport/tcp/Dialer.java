@@ -1,9 +1,12 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.core.util.Futures;
 import io.replistore.core.util.HostPort;
+import io.replistore.core.util.Resolver;
+import io.replistore.core.util.Resolver.Status;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.RemoteMember;
-import io.replistore.raft.internal.io.transport.tcp.Destinations.Destination;
 import io.replistore.raft.shaded.netty.bootstrap.Bootstrap;
 import io.replistore.raft.shaded.netty.channel.Channel;
 import io.replistore.raft.shaded.netty.channel.ChannelFuture;
@@ -13,44 +16,81 @@ import io.replistore.raft.shaded.netty.handler.ssl.SslHandler;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
 
 /** Connects to other members. */
 final class Dialer {
+  /** More than a cluster's members and discovered addresses together. */
+  private static final int REACHED_MAX = 512;
+
   private final TcpPort port;
   private final TcpThreads threads;
-  private final Destinations destinations = new Destinations();
+  private final Resolver resolver;
+
+  /** The member that last responded at each {@code host:port}, the least recent first. */
+  @GuardedBy("this")
+  private final Map<String, String> reached = new LinkedHashMap<>();
 
   Dialer(TcpPort port, TcpThreads threads) {
     this.port = port;
     this.threads = threads;
+    resolver = new Resolver(threads.names(), threads::schedule);
   }
 
   /** Begins to connect, and returns at once. */
   void connect(RemoteMember to, ConnectionListener listener) {
+    // TLS may read certificates.
+    Executor thread = port.tls().isPresent() ? threads.handshakes() : threads.loop();
+    CompletableFuture<?> unused =
+        Futures.of(() -> resolver.resolve(HostPort.of(to.address()).hostWithoutBrackets()))
+            .thenAcceptAsync(found -> prepare(to, found, listener), thread)
+            .exceptionally(
+                error -> {
+                  fail(listener, Futures.cause(error));
+                  return null;
+                });
+  }
+
+  private void prepare(RemoteMember to, Resolver.Result found, ConnectionListener listener) {
+    HostPort address = HostPort.of(to.address());
     try {
-      threads.names().execute(() -> prepare(to, listener));
-    } catch (RejectedExecutionException e) {
-      if (!port.isClosed()) {
-        listener.onClosed("too many connection attempts are in progress");
-      }
-    } catch (OutOfMemoryError e) {
-      fail(listener, e); // the system has no thread left
+      RemoteMember expected = expected(to, found.status());
+      Optional<SSLEngine> engine =
+          port.tls().map(tls -> tls.toServer(address.hostWithoutBrackets(), address.port()));
+      dial(
+          found.addresses().stream().map(ip -> new InetSocketAddress(ip, address.port())).toList(),
+          engine,
+          new DialAttempt(port, expected, found.status(), listener));
+    } catch (IOException e) {
+      fail(listener, e);
     }
   }
 
-  private void prepare(RemoteMember to, ConnectionListener listener) {
-    HostPort address = HostPort.of(to.address());
-    try {
-      Destination destination = destinations.resolve(to);
-      Optional<SSLEngine> engine =
-          port.tls().map(tls -> tls.toServer(address.hostWithoutBrackets(), address.port()));
-      dial(destination.addresses(), engine, new DialAttempt(port, destination, listener));
-    } catch (IOException | RuntimeException | Error e) {
-      fail(listener, e);
+  /** Insists on the same member at an old IP address, which may have been reassigned to another. */
+  private synchronized RemoteMember expected(RemoteMember to, Status status)
+      throws UnknownHostException {
+    if (status == Status.CURRENT || !to.name().isEmpty()) {
+      return to;
+    }
+    String last = reached.getOrDefault(to.address(), "");
+    if (last.isEmpty() && status == Status.UNRESOLVABLE) {
+      throw new UnknownHostException(to.address());
+    }
+    return new RemoteMember(to.address(), last);
+  }
+
+  private synchronized void onReached(RemoteMember member) {
+    reached.remove(member.address());
+    reached.put(member.address(), member.name());
+    if (reached.size() > REACHED_MAX) {
+      reached.remove(reached.keySet().iterator().next());
     }
   }
 
@@ -105,7 +145,7 @@ final class Dialer {
           handler.setHandshakeTimeoutMillis(port.limits().handshakeTimeout().toMillis());
           channel.pipeline().addLast(handler);
         });
-    Pipelines.plain(channel, port.limits(), new ClientHandshake(attempt, destinations));
+    Pipelines.plain(channel, port.limits(), new ClientHandshake(attempt, this::onReached));
   }
 
   private void fail(ConnectionListener listener, Throwable cause) {

@@ -70,6 +70,10 @@ final class TcpThreads implements AutoCloseable {
     loop.execute(failures.guard(task));
   }
 
+  void schedule(Duration delay, Runnable task) {
+    Future<?> unused = loop.schedule(failures.guard(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
   /** Resolves host names, which can be slow for names that do not exist. */
   ExecutorService names() {
     return names;

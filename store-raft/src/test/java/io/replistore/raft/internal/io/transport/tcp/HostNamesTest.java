@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.util.HostNames;
+import io.replistore.core.util.Resolver;
 import io.replistore.raft.ChildJvm;
 import io.replistore.raft.TlsConfig;
-import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.raft.internal.io.transport.call.Peers;
 import io.replistore.raft.internal.tls.TestCertificates;
 import java.io.IOException;
@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections to host names, in a JVM whose name service the test controls. */
@@ -39,6 +41,12 @@ class HostNamesTest {
   @Test
   void call_nameNoLongerResolves_reachesOnlyTheSameMemberAtItsLastAddress() throws Exception {
     ChildJvm.run(directory, List.of(), DnsOutage.class);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void call_lookupsHang_reconnectsAtTheKnownAddresses() throws Exception {
+    ChildJvm.run(directory, List.of(), DnsHangs.class);
   }
 
   @Test
@@ -108,6 +116,35 @@ class HostNamesTest {
     }
   }
 
+  static final class DnsHangs {
+    private DnsHangs() {}
+
+    public static void main(String[] args) throws IOException, InterruptedException {
+      Security.setProperty("networkaddress.cache.ttl", "0");
+      // More names than a member has threads for lookups.
+      List<String> hosts =
+          Stream.of("a", "b", "c", "d", "e", "f").map(one -> one + ".test").toList();
+      ChildJvm.setHosts("127.0.0.1 " + String.join(" ", hosts) + "\n");
+      String port = ":" + TcpEnds.freePort();
+      TcpEnds ends = new TcpEnds(); // Closing would wait for the lookups.
+      Peers caller = caller(ends, Optional.empty());
+      Peers member = ends.open("a", "127.0.0.1" + port, Optional.empty());
+      hosts.forEach(host -> awaitResult(caller, host + port, "echo"));
+
+      // A read of a pipe without a writer never ends.
+      Path file = Path.of(System.getProperty("jdk.net.hosts.file"));
+      Files.delete(file);
+      assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor()).isZero();
+      member.close();
+      hosts.forEach(host -> awaitResult(caller, host + port, "cannot connect"));
+      ends.open("a", "127.0.0.1" + port, Optional.empty());
+
+      hosts.forEach(host -> awaitResult(caller, host + port, "echo"));
+      awaitResult(caller, "127.0.0.1" + port, "echo");
+      System.exit(0);
+    }
+  }
+
   static final class NewAddress {
     private NewAddress() {}
 
@@ -115,16 +152,15 @@ class HostNamesTest {
       // Entries never expire, so that the test needs no time limit.
       Security.setProperty("networkaddress.cache.ttl", "-1");
       Security.setProperty("networkaddress.cache.negative.ttl", "-1");
-      Destinations destinations = new Destinations();
-      RemoteMember member = new RemoteMember("db.test:7400", "a");
-      assertThat(catchThrowable(() -> destinations.resolve(member))).isNotNull();
+      Resolver resolver = new Resolver(Runnable::run, (delay, task) -> {});
+      assertThat(catchThrowable(() -> resolver.resolve("db.test").join())).isNotNull();
 
       for (String ip : List.of("127.0.0.2", "127.0.0.3")) {
         publish(ip);
         await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
-            .until(() -> destinations.resolve(member).addresses().toString().contains(ip));
+            .until(() -> resolver.resolve("db.test").join().addresses().toString().contains(ip));
       }
     }
   }
