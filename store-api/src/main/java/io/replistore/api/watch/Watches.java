@@ -28,14 +28,14 @@ import java.util.function.UnaryOperator;
  */
 public interface Watches {
   /**
-   * Watches {@code range}. Does not block, and needs no quorum. The listener may be called before
-   * this returns. If the start in the options is already compacted, this does not throw; instead,
-   * the first and last signal of the watcher is {@link WatchSignal.Compacted}. The same holds while
-   * this member repairs itself; the signal then comes when the repair has ended.
+   * Watches {@code range}. On a member, this does not block, and needs no quorum. The listener may
+   * be called before this returns. If the start in the options is already compacted, this does not
+   * throw; instead, the first and last signal of the watcher is {@link WatchSignal.Compacted}. The
+   * same holds while this member repairs itself; the signal then comes when the repair has ended.
    *
    * <p>On a client, a watch without a start first reads the current revision, and waits up to 2 s
    * for it. If no server responds, it starts after the highest revision that the client has seen,
-   * or after the first one that it sees.
+   * or after the first one that it sees. A watch with a start never blocks.
    *
    * @throws InvalidRangeException if {@code range} is empty
    * @throws OverloadedException if this member already has {@link

@@ -299,6 +299,26 @@ class RemoteStoreTest {
     }
   }
 
+  @NeedsSockets
+  @Test
+  void watchFromTheKnownRevision_serverIsSilent_doesNotBlockOrMissAWrite() {
+    Server server = closing(Server.Kind.GATEWAY.start());
+    FaultyProxy proxy = closing(new FaultyProxy(server.port()));
+    ReplicatedStore client =
+        closing(RemoteStore.open(RemoteStoreConfig.builder().endpoints(proxy.url()).build()));
+    client.kv().put("k", "earlier");
+    Received received = new Received();
+    proxy.pause();
+
+    long began = System.nanoTime();
+    var unused = client.watch().key("k", o -> o.from(client.status().revision().next()), received);
+
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(2));
+    Revision later = closing(server.client()).kv().put("k", "later").revision();
+    proxy.resume();
+    received.awaitRevisions(List.of(later.value()));
+  }
+
   @Test
   void smallResponseBytesMax_doesNotLimitBatchesOfEvents() {
     StoreLimits limits =
