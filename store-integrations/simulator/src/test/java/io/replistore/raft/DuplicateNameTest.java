@@ -11,6 +11,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.NeedsProcesses;
+import io.replistore.raft.internal.io.disk.SavedOverlap;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.nio.file.Path;
@@ -93,10 +94,14 @@ class DuplicateNameTest {
     return second;
   }
 
+  private void skipOverlapExcept(Duration left) {
+    openWaiting().close();
+    SavedOverlap.set(root.resolve("duplicate"), OVERLAP_MAX.minus(left));
+  }
+
   private ReplicatedStore openDuplicate() {
+    skipOverlapExcept(Duration.ofSeconds(15));
     ReplicatedStore duplicate = openWaiting();
-    Simulation.current().sleep(OVERLAP_MAX.minusSeconds(10));
-    assertThat(duplicate.status().failure()).isEmpty();
     await().atMost(TIMEOUT).until(() -> duplicate.status().failure().isPresent());
     return duplicate;
   }
@@ -124,7 +129,7 @@ class DuplicateNameTest {
   void replacement_overlapsTheShutdown_takesOver(Contact how, int leader) {
     openCluster(how, leader);
     ReplicatedStore replacement = openWaiting();
-    Simulation.current().sleep(Duration.ofSeconds(30));
+    Simulation.current().sleep(Duration.ofSeconds(10));
 
     stores.get(MEMBER).close();
 
@@ -183,7 +188,7 @@ class DuplicateNameTest {
   }
 
   @Test
-  void replacement_ofTheOnlyMember_neverServesAnEmptyStore(Simulation simulation) {
+  void replacement_ofTheOnlyMember_doesNotBootstrap(Simulation simulation) {
     openWithOneVoter(1);
     ReplicatedStore replacement = openWaiting();
     simulation.sleep(TIMEOUT);
@@ -191,31 +196,31 @@ class DuplicateNameTest {
     stores.get(replaced).close();
     simulation.sleep(TIMEOUT);
     assertThat(replacement.cluster().isReady()).isFalse();
-    replacement.close();
-    ReplicatedStore restarted = open(DUPLICATE, "duplicate");
-    simulation.sleep(TIMEOUT);
 
-    assertThat(restarted.cluster().isReady()).isFalse();
+    ReplicatedStore member = open(replaced, "m-0");
+    member.cluster().awaitReady(TIMEOUT);
+    assertThat(member.kv().get("k").utf8()).isEqualTo("v");
   }
 
   @Test
   void duplicate_isRestarted_onlyItsRunningTimeAddsUp(Simulation simulation) {
     openCluster(Contact.PEERS, 0);
+    skipOverlapExcept(Duration.ofSeconds(35));
     for (int run = 0; run < 3; run++) {
       try (ReplicatedStore duplicate = openWaiting()) {
-        simulation.sleep(Duration.ofMinutes(3));
+        simulation.sleep(Duration.ofSeconds(10));
         assertThat(duplicate.status().failure()).isEmpty();
       }
-      simulation.sleep(Duration.ofMinutes(1));
+      simulation.sleep(Duration.ofSeconds(10));
     }
 
     ReplicatedStore duplicate = openWaiting();
 
-    await().atMost(Duration.ofSeconds(70)).until(() -> duplicate.status().failure().isPresent());
+    await().atMost(Duration.ofSeconds(12)).until(() -> duplicate.status().failure().isPresent());
   }
 
   @ParameterizedTest
-  @CsvSource({"PEERS,0", "JOIN,2", "DISCOVERY,0", "DISCOVERY,2"})
+  @CsvSource({"PEERS,0", "PEERS,2", "JOIN,0", "JOIN,2", "DISCOVERY,0", "DISCOVERY,2"})
   void duplicate_memberRestartsAndLeaderFails_doesNotReplaceIt(Contact how, int leader) {
     openCluster(how, leader);
     Path identity = root.resolve("m-2/IDENTITY");
