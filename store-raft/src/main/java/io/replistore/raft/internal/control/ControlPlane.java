@@ -171,7 +171,15 @@ public final class ControlPlane implements ControlLoop.Round {
     addresses = new AddressUpdates(context, prober);
     lookup = new AddressLookup(context, base.storeThreads().events(), loop::react);
     reporter = new SettingsReporter(context, loop);
-    names = new NameCheck(context, prober, reporter.own(), loop, clones, base.disk());
+    names =
+        new NameCheck(
+            context,
+            prober,
+            reporter.own(),
+            loop,
+            clones,
+            base.disk()::base,
+            base.disk().overlap());
     slowDisk = new SlowDiskCheck(context, node::syncTimes);
     slowNetwork = new SlowNetworkCheck(context, peers, replication);
     controller =

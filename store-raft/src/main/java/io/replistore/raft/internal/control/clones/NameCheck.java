@@ -2,6 +2,7 @@ package io.replistore.raft.internal.control.clones;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.duty.DutyStorage;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;
@@ -9,13 +10,13 @@ import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.MemberSettings;
 import io.replistore.raft.internal.common.wire.PeerCall;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,7 @@ public final class NameCheck {
   private final MemberSettings own;
   private final Executor loop;
   private final CloneCheck clones;
-  private final MemberDisk disk;
+  private final LongSupplier base;
   private final Overlap overlap;
   private final Set<MemberId> asked = new HashSet<>();
   private boolean hasProbedDiscovered;
@@ -61,13 +62,17 @@ public final class NameCheck {
 
   private record Notice(String text, long nanos) {}
 
+  /**
+   * {@code base} identifies the backup that this member's directory was restored from; 0 for none.
+   */
   public NameCheck(
       MemberContext context,
       Prober prober,
       MemberSettings own,
       Executor loop,
       CloneCheck clones,
-      MemberDisk disk) {
+      LongSupplier base,
+      DutyStorage savedOverlap) {
     this.context = context;
     this.members = context.members();
     this.peers = prober.known();
@@ -75,8 +80,8 @@ public final class NameCheck {
     this.own = own;
     this.loop = loop;
     this.clones = clones;
-    this.disk = disk;
-    this.overlap = new Overlap(disk.overlap(), context.ticker());
+    this.base = base;
+    this.overlap = new Overlap(savedOverlap, context.ticker());
   }
 
   /**
@@ -128,7 +133,7 @@ public final class NameCheck {
   private boolean isEmpty() {
     return context.lifecycle().state().isTentative()
         && !peers.own().hasEntries()
-        && disk.base() == 0;
+        && base.getAsLong() == 0;
   }
 
   private void onFound(String original) {
