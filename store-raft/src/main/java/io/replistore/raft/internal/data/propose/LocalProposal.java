@@ -83,9 +83,11 @@ final class LocalProposal extends PendingProposal {
     if (current.get() == finished) {
       return;
     }
-    Exception obstacle = mayBeAppended ? null : proposer.obstacleTo(command).orElse(null);
-    if (obstacle instanceof StoreException) {
-      end(null, obstacle);
+    RaftProposer.Obstacle obstacle =
+        mayBeAppended ? null : proposer.obstacleTo(command).orElse(null);
+    delayedBy = obstacle == null ? null : obstacle.rejection();
+    if (obstacle != null && !obstacle.isTemporary()) {
+      end(null, obstacle.rejection());
       return;
     } else if (obstacle != null) {
       retry();

@@ -9,6 +9,7 @@ import io.replistore.core.time.OpenRequests;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ abstract class PendingProposal implements OpenRequests.Request {
 
   /** Its share of the budget for pending bytes; set before it begins. */
   int bytesTaken;
+
+  /** What kept the last attempt from being sent, and so explains a timeout. */
+  volatile @Nullable StoreException delayedBy;
 
   PendingProposal(RaftProposer proposer, Duration timeout) {
     this.proposer = proposer;
@@ -68,7 +72,7 @@ abstract class PendingProposal implements OpenRequests.Request {
             : leadership.noLeader();
     // A leader has accepted a command that was proposed, so that cause would be misleading.
     abandon(
-        cause,
+        Objects.requireNonNullElse(delayedBy, cause),
         new IndeterminateException(
             "the write was proposed, but timed out before its outcome was known",
             isLeaderKnown ? null : cause));

@@ -55,7 +55,7 @@ public final class RaftProposer implements Proposer.WithIds {
   private final ByteBudget pendingBytes;
   private final OpenRequests<PendingProposal> pending;
   private volatile @Nullable StoreException rejection;
-  private volatile Function<Command, Optional<Exception>> admission = command -> Optional.empty();
+  private volatile Function<Command, Optional<Obstacle>> admission = command -> Optional.empty();
 
   /**
    * Subscribes to leadership changes, which retry the pending proposals.
@@ -101,15 +101,25 @@ public final class RaftProposer implements Proposer.WithIds {
   }
 
   /**
-   * Checks each command of this member first. A {@link StoreException} rejects the command, and any
-   * other delays it.
+   * Why a command cannot be proposed now. If that {@code isTemporary}, the command waits until its
+   * timeout.
    */
-  public void admitBy(Function<Command, Optional<Exception>> check) {
+  public record Obstacle(StoreException rejection, boolean isTemporary) {}
+
+  /** Checks each command of this member first. */
+  public void admitBy(Function<Command, Optional<Obstacle>> check) {
     admission = check;
   }
 
-  Optional<Exception> obstacleTo(Command command) {
-    return admission.apply(command);
+  /** Waiting commands leave half of the places to those that remove the obstacle. */
+  Optional<Obstacle> obstacleTo(Command command) {
+    return admission
+        .apply(command)
+        .map(
+            obstacle ->
+                obstacle.isTemporary() && pendingCount.get() > Math.max(1, pendingMax / 2)
+                    ? new Obstacle(new OverloadedException("pendingRequestsMax", pendingMax), false)
+                    : obstacle);
   }
 
   /** Notifies the pending proposals, on a thread that may send. */

@@ -11,6 +11,7 @@ import io.replistore.core.engine.state.Quota;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.wire.SpaceReport;
+import io.replistore.raft.internal.data.propose.RaftProposer;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.util.Optional;
@@ -204,34 +205,35 @@ public final class SpaceGuard {
   }
 
   private Optional<SpaceReport> blockingMember() {
-    return exchange
-        .blockingVoter()
-        .or(() -> own.level().isFull() ? Optional.of(reportFor(state.self())) : Optional.empty());
+    Optional<SpaceReport> voter = exchange.blockingVoter();
+    return own.level().isFull() && voter.filter(full -> !full.isReclaiming()).isEmpty()
+        ? Optional.of(reportFor(state.self()))
+        : voter;
   }
 
   /** Why a command of this member cannot be proposed now; see {@link #obstacle}. */
-  public Optional<Exception> admit(Command command) {
+  public Optional<RaftProposer.Obstacle> admit(Command command) {
     return blockingMember().flatMap(full -> obstacle(full, command));
   }
 
   /**
    * The same for a forwarded command, whose sender may have just started or run an older release.
+   * Every release retries after a {@link NotLeaderSignal}.
    */
   public Optional<Exception> admitForwarded(Command command) {
-    return exchange.blockingVoter().flatMap(full -> obstacle(full, command));
+    return exchange
+        .blockingVoter()
+        .flatMap(full -> obstacle(full, command))
+        .map(obstacle -> obstacle.isTemporary() ? new NotLeaderSignal() : obstacle.rejection());
   }
 
-  /**
-   * A {@link NoSpaceException}, or while space is being freed the {@link NotLeaderSignal}, after
-   * which every release retries. A command with a higher quota is one of those that recipes need in
-   * order to free space.
-   */
-  private Optional<Exception> obstacle(SpaceReport full, Command command) {
+  /** A command with a higher quota is one of those that recipes need in order to free space. */
+  private Optional<RaftProposer.Obstacle> obstacle(SpaceReport full, Command command) {
     if (WriteCost.LOWER_BOUND.of(command) == 0
         || command.unconditional().quotaBytes() > state.quota().bytes()) {
       return Optional.empty();
     }
-    return Optional.of(full.isReclaiming() ? new NotLeaderSignal() : diskFull(full));
+    return Optional.of(new RaftProposer.Obstacle(diskFull(full), full.isReclaiming()));
   }
 
   private static NoSpaceException diskFull(SpaceReport full) {

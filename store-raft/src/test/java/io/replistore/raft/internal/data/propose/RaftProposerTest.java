@@ -39,6 +39,7 @@ import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.RpcCodec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -358,5 +359,28 @@ class RaftProposerTest {
     assertThat(Failure.of(proposer.proposeInTerm(COMMAND, 3, TIMEOUT)))
         .isInstanceOf(NotLeaderSignal.class);
     assertThat(port.proposals).isEmpty();
+  }
+
+  @Test
+  void propose_spaceIsBeingFreed_waitsWithHalfOfThePlacesAndTimesOutWithTheCause() {
+    leadership.lead(3);
+    NoSpaceException full = new NoSpaceException("the disk is full", 1, 1);
+    Command large = put(100);
+    proposer.admitBy(
+        command ->
+            command.equals(large)
+                ? Optional.of(new RaftProposer.Obstacle(full, true))
+                : Optional.empty());
+
+    CompletableFuture<Outcome> waiting = proposer.propose(large, TIMEOUT);
+    assertThat(Failure.of(proposer.propose(large, TIMEOUT)))
+        .isInstanceOf(OverloadedException.class);
+    CompletableFuture<Outcome> admitted = fixture.propose();
+    port.lastProposal().applied(OUTCOME);
+    assertThat(admitted).isCompletedWithValue(OUTCOME);
+    assertThat(waiting).isNotDone();
+
+    ticker.advance(TIMEOUT);
+    assertThat(Failure.of(waiting)).isSameAs(full);
   }
 }
