@@ -13,6 +13,7 @@ import io.replistore.api.error.StoreException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -69,5 +70,15 @@ class RejectedJoinTest extends ScriptedFixture {
 
     assertThat(next.partitions()).hasSize(share);
     assertThat(registry.blocked().isEmpty()).isTrue();
+  }
+
+  @Test
+  void candidate_hasRecoveredBeforeTheApplicationJoinsAgain_isReplacedToo() {
+    var unused = recipes.election("e").join("a", new Idle());
+    clock.advance(LONG);
+
+    recipes.election("e").join("a", new Idle()).close();
+
+    assertThat(keys("election/e")).isEmpty();
   }
 }

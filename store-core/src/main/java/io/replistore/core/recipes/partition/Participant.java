@@ -75,7 +75,8 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
     group = new GroupState(keys);
     view = sessions.part().watch().view(keys.all());
     status.replaceRejected(
-        List.of(sessions.part(), keys.all(), value, listener.getClass()), this::beginLeaving);
+        List.of(sessions.part(), keys.all(), value, listener.getClass(), options),
+        this::beginLeaving);
   }
 
   void start() {

@@ -27,6 +27,9 @@ public final class BlockedRecipes {
 
   private final Set<Status> blocked = ConcurrentHashMap.newKeySet();
 
+  /** The open candidates and participants that were ever denied, even if they work again. */
+  private final Set<Status> denied = ConcurrentHashMap.newKeySet();
+
   /**
    * The status of a new recipe, which works until it reports otherwise.
    *
@@ -76,7 +79,6 @@ public final class BlockedRecipes {
 
     private volatile List<Object> identity = List.of();
     private volatile Runnable onReplaced = () -> {};
-    private volatile boolean isRejected;
 
     private Status(String kind, Object name) {
       this.kind = kind;
@@ -92,24 +94,30 @@ public final class BlockedRecipes {
     public void replaceRejected(List<Object> identity, Runnable end) {
       this.onReplaced = end;
       this.identity = identity;
-      blocked.stream()
-          .filter(old -> old.isRejected && old.identity.equals(identity))
-          .forEach(old -> old.onReplaced.run());
+      for (Status old : denied) {
+        if (old.identity.equals(identity) && denied.remove(old)) {
+          log.info("a new recipe replaces one that was denied recipe={}", recipe());
+          old.onReplaced.run();
+        }
+      }
     }
 
     /** An attempt has failed. An outage changes nothing, because health already shows it. */
     public void onFailure(StoreException failure) {
       if (!RequestFailures.isUnreached(failure)) {
-        isRejected =
-            !(failure instanceof UnavailableException
-                || failure instanceof PartitionCountMismatchException);
+        boolean isTemporary =
+            failure instanceof UnavailableException
+                || failure instanceof PartitionCountMismatchException;
+        if (!isTemporary && !identity.isEmpty() && !condition().isClosed()) {
+          denied.add(this);
+        }
         block(StoreException.describe(failure), failure instanceof OverloadedException);
       }
     }
 
     /** The recipe cannot work, although no request has failed. */
     public void onBlocked(String reason) {
-      isRejected = false;
+
       block(reason, false);
     }
 
@@ -133,6 +141,7 @@ public final class BlockedRecipes {
 
     /** The recipe has ended. Later reports are ignored. */
     public void close() {
+      denied.remove(this);
       if (condition.getAndSet(Condition.CLOSED).cause() != null) {
         blocked.remove(this);
         log.info("a blocked recipe was closed recipe={}", recipe());

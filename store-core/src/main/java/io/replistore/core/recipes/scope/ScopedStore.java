@@ -46,6 +46,9 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
   private final NamespacedResponses responses;
   private final Recipes recipes;
 
+  /** Kept, because recipes recognize their scope by this object. */
+  private volatile @Nullable ScopedStore inner;
+
   private ScopedStore(
       ReplicatedStore store, KeyPrefix prefix, Restriction restriction, Recipes recipes) {
     this.store = store;
@@ -117,7 +120,12 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
 
   @Override
   public ReplicatedStore inner() {
-    return new ScopedStore(InternalAccess.of(store), prefix, restriction, recipes);
+    ScopedStore known = inner;
+    if (known == null) {
+      known = new ScopedStore(InternalAccess.of(store), prefix, restriction, recipes);
+      inner = known;
+    }
+    return known;
   }
 
   @Override
