@@ -60,6 +60,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -159,6 +161,9 @@ class ScheduledJobsTest {
               work.accept(call);
             });
     context.register(job, Application.class);
+    if (List.of(properties).contains("start=fails")) {
+      context.register(FailingToStart.class);
+    }
     context.refresh();
     sleep(2);
     return context;
@@ -460,6 +465,25 @@ class ScheduledJobsTest {
     sleep(120);
 
     start("worker", Leading.class, MINUTELY);
+
+    assertThat(calls).hasSize(2);
+  }
+
+  static class FailingToStart {
+    @EventListener(ContextRefreshedEvent.class)
+    void fail() {
+      throw new IllegalStateException("no database");
+    }
+  }
+
+  @Test
+  void startFailsAfterScheduling_isNoPause() {
+    start("a", Leading.class, MINUTELY).close();
+    assertThatThrownBy(() -> start("a", Leading.class, MINUTELY, "start=fails"))
+        .hasMessage("no database");
+    sleep(120);
+
+    start("a", Leading.class, MINUTELY);
 
     assertThat(calls).hasSize(2);
   }

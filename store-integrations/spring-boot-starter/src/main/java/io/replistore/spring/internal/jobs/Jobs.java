@@ -53,6 +53,7 @@ public final class Jobs
   private final Map<String, ScheduledJob> scheduled = new ConcurrentSkipListMap<>();
   private final Set<String> names = ConcurrentHashMap.newKeySet();
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
+  private final Set<String> paused = ConcurrentHashMap.newKeySet();
   private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
   private volatile BooleanSupplier isClosing = () -> true;
 
@@ -85,7 +86,19 @@ public final class Jobs
   }
 
   JobStore storeOf(JobHost host) {
-    return stores.computeIfAbsent(host, JobStore::new);
+    return stores.computeIfAbsent(
+        host,
+        first -> {
+          host.onClose(() -> forgetPausesOfFailedStart(host));
+          return new JobStore(host);
+        });
+  }
+
+  /** A start that fails cancels the jobs and destroys the beans, but never closes the context. */
+  private void forgetPausesOfFailedStart(JobHost host) {
+    if (!isClosing.getAsBoolean()) {
+      paused.forEach(storeOf(host).instances()::onScheduled);
+    }
   }
 
   List<JobRegistry> electionRegistries() {
@@ -122,7 +135,8 @@ public final class Jobs
             job,
             () -> {
               if (scheduled.remove(name, job)) {
-                if (!isClosing.getAsBoolean()) {
+                if (!isClosing.getAsBoolean() && !ownership.host().isClosed()) {
+                  paused.add(id);
                   store.instances().onSwitchedOff(id);
                 }
                 names.remove(name);

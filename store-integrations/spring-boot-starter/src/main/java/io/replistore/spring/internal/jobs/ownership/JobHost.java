@@ -115,7 +115,7 @@ public final class JobHost {
     }
   }
 
-  boolean isClosed() {
+  public boolean isClosed() {
     return loop.isShutdown();
   }
 

@@ -149,7 +149,7 @@ final class CronCadence extends Cadence {
 
   @Override
   Plan afterDowntime(Plan plan, Instant end) {
-    return catchUp.isZero() && !plan.due().isAfter(end) ? skip(plan.due(), end, end) : plan;
+    return skip(plan.due(), end, end);
   }
 
   @Override

@@ -87,10 +87,25 @@ final class Predecessors {
     }
     Instant switchedOffUntil = wasSwitchedOffHere ? scheduled : Instant.EPOCH;
     if (other != null && stateOf(other).isSwitchedOff(id)) {
-      switchedOffUntil = now.minus(other.goneFor());
+      switchedOffUntil = Times.max(switchedOffUntil, now.minus(other.goneFor()));
     }
-    Instant standingBy = Times.max(waitingSince, now.minus(ownership.joinedFor()));
-    return new Takeover(record, from, vacant, standingBy, switchedOffUntil, lag, now);
+    boolean followsDowntime = record != null && record.isReleased() && !stoodBy(record, other, now);
+    return new Takeover(record, from, vacant, followsDowntime, switchedOffUntil, lag, now);
+  }
+
+  /**
+   * Whether this instance could take over at the release. Clocks decide only if that owner was not
+   * observed.
+   */
+  private boolean stoodBy(
+      JobRecord released, OtherOwners.@Nullable Predecessor other, Instant now) {
+
+    Duration ago =
+        other != null && other.token() == released.token()
+            ? other.goneFor()
+            : Duration.between(released.updated(), now);
+    return ago.compareTo(ownership.joinedFor()) <= 0
+        && ago.compareTo(ownership.host().undecidedWait()) <= 0;
   }
 
   private InstanceStates.State stateOf(OtherOwners.Predecessor owner) {

@@ -1,10 +1,12 @@
 package io.replistore.spring.internal.jobs.schedule;
 
+import io.replistore.api.admin.JobSummary;
 import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.job.LastRun;
 import io.replistore.core.recipes.job.Times;
 import io.replistore.spring.internal.jobs.ownership.Hold;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A job under one hold. It belongs to the host's loop, but any thread may read the record. */
@@ -41,7 +43,29 @@ final class Slot {
   @Nullable Downtime downtime;
 
   /** The time from the release of {@code found} until {@code end}. */
-  record Downtime(JobRecord found, Instant end) {}
+  record Downtime(JobRecord found, Instant end) {
+    boolean hasRunIn(JobRecord current) {
+      return !Objects.equals(current.last(), found.last());
+    }
+
+    boolean hasEndedRunIn(JobRecord current) {
+      LastRun last = current.last();
+      return last != null
+          && hasRunIn(current)
+          && last.end() != null
+          && last.outcome() != JobSummary.Outcome.INTERRUPTED;
+    }
+
+    /**
+     * Releases {@code current} as the earlier owner did, so that the next one finds this downtime
+     * too.
+     */
+    JobRecord passOn(JobRecord current) {
+      return current
+          .adopted(found.token(), current.partitions(), found.updated())
+          .released(found.updated());
+    }
+  }
 
   Slot(Hold hold, long foundRevision, JobRecord record, Plan plan) {
     this.hold = hold;

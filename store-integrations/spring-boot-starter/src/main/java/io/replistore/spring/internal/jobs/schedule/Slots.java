@@ -181,7 +181,7 @@ final class Slots {
         JobRecord before = Objects.requireNonNullElse(takeover.record(), JobRecord.first(now));
         newest = Times.max(newest, before.updated());
         Slot slot = adopt(hold, found.revisionOf(hold), before, cadence.resume(takeover), now);
-        if (takeover.followsDowntime() && slot.plan.isBacklog()) {
+        if (takeover.followsDowntime() && slot.plan.isBacklog() && !keepsEachTick()) {
           slot.downtime = new Slot.Downtime(before, now);
         }
         adopted.add(slot);
@@ -229,18 +229,22 @@ final class Slots {
     readsDueTime = true;
   }
 
+  private boolean keepsEachTick() {
+    return readsDueTime || !cadence.catchUp.isZero();
+  }
+
   /**
    * The oldest run of a downtime is made first, and shows whether the job reads its due time. If
    * not, that run was as good as any other, and the remaining ones are given up.
    */
   void settleDowntime(Slot slot) {
     Slot.Downtime downtime = slot.downtime;
-    if (downtime == null || Objects.equals(slot.record.last(), downtime.found().last())) {
+    if (downtime == null || !downtime.hasEndedRunIn(slot.record)) {
       return;
     }
     slot.downtime = null;
     Plan next = cadence.afterDowntime(Plan.at(slot.record.next()), downtime.end());
-    if (!readsDueTime && next.missed() != null) {
+    if (!keepsEachTick() && next.missed() != null) {
       plan(slot, next, "no instance was running; one late run has replaced these");
       CompletableFuture<?> unused = save(slot, slot.record.withNext(next.due(), now()));
     }
@@ -321,9 +325,11 @@ final class Slots {
       return CompletableFuture.completedFuture(false);
     }
     settleDowntime(slot);
-    // A downtime goes on for the next owner if this one has made no run.
+    Slot.Downtime downtime = slot.downtime;
     slot.record =
-        slot.record.released(slot.downtime == null ? now() : slot.downtime.found().updated());
+        downtime != null && !downtime.hasRunIn(slot.record) && !keepsEachTick()
+            ? downtime.passOn(slot.record)
+            : slot.record.released(now());
     return writer.write(slot);
   }
 

@@ -46,8 +46,7 @@ class CadenceTest {
   }
 
   private static Plan resume(Cadence cadence, JobRecord record, From from, String now) {
-    return cadence.resume(
-        new Takeover(record, from, at(now), at(now), Instant.EPOCH, NONE, at(now)));
+    return cadence.resume(new Takeover(record, from, at(now), false, Instant.EPOCH, NONE, at(now)));
   }
 
   private static int missed(Plan plan) {
