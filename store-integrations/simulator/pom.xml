@@ -15,7 +15,6 @@
     <api.phase.0.2.0>none</api.phase.0.2.0>
     <module.name>io.replistore.simulator</module.name>
     <asm.version>9.9.1</asm.version>
-    <reactor.version>3.7.19</reactor.version>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@ import io.replistore.spring.internal.actuator.ClientExtension;
 import io.replistore.spring.internal.actuator.JobMeters;
 import io.replistore.spring.internal.actuator.MembershipOperations;
 import io.replistore.spring.internal.actuator.PartitionMeters;
+import io.replistore.spring.internal.actuator.ReactiveWrites;
 import io.replistore.spring.internal.actuator.StoreHealth;
 import io.replistore.spring.internal.actuator.WebOperations;
 import io.replistore.spring.internal.jobs.Jobs;
@@ -23,10 +24,12 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -160,6 +163,16 @@ public class ReplistoreActuatorAutoConfiguration {
           data.getKey().replaceAll("[._-]", "").equalsIgnoreCase("replistoreClientPassword")
               ? data.withSanitizedValue()
               : data;
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+  static class ReactiveConfiguration {
+    @Bean
+    ReactiveWrites replistoreReactiveWrites(ObjectProvider<PathMappedEndpoints> endpoints) {
+      return new ReactiveWrites(endpoints.getIfAvailable());
     }
   }
 

@@ -118,7 +118,10 @@ public abstract class AdminExtension {
     return operation.apply(route);
   }
 
-  /** Every write passes here. One that is a servlet request is checked and logged. */
+  /**
+   * Every write passes here. One that is a servlet request is checked and logged; {@link
+   * ReactiveWrites} covers WebFlux.
+   */
   static WebEndpointResponse<Map<String, Object>> write(
       String description, Supplier<Map<String, Object>> operation) {
     CurrentRequest request = CurrentRequest.find().orElse(null);
