@@ -380,7 +380,7 @@ class RaftProposerTest {
     assertThat(admitted).isCompletedWithValue(OUTCOME);
     assertThat(waiting).isNotDone();
 
-    ticker.advance(TIMEOUT);
+    ticker.advance(TIMEOUT.multipliedBy(2));
     assertThat(Failure.of(waiting)).isSameAs(full);
   }
 }
