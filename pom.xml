@@ -64,6 +64,8 @@
     <protobuf.version>4.36.2</protobuf.version>
     <!-- Inside store-raft-kernel only, relocated. -->
     <hessian.version>3.5.6</hessian.version>
+    <!-- For store-simulator, and build/compatibility. -->
+    <asm.version>9.9.1</asm.version>
     <!-- For store-server, and the tests of the Kubernetes example. -->
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- Compile time only. -->
@@ -809,6 +811,43 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
+      </plugin>
+      <!-- The libraries of the programs in build/compatibility. Only .ci/compatibility runs this. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>compatibility-tools</id>
+            <configuration>
+              <outputDirectory>${project.build.directory}/compatibility/tools</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.junit.platform</groupId>
+                  <artifactId>junit-platform-launcher</artifactId>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.ow2.asm</groupId>
+                  <artifactId>asm</artifactId>
+                  <version>${asm.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.ow2.asm</groupId>
+                  <artifactId>asm-commons</artifactId>
+                  <version>${asm.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.ow2.asm</groupId>
+                  <artifactId>asm-tree</artifactId>
+                  <version>${asm.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- The published poms have no parent, so this one is not published. -->
       <plugin>

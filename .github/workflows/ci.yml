@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [jdk17, upgrades, jdk25, reproducible, stress, soak, windows]
+        job: [jdk17, compatibility, upgrades, jdk25, reproducible, stress, soak, windows]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.
@@ -41,7 +41,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # The upgrade tests build the earlier releases.
+          fetch-depth: 0 # The upgrade and compatibility tests build the earlier releases.
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -56,7 +56,9 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: reports-${{ matrix.job }}
-          path: '**/target/*-reports'
+          path: |
+            **/target/*-reports
+            target/compatibility/*/logs
 
   # The jobs of .ci/run need Linux, so the other systems run the default build.
   verify:

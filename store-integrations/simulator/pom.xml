@@ -14,7 +14,6 @@
     <api.phase>package</api.phase>
     <api.phase.0.2.0>none</api.phase.0.2.0>
     <module.name>io.replistore.simulator</module.name>
-    <asm.version>9.9.1</asm.version>
   </properties>
 
   <dependencies>

@@ -40,11 +40,19 @@ class RunScriptIT {
   @Test
   void run_releaseIsNotInTheClone_namesItAndFailsOnlyIfStrict() throws Exception {
     repository.stub("mvnw", "echo '[INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0'");
+    repository.stub(".ci/compatibility", "exit 0");
 
     assertThat(repository.run(".ci/run upgrades"))
         .contains("not in this clone", "1 passed, 0 failed")
         .endsWith("exit 0");
     assertThat(repository.run(".ci/run --strict upgrades")).endsWith("exit 1");
+  }
+
+  @Test
+  void run_testsOfAReleaseFail_fails() throws Exception {
+    repository.stub(".ci/compatibility", "exit 1");
+
+    assertThat(repository.run(".ci/run compatibility")).contains(": FAILED").endsWith("exit 1");
   }
 
   @Test
