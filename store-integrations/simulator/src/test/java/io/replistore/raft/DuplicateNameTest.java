@@ -197,9 +197,15 @@ class DuplicateNameTest {
     simulation.sleep(TIMEOUT);
     assertThat(replacement.cluster().isReady()).isFalse();
 
+    replacement.close();
+    ReplicatedStore restarted = open(DUPLICATE, "duplicate");
+    simulation.sleep(TIMEOUT);
+    assertThat(restarted.cluster().isReady()).isFalse();
+
     ReplicatedStore member = open(replaced, "m-0");
     member.cluster().awaitReady(TIMEOUT);
     assertThat(member.kv().get("k").utf8()).isEqualTo("v");
+    await().atMost(TIMEOUT).until(() -> restarted.status().alarms().contains(Alarm.DUPLICATE_NAME));
   }
 
   @Test

@@ -223,7 +223,7 @@ public final class ControlPlane implements ControlLoop.Round {
   public Optional<Duration> react() {
     names.step();
     if (context.members().isolation().isWaiting()) {
-      bootstrap().onNamesake();
+      start.onNamesake();
       return Optional.empty(); // The silence of peers is no evidence during the isolation.
     }
     Optional<Duration> nextStep = bootstrap().step();

@@ -282,7 +282,7 @@ public final class Bootstrap {
   }
 
   /** Rules out a bootstrap, because the member of this name was found running with data. */
-  public void onNamesake() {
+  void onNamesake() {
     if (lifecycle.state() == State.DECIDING) {
       int incarnation = Incarnation.newNumber(new SecureRandom());
       try {

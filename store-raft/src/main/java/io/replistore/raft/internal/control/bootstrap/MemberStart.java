@@ -59,6 +59,18 @@ public final class MemberStart {
     }
   }
 
+  /**
+   * The member of this name was found running with data. A sole initial member records that it
+   * joins, because no peer would prevent its bootstrap after a restart. Blocks the control loop.
+   */
+  public void onNamesake() {
+    bootstrap.onNamesake();
+    if (settings.rule() == BootstrapPolicy.Rule.ALONE
+        && lifecycle.state() == Lifecycle.State.JOINING) {
+      disk.recordIncarnation(members.incarnation(members.self()).number());
+    }
+  }
+
   /** Whether the state or a snapshot has more than the cluster's initial state. */
   private boolean hasData() {
     long base = disk.baseIndex();
