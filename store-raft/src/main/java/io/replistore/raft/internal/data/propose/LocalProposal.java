@@ -13,6 +13,7 @@ import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.PeerCalls;
 import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.context.WriteObstacle;
 import io.replistore.raft.internal.common.wire.CommandCodec;
 import io.replistore.raft.internal.common.wire.MalformedMessageException;
 import io.replistore.raft.internal.common.wire.OutcomeCodec;
@@ -83,8 +84,7 @@ final class LocalProposal extends PendingProposal {
     if (current.get() == finished) {
       return;
     }
-    RaftProposer.Obstacle obstacle =
-        mayBeAppended ? null : proposer.obstacleTo(command).orElse(null);
+    WriteObstacle obstacle = mayBeAppended ? null : proposer.obstacleTo(command).orElse(null);
     delayedBy = obstacle == null ? null : obstacle.rejection();
     if (obstacle != null && !obstacle.isTemporary()) {
       end(null, obstacle.rejection());

@@ -19,6 +19,7 @@ import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.context.WriteObstacle;
 import io.replistore.raft.internal.common.wire.CommandCodec;
 import io.replistore.raft.internal.common.wire.EncodedCommand;
 import java.security.SecureRandom;
@@ -55,7 +56,8 @@ public final class RaftProposer implements Proposer.WithIds {
   private final ByteBudget pendingBytes;
   private final OpenRequests<PendingProposal> pending;
   private volatile @Nullable StoreException rejection;
-  private volatile Function<Command, Optional<Obstacle>> admission = command -> Optional.empty();
+  private volatile Function<Command, Optional<WriteObstacle>> admission =
+      command -> Optional.empty();
 
   /**
    * Subscribes to leadership changes, which retry the pending proposals.
@@ -100,25 +102,20 @@ public final class RaftProposer implements Proposer.WithIds {
     leadership.addListener(this::onLeadership);
   }
 
-  /**
-   * Why a command cannot be proposed now. If that {@code isTemporary}, the command waits until its
-   * timeout.
-   */
-  public record Obstacle(StoreException rejection, boolean isTemporary) {}
-
   /** Checks each command of this member first. */
-  public void admitBy(Function<Command, Optional<Obstacle>> check) {
+  public void admitBy(Function<Command, Optional<WriteObstacle>> check) {
     admission = check;
   }
 
   /** Waiting commands leave half of the places to those that remove the obstacle. */
-  Optional<Obstacle> obstacleTo(Command command) {
+  Optional<WriteObstacle> obstacleTo(Command command) {
     return admission
         .apply(command)
         .map(
             obstacle ->
                 obstacle.isTemporary() && pendingCount.get() > Math.max(1, pendingMax / 2)
-                    ? new Obstacle(new OverloadedException("pendingRequestsMax", pendingMax), false)
+                    ? new WriteObstacle(
+                        new OverloadedException("pendingRequestsMax", pendingMax), false)
                     : obstacle);
   }
 

@@ -10,8 +10,8 @@ import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.Quota;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.context.WriteObstacle;
 import io.replistore.raft.internal.common.wire.SpaceReport;
-import io.replistore.raft.internal.data.propose.RaftProposer;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.util.Optional;
@@ -212,7 +212,7 @@ public final class SpaceGuard {
   }
 
   /** Why a command of this member cannot be proposed now; see {@link #obstacle}. */
-  public Optional<RaftProposer.Obstacle> admit(Command command) {
+  public Optional<WriteObstacle> admit(Command command) {
     return blockingMember().flatMap(full -> obstacle(full, command));
   }
 
@@ -228,12 +228,12 @@ public final class SpaceGuard {
   }
 
   /** A command with a higher quota is one of those that recipes need in order to free space. */
-  private Optional<RaftProposer.Obstacle> obstacle(SpaceReport full, Command command) {
+  private Optional<WriteObstacle> obstacle(SpaceReport full, Command command) {
     if (WriteCost.LOWER_BOUND.of(command) == 0
         || command.unconditional().quotaBytes() > state.quota().bytes()) {
       return Optional.empty();
     }
-    return Optional.of(new RaftProposer.Obstacle(diskFull(full), full.isReclaiming()));
+    return Optional.of(new WriteObstacle(diskFull(full), full.isReclaiming()));
   }
 
   private static NoSpaceException diskFull(SpaceReport full) {

@@ -31,6 +31,7 @@ import io.replistore.raft.internal.common.context.FakePort;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.context.WriteObstacle;
 import io.replistore.raft.internal.common.wire.CommandCodec;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import io.replistore.raft.internal.common.wire.EncodedCommand;
@@ -368,9 +369,7 @@ class RaftProposerTest {
     Command large = put(100);
     proposer.admitBy(
         command ->
-            command.equals(large)
-                ? Optional.of(new RaftProposer.Obstacle(full, true))
-                : Optional.empty());
+            command.equals(large) ? Optional.of(new WriteObstacle(full, true)) : Optional.empty());
 
     CompletableFuture<Outcome> waiting = proposer.propose(large, TIMEOUT);
     assertThat(Failure.of(proposer.propose(large, TIMEOUT)))
