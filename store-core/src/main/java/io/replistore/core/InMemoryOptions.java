@@ -3,7 +3,7 @@ package io.replistore.core;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.maintenance.AutoCompaction;
-import io.replistore.core.engine.StoreSettings;
+import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;

@@ -1,37 +1,35 @@
 package io.replistore.core;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Checks which types the public signatures of some packages expose. */
 public final class PublicSignatures {
   private PublicSignatures() {}
 
-  /** Public types and members may reference or extend only types that satisfy {@code isAllowed}. */
-  public static void check(JavaClasses packages, Predicate<JavaClass> isAllowed) {
-    codeUnits().that().arePublic().or().areProtected().should(nameOnly(isAllowed)).check(packages);
-    classes()
-        .that()
-        .arePublic()
-        .should(
-            have(
-                describe(
-                    "only superclasses that others may see",
-                    type -> type.getAllRawSuperclasses().stream().allMatch(isAllowed))))
-        .check(packages);
+  /**
+   * The public types among {@code exported} may expose only types that satisfy {@code isAllowed}.
+   */
+  public static ArchRule rule(
+      DescribedPredicate<JavaClass> exported, Predicate<JavaClass> isAllowed) {
+    return classes()
+        .that(exported)
+        .and(describe("are reachable", PublicSignatures::isReachable))
+        .should(nameOnly(isAllowed));
   }
 
   /** Whether a type comes from this project or from the JDK. */
@@ -40,19 +38,25 @@ public final class PublicSignatures {
     return component.isPrimitive()
         || component
             .getPackageName()
-            .matches("(java|javax|io\\.replistore(?!\\.raft\\.shaded))(\\..*)?");
+            .matches("(java|javax|io\\.replistore(?!\\.\\w+\\.shaded))(\\..*)?");
   }
 
-  private static ArchCondition<JavaCodeUnit> nameOnly(Predicate<JavaClass> isAllowed) {
+  private static ArchCondition<JavaClass> nameOnly(Predicate<JavaClass> isAllowed) {
     return new ArchCondition<>("name only types that others may see") {
       @Override
-      public void check(JavaCodeUnit item, ConditionEvents events) {
-        if (isReachable(item.getOwner())) {
-          involved(item)
-              .filter(isAllowed.negate())
-              .map(type -> item.getFullName() + " names " + type.getName())
-              .forEach(text -> events.add(SimpleConditionEvent.violated(item, text)));
-        }
+      public void check(JavaClass item, ConditionEvents events) {
+        report(item.getName(), item.getAllRawSuperclasses(), events);
+        report(item.getName(), item.getAllRawInterfaces(), events);
+        item.getMembers().stream()
+            .filter(PublicSignatures::isVisible)
+            .forEach(member -> report(member.getFullName(), involved(member), events));
+      }
+
+      private void report(String owner, Collection<JavaClass> types, ConditionEvents events) {
+        types.stream()
+            .filter(isAllowed.negate())
+            .map(type -> owner + " names " + type.getName())
+            .forEach(text -> events.add(SimpleConditionEvent.violated(owner, text)));
       }
     };
   }
@@ -63,11 +67,16 @@ public final class PublicSignatures {
         && type.getEnclosingClass().map(PublicSignatures::isReachable).orElse(true);
   }
 
-  private static Stream<JavaClass> involved(JavaCodeUnit item) {
-    Stream<JavaType> types =
-        Stream.concat(Stream.of(item.getReturnType()), item.getParameterTypes().stream());
-    return Stream.concat(
-        types.flatMap(type -> type.getAllInvolvedRawTypes().stream()),
-        item.getExceptionTypes().stream());
+  private static boolean isVisible(JavaMember member) {
+    return member.getModifiers().contains(JavaModifier.PUBLIC)
+        || member.getModifiers().contains(JavaModifier.PROTECTED);
+  }
+
+  private static Set<JavaClass> involved(JavaMember member) {
+    Set<JavaClass> types = new HashSet<>(member.getAllInvolvedRawTypes());
+    if (member instanceof JavaCodeUnit code) {
+      types.addAll(code.getExceptionTypes());
+    }
+    return types;
   }
 }

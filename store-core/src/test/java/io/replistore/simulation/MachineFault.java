@@ -3,7 +3,7 @@ package io.replistore.simulation;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
+import io.replistore.core.value.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.replistore.conformance.ModelStore;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
-import io.replistore.core.command.Outcome;
+import io.replistore.core.value.Outcome;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

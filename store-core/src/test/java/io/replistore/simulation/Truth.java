@@ -15,7 +15,7 @@ import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
-import io.replistore.core.command.Outcome;
+import io.replistore.core.value.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
-import io.replistore.core.engine.StoreSettings;
+import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.util.HostPort;
 import io.replistore.raft.internal.common.identity.RecoveryPoint;

@@ -1,20 +1,22 @@
 package io.replistore.raft;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.replistore.core.Architecture.memberOf;
 import static java.util.Map.entry;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.Architectures;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import io.replistore.core.Architecture;
 import io.replistore.core.PublicSignatures;
+import io.replistore.core.Violation;
 import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.members.MemberChange;
 import io.replistore.raft.internal.common.wire.PeerCall;
@@ -23,7 +25,6 @@ import io.replistore.raft.internal.control.membership.plan.MembershipController;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -31,11 +32,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
   private static final String INTERNAL = "io.replistore.raft.internal";
   private static final String SHADED = "io.replistore.raft.shaded.";
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(at -> !at.contains("test-classes"))
-          .withImportOption(at -> !at.contains("/shaded/"))
-          .importPackages("io.replistore.raft");
+  private static final Architecture ARCHITECTURE = new Architecture("io.replistore.raft");
 
   /** The layers of a member, lowest first. The assembly is above them. */
   private static final List<String> LAYERS = List.of("common", "io", "data", "control");
@@ -81,13 +78,16 @@ class ArchitectureTest {
   void layers_importOnlyDownwards() {
     for (int i = 0; i < LAYERS.size(); i++) {
       Stream<String> above = LAYERS.stream().skip(i + 1L).map(name -> INTERNAL + "." + name + "..");
-      noClasses()
-          .that()
-          .resideInAPackage(INTERNAL + "." + LAYERS.get(i) + "..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(Stream.concat(Stream.of(INTERNAL), above).toArray(String[]::new))
-          .check(CLASSES);
+      ARCHITECTURE.check(
+          noClasses()
+              .that()
+              .resideInAPackage(INTERNAL + "." + LAYERS.get(i) + "..")
+              .should()
+              .dependOnClassesThat()
+              .resideInAnyPackage(Stream.concat(Stream.of(INTERNAL), above).toArray(String[]::new)),
+          Violation.dependency(
+              INTERNAL + "." + LAYERS.get(i),
+              i + 1 < LAYERS.size() ? INTERNAL + "." + LAYERS.get(i + 1) : INTERNAL));
     }
   }
 
@@ -106,111 +106,147 @@ class ArchitectureTest {
                   .whereLayer(one.getKey())
                   .mayOnlyAccessLayers(one.getValue().toArray(String[]::new));
     }
-    packages.check(CLASSES);
+    ARCHITECTURE.check(
+        packages,
+        Violation.dependency(INTERNAL + ".data.read", INTERNAL + ".io.jraft"),
+        Violation.dependency(INTERNAL + ".io.disk", INTERNAL + ".io.rpc"));
   }
 
   @Test
   void packages_areAllListed() {
-    Set<String> found =
-        CLASSES.stream()
-            .map(JavaClass::getPackageName)
-            .filter(name -> name.startsWith(INTERNAL + "."))
-            .map(name -> name.substring(INTERNAL.length() + 1).replaceAll("^(\\w+\\.\\w+).*", "$1"))
-            .filter(name -> !LAYERS.contains(name) && !name.startsWith("common."))
-            .collect(Collectors.toSet());
+    ARCHITECTURE.check(
+        classes()
+            .that()
+            .resideInAPackage(INTERNAL + ".*..")
+            .should(be(describe("in a listed package", ArchitectureTest::isListed))),
+        Violation.member(INTERNAL + Architecture.NEW_PACKAGE, ""),
+        Violation.member(INTERNAL + ".control" + Architecture.NEW_PACKAGE, ""));
+  }
 
-    assertThat(found).isEqualTo(MAY_IMPORT.keySet());
+  private static boolean isListed(JavaClass type) {
+    String name =
+        type.getPackageName().substring(INTERNAL.length() + 1).replaceAll("^(\\w+\\.\\w+).*", "$1");
+    return LAYERS.contains(name) || name.startsWith("common.") || MAY_IMPORT.containsKey(name);
   }
 
   @Test
   void transport_knowsNothingOfMembers() {
-    noClasses()
-        .that()
-        .resideInAPackage(INTERNAL + ".io.transport..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage(INTERNAL + ".common..")
-        .check(CLASSES);
+    ARCHITECTURE.check(
+        noClasses()
+            .that()
+            .resideInAPackage(INTERNAL + ".io.transport..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(INTERNAL + ".common.."),
+        Violation.dependency(INTERNAL + ".io.transport", INTERNAL + ".common.peers"));
   }
 
   /** The life cycle says where a member is; the engine's gate only follows it. */
   @Test
   void servingState_isNotConsulted() {
-    noClasses().should().dependOnClassesThat().belongToAnyOf(ServingState.class).check(CLASSES);
+    ARCHITECTURE.check(
+        noClasses().should().dependOnClassesThat().belongToAnyOf(ServingState.class),
+        Violation.member(INTERNAL, ServingState.class.getName() + " state;"));
   }
 
   @Test
   void packages_haveNoCycles() {
-    slices().matching(INTERNAL + ".(**)").should().beFreeOfCycles().check(CLASSES);
+    ARCHITECTURE.check(
+        slices().matching(INTERNAL + ".(**)").should().beFreeOfCycles(),
+        Violation.cycle(INTERNAL + ".common.peers", INTERNAL + ".common.wire"));
   }
 
   /** Internal packages depend only on the option types of the public package. */
   @Test
   void internals_dependOnlyOnTheOptionsOfThePublicPackage() {
-    noClasses()
-        .that(resideInAnyPackage(INTERNAL + ".."))
-        .should()
-        .dependOnClassesThat(
-            resideInAnyPackage("io.replistore.raft", "io.replistore.raft.testing..")
-                .and(
-                    JavaClass.Predicates.belongToAnyOf(
-                            RaftStoreConfig.class, TlsConfig.class, Discovery.class)
-                        .negate()))
-        .check(CLASSES);
+    ARCHITECTURE.check(
+        noClasses()
+            .that(resideInAnyPackage(INTERNAL + ".."))
+            .should()
+            .dependOnClassesThat(
+                resideInAnyPackage("io.replistore.raft", "io.replistore.raft.testing..")
+                    .and(
+                        JavaClass.Predicates.belongToAnyOf(
+                                RaftStoreConfig.class, TlsConfig.class, Discovery.class)
+                            .negate())),
+        Violation.member(INTERNAL, "io.replistore.raft.RaftStore store;"));
   }
 
   @Test
   void wire_dependsOnlyOnApiEngineAndHessian() {
-    classes()
-        .that(resideInAnyPackage(INTERNAL + ".common.wire.."))
-        .should()
-        .onlyDependOnClassesThat()
-        .resideInAnyPackage(
-            INTERNAL + ".common.wire..",
-            "io.replistore.api..",
-            "io.replistore.core..",
-            SHADED + "caucho..",
-            "java..",
-            "org.jspecify.annotations..")
-        .check(CLASSES);
+    ARCHITECTURE.check(
+        classes()
+            .that(resideInAnyPackage(INTERNAL + ".common.wire.."))
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                INTERNAL + ".common.wire..",
+                "io.replistore.api..",
+                "io.replistore.core..",
+                SHADED + "caucho..",
+                "caucho.hessian.io.Hessian2Output",
+                "java..",
+                "org.jspecify.annotations.."),
+        Violation.dependency(INTERNAL + ".common.wire", INTERNAL + ".common.peers"));
   }
 
   @Test
   void peers_areProbedByOneClass() {
-    noClasses()
-        .that()
-        .doNotHaveSimpleName("Prober")
-        .and()
-        .resideOutsideOfPackages(INTERNAL + ".io.rpc", INTERNAL + ".common.wire")
-        .and()
-        .doNotHaveSimpleName("PeerRoutes")
-        .should()
-        .accessField(PeerCall.class, "REPORT")
-        .check(CLASSES);
+    ARCHITECTURE.check(
+        noClasses()
+            .that()
+            .doNotHaveSimpleName("Prober")
+            .and()
+            .resideOutsideOfPackages(INTERNAL + ".io.rpc", INTERNAL + ".common.wire")
+            .and()
+            .doNotHaveSimpleName("PeerRoutes")
+            .should()
+            .accessField(PeerCall.class, "REPORT"),
+        Violation.expression(INTERNAL + ".control.health", PeerCall.class.getName() + ".REPORT"));
   }
 
   /** The other callers only forward application requests. */
   @Test
   void membershipChanges_areStartedByOneClass() {
-    noClasses()
-        .that()
-        .doNotBelongToAnyOf(MembershipController.class, MembershipLeader.class)
-        .should()
-        .callMethod(MembershipLeader.class, "change", MemberChange.class)
-        .orShould()
-        .callMethod(MembershipLeader.class, "admit", MemberChange.AddLearner.class)
-        .check(CLASSES);
+    ARCHITECTURE.check(
+        noClasses()
+            .that()
+            .doNotBelongToAnyOf(MembershipController.class, MembershipLeader.class)
+            .should()
+            .accessTargetWhere(
+                memberOf(MembershipLeader.class, "change", "admit")
+                    .and(
+                        describe(
+                            "takes a change",
+                            access ->
+                                access
+                                    .getTarget()
+                                    .getFullName()
+                                    .contains("(" + MemberChange.class.getName())))),
+        Violation.member(
+            INTERNAL + ".control.repair",
+            "void run(%s leader) { leader.admit(null); }"
+                .formatted(MembershipLeader.class.getName())),
+        Violation.member(
+            INTERNAL + ".control.repair",
+            "java.util.function.BiConsumer<%1$s, %2$s> start = %1$s::change;"
+                .formatted(MembershipLeader.class.getName(), MemberChange.class.getName())));
   }
 
   @Test
   void memoryLimits_comeFromTheMemoryBudget() {
-    noClasses().should().callMethod(Runtime.class, "maxMemory").check(CLASSES);
+    ARCHITECTURE.check(
+        noClasses().should().accessTargetWhere(memberOf(Runtime.class, "maxMemory")),
+        Violation.expression(INTERNAL, "Runtime.getRuntime().maxMemory()"),
+        Violation.member(
+            INTERNAL, "java.util.function.LongSupplier heap = Runtime.getRuntime()::maxMemory;"));
   }
 
   @Test
   void libraries_areConfinedToFewPackages() {
     knownTo(
         "alipay..",
+        "alipay.sofa.jraft.Node",
         "io.jraft",
         "io.jraft.timer",
         "io.disk",
@@ -219,40 +255,46 @@ class ArchitectureTest {
         "data.apply",
         "data.snapshot",
         "common.identity");
-    knownTo("protobuf..", "io.jraft", "io.rpc", "data.snapshot", "common.identity");
-    knownTo("netty..", "io.transport.tcp");
-    knownTo("caucho..", "common.wire");
+    knownTo(
+        "protobuf..", "protobuf.Message", "io.jraft", "io.rpc", "data.snapshot", "common.identity");
+    knownTo("netty..", "netty.buffer.ByteBuf", "io.transport.tcp");
+    knownTo("caucho..", "caucho.hessian.io.Hessian2Output", "common.wire");
   }
 
-  private static void knownTo(String library, String... packages) {
+  private static void knownTo(String library, String sampleClass, String... packages) {
     String[] allowed =
         List.of(packages).stream().map(name -> INTERNAL + "." + name).toArray(String[]::new);
-    noClasses()
-        .that()
-        .resideOutsideOfPackages(allowed)
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(SHADED + library)
-        .check(CLASSES);
+    ARCHITECTURE.check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackages(allowed)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(SHADED + library),
+        Violation.member(INTERNAL + ".control", SHADED + sampleClass + " value;"));
   }
 
   /** jraft's private state is exposed through patches, which the compiler checks. */
   @Test
   void privateMembers_areNotAccessedByReflection() {
-    noClasses()
-        .should()
-        .accessTargetWhere(target(nameMatching("setAccessible|trySetAccessible|privateLookupIn")))
-        .check(CLASSES);
+    ARCHITECTURE.check(
+        noClasses()
+            .should()
+            .accessTargetWhere(
+                target(nameMatching("setAccessible|trySetAccessible|privateLookupIn"))),
+        Violation.member(
+            INTERNAL, "void open(java.lang.reflect.Field field) { field.setAccessible(true); }"));
   }
 
   @Test
   void publicSignatures_exposeNoThirdPartyOrInternalTypes() {
-    JavaClasses exported =
-        CLASSES.that(resideInAnyPackage("io.replistore.raft", "io.replistore.raft.testing"));
-
-    assertThat(exported).isNotEmpty();
-    PublicSignatures.check(
-        exported,
-        type -> PublicSignatures.isOwn(type) && !type.getPackageName().startsWith(INTERNAL));
+    ARCHITECTURE.check(
+        PublicSignatures.rule(
+            resideInAnyPackage("io.replistore.raft", "io.replistore.raft.testing"),
+            type -> PublicSignatures.isOwn(type) && !type.getPackageName().startsWith(INTERNAL)),
+        Violation.member(
+            "io.replistore.raft",
+            "public void set(" + MembershipLeader.class.getName() + " leader) {}"),
+        Violation.member("io.replistore.raft.testing", "public org.slf4j.Logger log;"));
   }
 }

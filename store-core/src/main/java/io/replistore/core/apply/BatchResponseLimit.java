@@ -6,8 +6,8 @@ import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.memory.ByteBudget;
+import io.replistore.core.value.Outcome;
 import java.util.List;
 
 /**

@@ -17,11 +17,11 @@ import io.replistore.api.kv.CompactResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.read.CompareEvaluator;
+import io.replistore.core.value.Outcome;
 import java.time.Duration;
 
 /** Applies one entry of the log. */

@@ -2,12 +2,12 @@ package io.replistore.core.apply;
 
 import io.replistore.core.codec.RememberedOutcome;
 import io.replistore.core.codec.RememberedOutcome.Kind;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.dedup.OutcomeTable;
+import io.replistore.core.value.Outcome;
 import java.util.function.Supplier;
 
 /**

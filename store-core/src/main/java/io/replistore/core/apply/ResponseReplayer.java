@@ -15,9 +15,9 @@ import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.codec.RememberedOutcome;
 import io.replistore.core.codec.RememberedOutcome.Kind;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.DryRun;
 import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.value.Outcome;
 import java.time.Duration;
 import java.util.function.Function;
 

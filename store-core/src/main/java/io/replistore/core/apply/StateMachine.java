@@ -1,6 +1,6 @@
 package io.replistore.core.apply;
 
-import io.replistore.core.command.Outcome;
+import io.replistore.core.value.Outcome;
 import java.nio.file.Path;
 import java.util.List;
 

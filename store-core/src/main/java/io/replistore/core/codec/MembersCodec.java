@@ -158,26 +158,20 @@ public final class MembersCodec {
   }
 
   private static byte code(MemberChange change) {
-    if (change instanceof MemberChange.AddLearner add) {
+    return switch (change.kind()) {
       // Older releases know only the first form.
-      return add.incarnation() == Incarnation.FIRST ? ADD : ADD_INCARNATION;
-    }
-    if (change instanceof MemberChange.Renew) {
-      return RENEW;
-    }
-    if (change instanceof MemberChange.Promote) {
-      return PROMOTE;
-    }
-    if (change instanceof MemberChange.Remove) {
-      return REMOVE;
-    }
-    if (change instanceof MemberChange.Demote) {
-      return DEMOTE;
-    }
-    if (change instanceof MemberChange.Forget) {
-      return FORGET;
-    }
-    throw new IllegalStateException("this kind of change cannot be pending: " + change);
+      case ADD_LEARNER ->
+          ((MemberChange.AddLearner) change).incarnation() == Incarnation.FIRST
+              ? ADD
+              : ADD_INCARNATION;
+      case RENEW -> RENEW;
+      case PROMOTE -> PROMOTE;
+      case REMOVE -> REMOVE;
+      case DEMOTE -> DEMOTE;
+      case FORGET -> FORGET;
+      case BOOTSTRAP, HOLD, MOVE, RELOCATE ->
+          throw new IllegalStateException("this kind of change cannot be pending: " + change);
+    };
   }
 
   private static void putText(ByteBuffer out, String text) {

@@ -1,4 +1,4 @@
-/** The commands that are replicated through the log, and their outcomes. */
+/** The commands that are replicated through the log. */
 @NullMarked
 package io.replistore.core.command;
 

@@ -12,13 +12,16 @@ import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.AsyncLeases;
+import io.replistore.core.recipes.partition.PartitionKeys;
+import io.replistore.core.recipes.queue.QueueKeys;
+import io.replistore.core.recipes.queue.QueueKeys.ItemKey;
+import io.replistore.core.recipes.session.FenceKey;
+import io.replistore.core.recipes.topic.TopicKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,18 +34,6 @@ record ClientReserve(AsyncStore ordinary, AsyncStore reserve, AsyncLeases leases
     implements AsyncStore {
   /** Enough for a dead letter's record, and for the address of a partition's owner. */
   private static final int STATE_BYTES_MAX = 1_024;
-
-  // The keys may be in any namespace.
-  private static final String QUEUE =
-      "/coordination/(?:priority-|delay-)?queue/[^/]+/(?:undeliverable/)*+";
-  private static final Pattern OF_ITEM = Pattern.compile(QUEUE + "(claim|item|value)/");
-  private static final Pattern COUNT =
-      Pattern.compile(
-          "(?:"
-              + QUEUE
-              + "added|/coordination/topic/[^/]+/trimmed|/coordination/session/[^/]+)\\z");
-  private static final Pattern OF_PARTITION =
-      Pattern.compile("/coordination/partitions/[^/]+/(?:members|owners)/[^/]+\\z");
 
   /** A decimal number. */
   private static final int COUNT_BYTES_MAX = 20;
@@ -99,13 +90,17 @@ record ClientReserve(AsyncStore ordinary, AsyncStore reserve, AsyncLeases leases
     if (bytesOf(put) > STATE_BYTES_MAX) {
       return false;
     }
-    ItemKey key = ItemKey.of(put.key());
+    ItemKey key = itemKey(put.key());
     if (key != null) {
-      return !key.isValue() && all(Compare.OfNumber.class, guard).anyMatch(key::isProvenBy);
+      return !key.isValue()
+          && all(Compare.OfNumber.class, guard).anyMatch(compare -> provesExistence(compare, key));
     }
-    return OF_PARTITION.matcher(text(put.key())).find()
-        ? !put.options().lease().isNone()
-        : bytesOf(put) <= COUNT_BYTES_MAX && COUNT.matcher(text(put.key())).find();
+    String text = text(put.key());
+    if (PartitionKeys.isMemberOrOwner(text)) {
+      return !put.options().lease().isNone();
+    }
+    return bytesOf(put) <= COUNT_BYTES_MAX
+        && (QueueKeys.isAdded(text) || TopicKeys.isTrimmed(text) || FenceKey.isFence(text));
   }
 
   /** A touch copies a value of any size. */
@@ -118,25 +113,16 @@ record ClientReserve(AsyncStore ordinary, AsyncStore reserve, AsyncLeases leases
     return new String(UnsafeBytes.array(key), StandardCharsets.ISO_8859_1);
   }
 
-  /** One of the keys of a queue item. All of them have the same {@code item}. */
-  private record ItemKey(String item, boolean isValue) {
-    static @Nullable ItemKey of(Bytes key) {
-      String text = text(key);
-      Matcher part = OF_ITEM.matcher(text);
-      return part.find()
-          ? new ItemKey(
-              text.substring(0, part.start(1)) + text.substring(part.end(1)),
-              part.group(1).equals("value"))
-          : null;
-    }
+  private static @Nullable ItemKey itemKey(Bytes key) {
+    return ItemKey.of(text(key));
+  }
 
-    /** Whether {@code compare} holds only if this item exists already. */
-    boolean isProvenBy(Compare.OfNumber compare) {
-      return compare.operator() == Compare.Operator.EQUAL
-          && compare.operand() > 0
-          && compare.range().isSingle()
-          && equals(of(compare.range().start()));
-    }
+  /** Whether {@code compare} holds only if the item of {@code key} exists already. */
+  private static boolean provesExistence(Compare.OfNumber compare, ItemKey key) {
+    return compare.operator() == Compare.Operator.EQUAL
+        && compare.operand() > 0
+        && compare.range().isSingle()
+        && key.equals(itemKey(compare.range().start()));
   }
 
   /**
@@ -150,15 +136,15 @@ record ClientReserve(AsyncStore ordinary, AsyncStore reserve, AsyncLeases leases
           || bytesOf(puts.get(0)) > STATE_BYTES_MAX) {
         return null;
       }
-      ItemKey state = ItemKey.of(puts.get(0).key());
-      if (state == null || !new ItemKey(state.item(), true).equals(ItemKey.of(puts.get(1).key()))) {
+      ItemKey state = itemKey(puts.get(0).key());
+      if (state == null || !new ItemKey(state.item(), true).equals(itemKey(puts.get(1).key()))) {
         return null;
       }
       return all(Op.Delete.class, level.success())
           .map(Op.Delete::range)
           .filter(KeyRange::isSingle)
           .map(KeyRange::start)
-          .filter(key -> Stream.ofNullable(ItemKey.of(key)).anyMatch(ItemKey::isValue))
+          .filter(key -> Stream.ofNullable(itemKey(key)).anyMatch(ItemKey::isValue))
           .findFirst()
           .map(source -> new Move(level, source, bytesOf(puts.get(1))))
           .orElse(null);

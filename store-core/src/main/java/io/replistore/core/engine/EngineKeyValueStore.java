@@ -17,12 +17,12 @@ import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
-import io.replistore.core.engine.request.BlockingCalls;
-import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.request.LocalReader;
-import io.replistore.core.engine.request.RangeStream;
 import io.replistore.core.engine.request.RequestProposer;
-import io.replistore.core.engine.request.RequestValidator;
+import io.replistore.core.frontend.BlockingCalls;
+import io.replistore.core.frontend.Callbacks;
+import io.replistore.core.frontend.RangeStream;
+import io.replistore.core.frontend.RequestValidator;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -88,7 +88,7 @@ final class EngineKeyValueStore implements KeyValueStore {
     RangeOptions chosen = options.apply(RangeOptions.DEFAULT);
     RangeStream.checkOptions(chosen);
     awaitReady(chosen.read());
-    return RangeStream.open(reader, range, chosen);
+    return reader.stream(range, chosen);
   }
 
   @Override

@@ -13,7 +13,7 @@ import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
-import io.replistore.core.engine.request.TxnBuilder;
+import io.replistore.core.frontend.TxnBuilder;
 import io.replistore.core.recipes.request.ReserveAccess;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

@@ -4,10 +4,10 @@ import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.engine.request.BlockingCalls;
-import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.request.RequestProposer;
+import io.replistore.core.frontend.BlockingCalls;
+import io.replistore.core.frontend.Callbacks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

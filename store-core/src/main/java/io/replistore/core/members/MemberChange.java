@@ -8,6 +8,26 @@ import java.util.TreeMap;
 
 /** A change to the member table. */
 public sealed interface MemberChange {
+  /**
+   * One constant for each record, because Java 17 cannot switch over types. Decide about a change
+   * in a switch <em>expression</em> without {@code default}, which stops compiling when a kind is
+   * added.
+   */
+  enum Kind {
+    BOOTSTRAP,
+    ADD_LEARNER,
+    PROMOTE,
+    RENEW,
+    REMOVE,
+    DEMOTE,
+    FORGET,
+    HOLD,
+    MOVE,
+    RELOCATE
+  }
+
+  Kind kind();
+
   /** The affected member; for {@link Bootstrap}, the first one. */
   MemberId member();
 
@@ -41,6 +61,11 @@ public sealed interface MemberChange {
     }
 
     @Override
+    public Kind kind() {
+      return Kind.BOOTSTRAP;
+    }
+
+    @Override
     public MemberId member() {
       return members.get(0).id();
     }
@@ -60,6 +85,11 @@ public sealed interface MemberChange {
     }
 
     @Override
+    public Kind kind() {
+      return Kind.ADD_LEARNER;
+    }
+
+    @Override
     public MemberId member() {
       return id;
     }
@@ -71,6 +101,11 @@ public sealed interface MemberChange {
    * @param id its name
    */
   record Promote(MemberId id) implements MemberChange {
+    @Override
+    public Kind kind() {
+      return Kind.PROMOTE;
+    }
+
     @Override
     public MemberId member() {
       return id;
@@ -86,6 +121,11 @@ public sealed interface MemberChange {
    */
   record Renew(MemberId id, int incarnation) implements MemberChange {
     @Override
+    public Kind kind() {
+      return Kind.RENEW;
+    }
+
+    @Override
     public MemberId member() {
       return id;
     }
@@ -97,6 +137,11 @@ public sealed interface MemberChange {
    * @param id its name
    */
   record Remove(MemberId id) implements MemberChange {
+    @Override
+    public Kind kind() {
+      return Kind.REMOVE;
+    }
+
     @Override
     public MemberId member() {
       return id;
@@ -110,6 +155,11 @@ public sealed interface MemberChange {
    */
   record Demote(MemberId id) implements MemberChange {
     @Override
+    public Kind kind() {
+      return Kind.DEMOTE;
+    }
+
+    @Override
     public MemberId member() {
       return id;
     }
@@ -121,6 +171,11 @@ public sealed interface MemberChange {
    * @param id its name
    */
   record Forget(MemberId id) implements MemberChange {
+    @Override
+    public Kind kind() {
+      return Kind.FORGET;
+    }
+
     @Override
     public MemberId member() {
       return id;
@@ -135,6 +190,11 @@ public sealed interface MemberChange {
    */
   record Hold(MemberId by, boolean isHeld) implements MemberChange {
     @Override
+    public Kind kind() {
+      return Kind.HOLD;
+    }
+
+    @Override
     public MemberId member() {
       return by;
     }
@@ -147,6 +207,11 @@ public sealed interface MemberChange {
    * @param address its new address
    */
   record Move(MemberId id, String address) implements MemberChange {
+    @Override
+    public Kind kind() {
+      return Kind.MOVE;
+    }
+
     @Override
     public MemberId member() {
       return id;
@@ -166,6 +231,11 @@ public sealed interface MemberChange {
       if (addresses.isEmpty()) {
         throw new IllegalArgumentException("a relocation needs at least one address");
       }
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.RELOCATE;
     }
 
     @Override

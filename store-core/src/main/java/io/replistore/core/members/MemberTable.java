@@ -186,25 +186,36 @@ public record MemberTable(
     if (isPending(number) || settled(number).isPresent()) {
       return this;
     }
-    if (change instanceof MemberChange.Bootstrap bootstrap) {
-      return bootstrap(bootstrap).map(bootstrapped -> bootstrapped.over(number, true)).orElse(this);
-    }
-    if (change instanceof MemberChange.Hold hold) {
-      Optional<MemberId> by =
-          Optional.of(hold.by()).filter(id -> hold.isHeld() && version.supports(Feature.AUTOPILOT));
-      return new MemberTable(members, removed, pending, settled, clusterId, by, replaced, version)
-          .over(number, true);
-    }
-    check(change);
-    Map<MemberId, String> moved = addressesIn(change);
-    if (!moved.isEmpty()) {
-      return with(relocated(moved), removed).over(number, true);
-    }
-    MemberTable begun =
-        change instanceof MemberChange.AddLearner add ? with(plus(add), removed) : this;
-    Pending next = new Pending(number, change);
-    return new MemberTable(
-        begun.members, removed, Optional.of(next), settled, clusterId, pausedBy, replaced, version);
+    return switch (change.kind()) {
+      case BOOTSTRAP ->
+          bootstrap((MemberChange.Bootstrap) change)
+              .map(bootstrapped -> bootstrapped.over(number, true))
+              .orElse(this);
+      case HOLD -> held((MemberChange.Hold) change).over(number, true);
+      case MOVE, RELOCATE -> {
+        check(change);
+        yield with(relocated(addressesIn(change)), removed).over(number, true);
+      }
+      case ADD_LEARNER -> {
+        check(change);
+        yield with(plus((MemberChange.AddLearner) change), removed).withPending(number, change);
+      }
+      case PROMOTE, RENEW, REMOVE, DEMOTE, FORGET -> {
+        check(change);
+        yield withPending(number, change);
+      }
+    };
+  }
+
+  private MemberTable held(MemberChange.Hold hold) {
+    Optional<MemberId> by =
+        Optional.of(hold.by()).filter(id -> hold.isHeld() && version.supports(Feature.AUTOPILOT));
+    return new MemberTable(members, removed, pending, settled, clusterId, by, replaced, version);
+  }
+
+  private MemberTable withPending(long number, MemberChange change) {
+    Optional<Pending> next = Optional.of(new Pending(number, change));
+    return new MemberTable(members, removed, next, settled, clusterId, pausedBy, replaced, version);
   }
 
   /** The table after {@code bootstrap}; empty if that changes nothing. */
@@ -251,9 +262,16 @@ public record MemberTable(
       throw new NotLearnerException(entry.id());
     } else if (change instanceof MemberChange.Renew renew && !isChange(renew, entry)) {
       throw new MemberExistsException(entry.toMember());
-    } else if (!(change instanceof MemberChange.Promote) && isLastVoter(entry)) {
+    } else if (needsAnotherVoter(change) && isLastVoter(entry)) {
       throw new QuorumAtRiskException(1, Set.of(), Set.of());
     }
+  }
+
+  private static boolean needsAnotherVoter(MemberChange change) {
+    return switch (change.kind()) {
+      case BOOTSTRAP, RENEW, REMOVE, DEMOTE, FORGET -> true;
+      case ADD_LEARNER, PROMOTE, HOLD, MOVE, RELOCATE -> false;
+    };
   }
 
   private void checkFree(MemberId id, String address) {
@@ -304,10 +322,11 @@ public record MemberTable(
 
   /** The new addresses that {@code change} assigns; empty for other kinds of change. */
   private static Map<MemberId, String> addressesIn(MemberChange change) {
-    if (change instanceof MemberChange.Relocate relocate) {
-      return relocate.addresses();
-    }
-    return change instanceof MemberChange.Move move ? Map.of(move.id(), move.address()) : Map.of();
+    return switch (change.kind()) {
+      case RELOCATE -> ((MemberChange.Relocate) change).addresses();
+      case MOVE -> Map.of(change.member(), ((MemberChange.Move) change).address());
+      case BOOTSTRAP, ADD_LEARNER, PROMOTE, RENEW, REMOVE, DEMOTE, FORGET, HOLD -> Map.of();
+    };
   }
 
   private List<MemberEntry> relocated(Map<MemberId, String> addresses) {
@@ -333,26 +352,30 @@ public record MemberTable(
       return this;
     }
     MemberChange change = pending.orElseThrow().change();
+    return (done ? completed(change) : rolledBack(change)).over(number, done);
+  }
+
+  private MemberTable completed(MemberChange change) {
     MemberId id = change.member();
-    if (done && (change instanceof MemberChange.Promote || change instanceof MemberChange.Demote)) {
-      boolean votes = change instanceof MemberChange.Promote;
-      return with(replacing(require(id).withVote(votes)), removed).over(number, true);
-    }
-    if (done && change instanceof MemberChange.Forget) {
-      return with(without(id), removed).over(number, true);
-    }
-    if (done && change instanceof MemberChange.Renew renew) {
-      return renewed(renew).over(number, true);
-    }
-    if (done && change instanceof MemberChange.Remove) {
-      Set<MemberId> more = new TreeSet<>(removed);
-      more.add(id);
-      return with(without(id), more).over(number, true);
-    }
-    if (!done && change instanceof MemberChange.AddLearner) {
-      return with(without(id), removed).over(number, false);
-    }
-    return over(number, done);
+    return switch (change.kind()) {
+      case PROMOTE -> with(replacing(require(id).withVote(true)), removed);
+      case DEMOTE -> with(replacing(require(id).withVote(false)), removed);
+      case FORGET -> with(without(id), removed);
+      case RENEW -> renewed((MemberChange.Renew) change);
+      case REMOVE -> {
+        Set<MemberId> more = new TreeSet<>(removed);
+        more.add(id);
+        yield with(without(id), more);
+      }
+      case BOOTSTRAP, ADD_LEARNER, HOLD, MOVE, RELOCATE -> this;
+    };
+  }
+
+  private MemberTable rolledBack(MemberChange change) {
+    return switch (change.kind()) {
+      case ADD_LEARNER -> with(without(change.member()), removed);
+      case BOOTSTRAP, PROMOTE, RENEW, REMOVE, DEMOTE, FORGET, HOLD, MOVE, RELOCATE -> this;
+    };
   }
 
   private MemberTable renewed(MemberChange.Renew renew) {

@@ -11,6 +11,7 @@ import io.replistore.core.mvcc.cache.WriteCache;
 import io.replistore.core.mvcc.read.Direction;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.OverlayCursor;
+import io.replistore.core.value.RangeSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;

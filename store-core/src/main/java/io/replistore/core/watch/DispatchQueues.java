@@ -1,6 +1,7 @@
 package io.replistore.core.watch;
 
 import io.replistore.core.threads.StackInspector;
+import io.replistore.core.threads.WatchThreads;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;

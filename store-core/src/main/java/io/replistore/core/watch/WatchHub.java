@@ -13,6 +13,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.WatchSignal.Closed;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.threads.Rethrown;
+import io.replistore.core.threads.WatchThreads;
 import io.replistore.core.time.Ticker;
 import java.util.List;
 import java.util.Objects;

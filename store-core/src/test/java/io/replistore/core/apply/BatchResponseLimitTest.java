@@ -9,8 +9,8 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.value.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,6 @@ import io.replistore.api.watch.Event;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.Compactor;
 import io.replistore.core.mvcc.EventReader;
 import io.replistore.core.mvcc.EventSelection;
@@ -23,6 +22,7 @@ import io.replistore.core.mvcc.dedup.OutcomeTable;
 import io.replistore.core.mvcc.read.RangeReader;
 import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.value.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 

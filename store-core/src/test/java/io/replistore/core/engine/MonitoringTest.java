@@ -27,7 +27,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.engine.state.LatencyRecorder;
+import io.replistore.core.frontend.LatencyRecorder;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.ArrayList;

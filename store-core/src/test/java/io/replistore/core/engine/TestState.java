@@ -6,11 +6,11 @@ import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.engine.state.Host;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StandaloneHost;
-import io.replistore.core.engine.state.StateThreads;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.threads.Dispatcher;
+import io.replistore.core.threads.StateThreads;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
 

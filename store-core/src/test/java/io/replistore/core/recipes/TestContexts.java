@@ -2,7 +2,7 @@ package io.replistore.core.recipes;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.core.duty.Duties;
-import io.replistore.core.engine.state.LatencyRecorder;
+import io.replistore.core.frontend.LatencyRecorder;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.BlockedRecipes;

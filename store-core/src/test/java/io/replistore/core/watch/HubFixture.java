@@ -6,6 +6,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.threads.WatchThreads;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.watch.FakeEventHistory.Change;

@@ -7,6 +7,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.threads.WatchThreads;
 import io.replistore.core.time.ManualTicker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

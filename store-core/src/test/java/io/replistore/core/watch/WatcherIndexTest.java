@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.watch.WatchOptions;
+import io.replistore.core.threads.WatchThreads;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.client.internal.Client;
 import io.replistore.client.internal.route.Login;
-import io.replistore.core.engine.StoreSettings;
+import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.tls.Plaintext;
 import java.time.Duration;

@@ -1,104 +1,108 @@
 package io.replistore.gateway;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.replistore.core.Architecture.memberOf;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.replistore.core.Architecture;
+import io.replistore.core.PublicSignatures;
+import io.replistore.core.Violation;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 
 /** The layers of the gateway, and what applications must not see. */
-@AnalyzeClasses(
-    packages = "io.replistore.gateway",
-    importOptions = ArchitectureTest.OwnClasses.class)
 class ArchitectureTest {
   private static final String ROOT = "io.replistore.gateway";
+  private static final Architecture ARCHITECTURE = new Architecture(ROOT);
 
-  /** Excludes tests and relocated classes. */
-  static final class OwnClasses implements ImportOption {
-    @Override
-    public boolean includes(Location location) {
-      return !location.contains("test-classes") && !location.contains("/gateway/shaded/");
-    }
+  @Test
+  void layers_dependOnlyOnLowerLayers() {
+    ARCHITECTURE.check(
+        layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT)
+            .layer("translate")
+            .definedBy(ROOT + ".translate")
+            .layer("auth")
+            .definedBy(ROOT + ".auth")
+            .layer("service")
+            .definedBy(ROOT + ".service..")
+            .layer("console")
+            .definedBy(ROOT + ".console")
+            .layer("rpc")
+            .definedBy(ROOT + ".rpc")
+            .layer("http")
+            .definedBy(ROOT + ".http")
+            .layer("port")
+            .definedBy(ROOT + ".port")
+            .whereLayer("port")
+            .mayOnlyAccessLayers("translate", "auth", "service", "console", "rpc", "http")
+            .whereLayer("http")
+            .mayOnlyAccessLayers("translate", "service", "console")
+            .whereLayer("rpc")
+            .mayOnlyAccessLayers("translate", "service")
+            .whereLayer("console")
+            .mayNotAccessAnyLayer()
+            .whereLayer("service")
+            .mayOnlyAccessLayers("translate", "auth")
+            .whereLayer("auth")
+            .mayOnlyAccessLayers("translate")
+            .whereLayer("translate")
+            .mayNotAccessAnyLayer(),
+        Violation.dependency(ROOT + ".service.kv", ROOT + ".rpc"),
+        Violation.dependency(ROOT + ".translate", ROOT + ".auth"),
+        Violation.member(ROOT + Architecture.NEW_PACKAGE, ""));
   }
 
-  @ArchTest
-  static final ArchRule layers =
-      layeredArchitecture()
-          .consideringOnlyDependenciesInLayers()
-          .layer("translate")
-          .definedBy(ROOT + ".translate")
-          .layer("auth")
-          .definedBy(ROOT + ".auth")
-          .layer("service")
-          .definedBy(ROOT + ".service..")
-          .layer("console")
-          .definedBy(ROOT + ".console")
-          .layer("rpc")
-          .definedBy(ROOT + ".rpc")
-          .layer("http")
-          .definedBy(ROOT + ".http")
-          .layer("port")
-          .definedBy(ROOT + ".port")
-          .whereLayer("port")
-          .mayOnlyAccessLayers("translate", "auth", "service", "console", "rpc", "http")
-          .whereLayer("http")
-          .mayOnlyAccessLayers("translate", "service", "console")
-          .whereLayer("rpc")
-          .mayOnlyAccessLayers("translate", "service")
-          .whereLayer("console")
-          .mayNotAccessAnyLayer()
-          .whereLayer("service")
-          .mayOnlyAccessLayers("translate", "auth")
-          .whereLayer("auth")
-          .mayOnlyAccessLayers("translate")
-          .whereLayer("translate")
-          .mayNotAccessAnyLayer();
+  @Test
+  void packages_haveNoCycles() {
+    ARCHITECTURE.check(
+        slices().matching(ROOT + ".(**)").should().beFreeOfCycles(),
+        Violation.cycle(ROOT + ".service.kv", ROOT + ".service.lease"),
+        Violation.cycle(ROOT + ".service", ROOT + ".service.kv"));
+  }
 
-  @ArchTest
-  static final ArchRule services_haveNoCycles =
-      SlicesRuleDefinition.slices().matching(ROOT + ".(*).(**)").should().beFreeOfCycles();
+  @Test
+  void publicSignatures_nameNothingRelocated() {
+    ARCHITECTURE.check(
+        PublicSignatures.rule(resideInAnyPackage(ROOT), PublicSignatures::isOwn),
+        Violation.member(
+            ROOT, "public void set(io.replistore.gateway.shaded.grpc.Status status) {}"));
+  }
 
-  @ArchTest
-  static final ArchRule publicSignatures_nameNothingRelocated =
-      noMethods()
-          .that()
-          .areDeclaredInClassesThat()
-          .resideInAPackage(ROOT)
-          .and()
-          .arePublic()
-          .should()
-          .haveRawReturnType(JavaClass.Predicates.resideInAPackage(ROOT + ".shaded.."));
+  @Test
+  void gateway_usesOnlyPublicStoreInterfaces() {
+    ARCHITECTURE.check(
+        noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.replistore.core..", "io.replistore.raft.."),
+        Violation.member(ROOT + ".service", "io.replistore.core.time.Ticker ticker;"));
+  }
 
-  @ArchTest
-  static final ArchRule gateway_usesOnlyPublicStoreInterfaces =
-      noClasses()
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("io.replistore.core..", "io.replistore.raft..");
-
-  @ArchTest
-  static final ArchRule memoryLimits_comeFromTheStore =
-      noClasses().should().callMethod(Runtime.class, "maxMemory");
+  @Test
+  void memoryLimits_comeFromTheStore() {
+    ARCHITECTURE.check(
+        noClasses().should().accessTargetWhere(memberOf(Runtime.class, "maxMemory")),
+        Violation.expression(ROOT + ".service", "Runtime.getRuntime().maxMemory()"),
+        Violation.member(
+            ROOT + ".service",
+            "java.util.function.LongSupplier heap = Runtime.getRuntime()::maxMemory;"));
+  }
 
   /** The JDK's timeout thread never exits, and retains the class loader of its first user. */
-  @ArchTest
-  static final ArchRule futures_doNotUseJdkTimeouts =
-      noClasses()
-          .should()
-          .callMethod(CompletableFuture.class, "orTimeout", long.class, TimeUnit.class)
-          .orShould()
-          .callMethod(
-              CompletableFuture.class,
-              "completeOnTimeout",
-              Object.class,
-              long.class,
-              TimeUnit.class);
+  @Test
+  void futures_doNotUseJdkTimeouts() {
+    ARCHITECTURE.check(
+        noClasses()
+            .should()
+            .accessTargetWhere(memberOf(CompletableFuture.class, "orTimeout", "completeOnTimeout")),
+        Violation.expression(
+            ROOT + ".service", "new java.util.concurrent.CompletableFuture<>().orTimeout(1, null)"),
+        Violation.expression(
+            ROOT + ".service",
+            "new java.util.concurrent.CompletableFuture<>().completeOnTimeout(1, 1, null)"));
+  }
 }

@@ -5,7 +5,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.duty.Duties;
-import io.replistore.core.engine.state.LatencyRecorder;
+import io.replistore.core.frontend.LatencyRecorder;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;

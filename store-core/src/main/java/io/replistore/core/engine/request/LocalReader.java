@@ -16,17 +16,19 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.apply.TxnRunner;
 import io.replistore.core.engine.state.ClusterState;
-import io.replistore.core.engine.state.LatencyRecorder;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.frontend.LatencyRecorder;
+import io.replistore.core.frontend.RangeStream;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.ReadView;
-import io.replistore.core.mvcc.read.RangePage;
 import io.replistore.core.mvcc.read.RangeReader;
 import io.replistore.core.mvcc.read.RangeReader.PageSize;
 import io.replistore.core.mvcc.read.ResponseSize;
+import io.replistore.core.value.RangePage;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Executes reads in two steps. First, {@link #whenReady} completes when this member may serve the
@@ -128,7 +130,7 @@ public final class LocalReader {
   }
 
   /** The first entries of {@code range} at {@code at}, not counting the others. */
-  RangePage page(KeyRange range, RangeOptions options, long at) {
+  private RangePage page(KeyRange range, RangeOptions options, long at) {
     StoreLimits limits = state.limits();
     int entries = (int) Math.min(options.limit(), limits.pageEntriesMax());
     PageSize size = new PageSize(entries, limits.pageBytesMax());
@@ -136,7 +138,7 @@ public final class LocalReader {
   }
 
   /** The revision that {@code options} select. Throws if it cannot be read. */
-  long pinnedRevision(GetOptions options) {
+  private long pinnedRevision(GetOptions options) {
     return state.read(
         view -> {
           long at = options.atRevision().map(Revision::value).orElse(view.revision());
@@ -160,5 +162,11 @@ public final class LocalReader {
 
   public Header header(long revision) {
     return new Header(state.self(), Revision.of(revision), cluster.term());
+  }
+
+  /** Streams {@code range} page by page, at one revision. */
+  public Stream<KeyValue> stream(KeyRange range, RangeOptions options) {
+    long revision = pinnedRevision(options.read());
+    return RangeStream.open(range, options, rest -> page(rest, options, revision));
   }
 }

@@ -1,8 +1,8 @@
 package io.replistore.core.engine.request;
 
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
+import io.replistore.core.value.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,7 @@ import io.replistore.api.kv.RangeOptions.Projection;
 import io.replistore.api.kv.RevisionFilter;
 import io.replistore.api.kv.Sort;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.value.RangePage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -12,6 +12,7 @@ import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionLease;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,15 @@ import org.jspecify.annotations.Nullable;
  * <p>0.4.0 treats a name as opaque and reads only the header of a member's value. Its own member
  * values have '/' and no limit after the header.
  */
-final class PartitionKeys {
+public final class PartitionKeys {
   private static final byte FORMAT = 1;
   private static final int HEADER_BYTES = 4;
   private static final int DIGITS = 5;
+  private static final String MEMBERS = "members";
+  private static final String OWNERS = "owners";
+  private static final Pattern ANY_MEMBER_OR_OWNER =
+      Pattern.compile(
+          RecipeKind.PARTITIONS.anyName() + "/(?:" + MEMBERS + "|" + OWNERS + ")/[^/]+\\z");
 
   private final String name;
   private final int count;
@@ -43,8 +49,13 @@ final class PartitionKeys {
     this.name = name;
     this.count = count;
     group = RecipeKind.PARTITIONS.keys(name);
-    members = group.inner("members");
-    owners = group.inner("owners");
+    members = group.inner(MEMBERS);
+    owners = group.inner(OWNERS);
+  }
+
+  /** Whether {@code key} is a member key or an owner key of a group, in any namespace. */
+  public static boolean isMemberOrOwner(String key) {
+    return ANY_MEMBER_OR_OWNER.matcher(key).find();
   }
 
   String name() {

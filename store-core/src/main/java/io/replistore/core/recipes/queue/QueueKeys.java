@@ -6,7 +6,13 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key layout of a queue:
@@ -24,10 +30,21 @@ import java.util.List;
  *
  * <p>Consumers watch the claims, the items and the line, which are adjacent, but not the values.
  */
-record QueueKeys(RecipeKeys keys) {
+public record QueueKeys(RecipeKeys keys) {
   private static final String CLAIM = "claim/";
   private static final String ITEM = "item/";
   private static final String LINE = "line/";
+  private static final String VALUE = "value/";
+  private static final String ADDED = "added";
+  private static final String DEAD_LETTERS = "undeliverable";
+
+  private static final String ANY_QUEUE =
+      Stream.of(RecipeKind.QUEUE, RecipeKind.PRIORITY_QUEUE, RecipeKind.DELAY_QUEUE)
+          .map(RecipeKind::anyName)
+          .collect(Collectors.joining("|", "(?:", ")/(?:" + DEAD_LETTERS + "/)*+"));
+  private static final Pattern ANY_ADDED = Pattern.compile(ANY_QUEUE + ADDED + "\\z");
+  private static final Pattern ANY_OF_ITEM =
+      Pattern.compile(ANY_QUEUE + "(" + String.join("|", CLAIM, ITEM, VALUE) + ")");
 
   /** The kind of a watched key. */
   enum Part {
@@ -37,7 +54,7 @@ record QueueKeys(RecipeKeys keys) {
   }
 
   Bytes added() {
-    return keys.key("added");
+    return keys.key(ADDED);
   }
 
   Bytes claim(String mark) {
@@ -53,12 +70,12 @@ record QueueKeys(RecipeKeys keys) {
   }
 
   Bytes value(String mark) {
-    return keys.key("value/" + mark);
+    return keys.key(VALUE + mark);
   }
 
   /** The directory sorts after {@link #followed}, where consumers expect only their own keys. */
   QueueKeys deadLetters() {
-    return new QueueKeys(keys.inner("undeliverable"));
+    return new QueueKeys(keys.inner(DEAD_LETTERS));
   }
 
   RecipeKeys claimDirectory() {
@@ -121,5 +138,23 @@ record QueueKeys(RecipeKeys keys) {
   String mark(Bytes key) {
     String rest = keys.rest(key);
     return rest.substring(rest.indexOf('/') + 1);
+  }
+
+  /** Whether {@code key} counts the bounded adds of a queue, in any namespace. */
+  public static boolean isAdded(String key) {
+    return ANY_ADDED.matcher(key).find();
+  }
+
+  /** One of the keys of a queue item. All of them have the same {@code item}. */
+  public record ItemKey(String item, boolean isValue) {
+    /** Parses a key in any namespace; null if the key belongs to no item. */
+    public static @Nullable ItemKey of(String key) {
+      Matcher part = ANY_OF_ITEM.matcher(key);
+      return part.find()
+          ? new ItemKey(
+              key.substring(0, part.start(1)) + "/" + key.substring(part.end(1)),
+              part.group(1).equals(VALUE))
+          : null;
+    }
   }
 }

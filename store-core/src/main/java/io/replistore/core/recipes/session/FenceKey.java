@@ -9,6 +9,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A per-session fencing key that is normally never written. It allows a request with an unknown
@@ -19,6 +20,8 @@ import java.util.Map;
  * compare fails and it creates nothing; if it arrived earlier, its key was deleted.
  */
 public final class FenceKey {
+  private static final Pattern ANY = Pattern.compile(RecipeKind.SESSION.anyName() + "\\z");
+
   private final LeaseId lease;
   private final Bytes key;
   private final ReplicatedStore part;
@@ -69,5 +72,10 @@ public final class FenceKey {
   /** Writes the gate, so that all requests in flight fail their compare. */
   public Op move() {
     return Op.put(key, Bytes.empty(), o -> o.lease(lease));
+  }
+
+  /** Whether {@code key} is the fencing key of a session, in any namespace. */
+  public static boolean isFence(String key) {
+    return ANY.matcher(key).find();
   }
 }

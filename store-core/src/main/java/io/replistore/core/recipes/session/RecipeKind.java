@@ -7,6 +7,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.UnsafeBytes;
 import io.replistore.api.error.InvalidArgumentException;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * Where each kind of recipe has its keys, which is part of the stored format. Slashes in a name are
@@ -78,6 +79,14 @@ public enum RecipeKind {
   /** The keys of the recipes whose names begin with {@code start}. */
   public KeyRange startingWith(String start) {
     return KeyRange.prefix(directory().key(escaped(start)));
+  }
+
+  /**
+   * A regular expression for this kind's directory and one name in it. Search for the expression,
+   * because a namespace may precede it.
+   */
+  public String anyName() {
+    return Pattern.quote(prefix) + "[^/]+";
   }
 
   private static String escaped(String name) {

@@ -5,14 +5,20 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.core.recipes.request.RevisionStamps;
+import io.replistore.core.recipes.session.RecipeKind;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * The key layout of a topic.
  *
  * @param directory the common prefix; its last byte is a slash
  */
-record TopicKeys(Bytes directory) {
+public record TopicKeys(Bytes directory) {
+  private static final String TRIMMED = "trimmed";
+  private static final Pattern ANY_TRIMMED =
+      Pattern.compile(RecipeKind.TOPIC.anyName() + "/" + TRIMMED + "\\z");
+
   KeyRange messages() {
     return KeyRange.prefix(directory.concat(Bytes.utf8("m/")));
   }
@@ -38,6 +44,11 @@ record TopicKeys(Bytes directory) {
 
   /** The key that holds the revision of the last removed message. */
   Bytes trimmed() {
-    return directory.concat(Bytes.utf8("trimmed"));
+    return directory.concat(Bytes.utf8(TRIMMED));
+  }
+
+  /** Whether {@code key} records how far a topic was trimmed, in any namespace. */
+  public static boolean isTrimmed(String key) {
+    return ANY_TRIMMED.matcher(key).find();
   }
 }

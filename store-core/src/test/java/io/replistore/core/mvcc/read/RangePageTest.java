@@ -12,6 +12,7 @@ import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.read.RangeReader.PageSize;
 import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.value.RangePage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -19,6 +19,7 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.core.value.RangePage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -15,7 +15,7 @@ import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.engine.state.LatencyRecorder;
+import io.replistore.core.frontend.LatencyRecorder;
 import io.replistore.core.recipes.IdleListener;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;

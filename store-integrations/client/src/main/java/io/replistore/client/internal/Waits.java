@@ -2,9 +2,9 @@ package io.replistore.client.internal;
 
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.client.internal.transport.Loop;
-import io.replistore.core.engine.request.BlockingCalls;
-import io.replistore.core.engine.request.Callbacks;
-import io.replistore.core.engine.state.LatencyRecorder;
+import io.replistore.core.frontend.BlockingCalls;
+import io.replistore.core.frontend.Callbacks;
+import io.replistore.core.frontend.LatencyRecorder;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;

@@ -18,7 +18,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
-import io.replistore.core.command.Outcome;
+import io.replistore.core.value.Outcome;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;

@@ -20,7 +20,7 @@ import io.replistore.client.internal.route.Position;
 import io.replistore.client.internal.transport.CallFailure;
 import io.replistore.client.internal.transport.Rejection;
 import io.replistore.client.internal.wire.Responses;
-import io.replistore.core.engine.request.RequestValidator;
+import io.replistore.core.frontend.RequestValidator;
 import io.replistore.core.time.Deadline;
 import io.replistore.gateway.shaded.etcd.LeaseGrpc;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseGrantRequest;

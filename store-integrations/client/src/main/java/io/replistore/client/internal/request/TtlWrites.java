@@ -8,7 +8,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.transport.CallFailure;
 import io.replistore.client.internal.transport.Rejection;
-import io.replistore.core.engine.request.TxnPuts;
+import io.replistore.core.frontend.TxnPuts;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import io.replistore.client.internal.transport.Connection;
 import io.replistore.client.internal.transport.Loop;
 import io.replistore.client.internal.transport.Rejection;
 import io.replistore.client.internal.wire.ServerLimits;
-import io.replistore.core.engine.request.InFlightLimit;
+import io.replistore.core.frontend.InFlightLimit;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Deadline;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.common.context;
 
-import io.replistore.core.engine.StoreSettings;
+import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.RaftStoreConfig;
 

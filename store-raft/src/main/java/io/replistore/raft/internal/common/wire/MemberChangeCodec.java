@@ -45,59 +45,57 @@ public final class MemberChangeCodec {
     Request request =
         HessianReader.decode(
             bytes, "change", FORMAT, in -> new Request(in.takeLong("number"), read(in)));
-    if (request.change() instanceof MemberChange.Bootstrap
-        || request.change() instanceof MemberChange.Relocate
-        || request.change() instanceof MemberChange.Renew) {
+    return switch (request.change().kind()) {
+      case ADD_LEARNER, PROMOTE, REMOVE, DEMOTE, FORGET, HOLD, MOVE -> request;
       // These cannot be requested; only the leader initiates them.
-      throw HessianReader.malformed("change");
-    }
-    return request;
+      case BOOTSTRAP, RELOCATE, RENEW -> throw HessianReader.malformed("change");
+    };
   }
 
-  static void write(HessianWriter out, MemberChange change) {
-    if (change instanceof MemberChange.Bootstrap found) {
-      // Older releases know only the first form.
-      if (found.clusterId() == 0) {
-        out.putInt(BOOTSTRAP);
-      } else {
-        out.putInt(BOOTSTRAP_WITH_ID).putLong(found.clusterId());
-      }
-      out.putInt(found.members().size());
-      for (MemberEntry member : found.members()) {
-        out.putId(member.id()).putString(member.address());
-        out.putBoolean(member.voter());
-      }
-      return;
-    }
-    if (change instanceof MemberChange.Relocate relocate) {
-      out.putInt(RELOCATE).putInt(relocate.addresses().size());
-      relocate.addresses().forEach((id, address) -> out.putId(id).putString(address));
-      return;
-    }
+  static HessianWriter write(HessianWriter out, MemberChange change) {
     String name = change.member().name();
-    if (change instanceof MemberChange.AddLearner add) {
-      boolean isFirst = add.incarnation() == Incarnation.FIRST;
-      out.putInt(isFirst ? ADD_LEARNER : ADD_INCARNATION).putString(name).putString(add.address());
-      if (!isFirst) {
-        out.putInt(add.incarnation());
-      }
-    } else if (change instanceof MemberChange.Renew renew) {
-      out.putInt(RENEW).putString(name).putInt(renew.incarnation());
-    } else if (change instanceof MemberChange.Promote) {
-      out.putInt(PROMOTE).putString(name);
-    } else if (change instanceof MemberChange.Remove) {
-      out.putInt(REMOVE).putString(name);
-    } else if (change instanceof MemberChange.Demote) {
-      out.putInt(DEMOTE).putString(name);
-    } else if (change instanceof MemberChange.Forget) {
-      out.putInt(FORGET).putString(name);
-    } else if (change instanceof MemberChange.Hold hold) {
-      out.putInt(HOLD).putString(name).putBoolean(hold.isHeld());
-    } else if (change instanceof MemberChange.Move move) {
-      out.putInt(MOVE).putString(name).putString(move.address());
+    return switch (change.kind()) {
+      case BOOTSTRAP -> writeBootstrap(out, (MemberChange.Bootstrap) change);
+      case RELOCATE -> writeRelocate(out, (MemberChange.Relocate) change);
+      case ADD_LEARNER -> writeAddLearner(out, (MemberChange.AddLearner) change);
+      case RENEW ->
+          out.putInt(RENEW).putString(name).putInt(((MemberChange.Renew) change).incarnation());
+      case PROMOTE -> out.putInt(PROMOTE).putString(name);
+      case REMOVE -> out.putInt(REMOVE).putString(name);
+      case DEMOTE -> out.putInt(DEMOTE).putString(name);
+      case FORGET -> out.putInt(FORGET).putString(name);
+      case HOLD ->
+          out.putInt(HOLD).putString(name).putBoolean(((MemberChange.Hold) change).isHeld());
+      case MOVE ->
+          out.putInt(MOVE).putString(name).putString(((MemberChange.Move) change).address());
+    };
+  }
+
+  private static HessianWriter writeBootstrap(HessianWriter out, MemberChange.Bootstrap bootstrap) {
+    // Older releases know only the first form.
+    if (bootstrap.clusterId() == 0) {
+      out.putInt(BOOTSTRAP);
     } else {
-      throw new AssertionError(change);
+      out.putInt(BOOTSTRAP_WITH_ID).putLong(bootstrap.clusterId());
     }
+    out.putInt(bootstrap.members().size());
+    for (MemberEntry member : bootstrap.members()) {
+      out.putId(member.id()).putString(member.address()).putBoolean(member.voter());
+    }
+    return out;
+  }
+
+  private static HessianWriter writeRelocate(HessianWriter out, MemberChange.Relocate relocate) {
+    out.putInt(RELOCATE).putInt(relocate.addresses().size());
+    relocate.addresses().forEach((id, address) -> out.putId(id).putString(address));
+    return out;
+  }
+
+  private static HessianWriter writeAddLearner(HessianWriter out, MemberChange.AddLearner add) {
+    boolean isFirst = add.incarnation() == Incarnation.FIRST;
+    out.putInt(isFirst ? ADD_LEARNER : ADD_INCARNATION);
+    out.putString(add.id().name()).putString(add.address());
+    return isFirst ? out : out.putInt(add.incarnation());
   }
 
   static MemberChange read(HessianReader in) {

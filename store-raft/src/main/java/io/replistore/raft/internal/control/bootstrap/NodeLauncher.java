@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.state.StoreThreads;
+import io.replistore.core.threads.StoreThreads;
 import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;

@@ -7,7 +7,7 @@ import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.apply.StateMachine;
-import io.replistore.core.command.Outcome;
+import io.replistore.core.value.Outcome;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.data.apply.RaftStateMachine;
 import io.replistore.raft.internal.io.disk.Checksums;

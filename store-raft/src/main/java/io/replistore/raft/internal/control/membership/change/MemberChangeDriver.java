@@ -2,7 +2,6 @@ package io.replistore.raft.internal.control.membership.change;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
@@ -10,6 +9,7 @@ import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTable.Pending;
 import io.replistore.core.time.Backoff;
+import io.replistore.core.value.Outcome;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.LogConfiguration;
 import io.replistore.raft.internal.common.context.LogConfiguration.Content;
@@ -186,18 +186,20 @@ public final class MemberChangeDriver {
     MemberChange change = pending.change();
     MemberId id = change.member();
     Settler settler = done -> propose(new Command.SettleMemberChange(pending.number(), done), term);
-    if (change instanceof MemberChange.AddLearner add) {
-      return addLearner(new Incarnation(id, add.incarnation()), content, settler);
-    }
-    if (change instanceof MemberChange.Renew renew) {
-      return renew(new Incarnation(id, renew.incarnation()), content, settler);
-    }
-    if (change instanceof MemberChange.Promote) {
-      return promote(members.incarnation(id), content, settler);
-    }
-    return change instanceof MemberChange.Demote
-        ? demote(members.incarnation(id), content, settler)
-        : remove(id, content, settler);
+    return switch (change.kind()) {
+      case ADD_LEARNER ->
+          addLearner(
+              new Incarnation(id, ((MemberChange.AddLearner) change).incarnation()),
+              content,
+              settler);
+      case RENEW ->
+          renew(new Incarnation(id, ((MemberChange.Renew) change).incarnation()), content, settler);
+      case PROMOTE -> promote(members.incarnation(id), content, settler);
+      case DEMOTE -> demote(members.incarnation(id), content, settler);
+      case REMOVE, FORGET -> remove(id, content, settler);
+      case BOOTSTRAP, HOLD, MOVE, RELOCATE ->
+          throw new IllegalStateException("this kind of change cannot be pending: " + change);
+    };
   }
 
   private CompletableFuture<Next> addLearner(Incarnation member, Content content, Settler settler) {

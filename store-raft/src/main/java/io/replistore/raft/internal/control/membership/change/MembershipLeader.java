@@ -12,7 +12,6 @@ import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.Incarnation;
@@ -23,6 +22,7 @@ import io.replistore.core.members.MemberTable.Pending;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.core.util.Futures;
+import io.replistore.core.value.Outcome;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberAddresses;
 import io.replistore.raft.internal.common.context.MemberClock;
@@ -280,9 +280,10 @@ public final class MembershipLeader {
           .thenCompose(ready -> checkQuorum(promote.id(), true, responseTimeout));
     }
     boolean needsAutopilot =
-        change instanceof MemberChange.Demote
-            || change instanceof MemberChange.Forget
-            || change instanceof MemberChange.Hold;
+        switch (change.kind()) {
+          case DEMOTE, FORGET, HOLD -> true;
+          case BOOTSTRAP, ADD_LEARNER, PROMOTE, RENEW, REMOVE, MOVE, RELOCATE -> false;
+        };
     if (needsAutopilot && !table.version().supports(Feature.AUTOPILOT)) {
       return CompletableFuture.failedFuture(
           new UnavailableException(
@@ -294,11 +295,10 @@ public final class MembershipLeader {
   }
 
   private boolean takesVote(MemberChange change) {
-    boolean ends =
-        change instanceof MemberChange.Demote
-            || change instanceof MemberChange.Forget
-            || change instanceof MemberChange.Remove;
-    return ends && members.voters().contains(change.member());
+    return switch (change.kind()) {
+      case DEMOTE, FORGET, REMOVE -> members.voters().contains(change.member());
+      case BOOTSTRAP, ADD_LEARNER, PROMOTE, RENEW, HOLD, MOVE, RELOCATE -> false;
+    };
   }
 
   /**

@@ -278,13 +278,14 @@ public final class MembershipController {
   }
 
   private static Action actionOf(MemberChange change) {
-    if (change instanceof MemberChange.AddLearner) {
-      return Action.ADD_LEARNER;
-    }
-    if (change instanceof MemberChange.Promote) {
-      return Action.PROMOTE;
-    }
-    return change instanceof MemberChange.Demote ? Action.DEMOTE : Action.FORGET;
+    return switch (change.kind()) {
+      case ADD_LEARNER -> Action.ADD_LEARNER;
+      case PROMOTE -> Action.PROMOTE;
+      case DEMOTE -> Action.DEMOTE;
+      case FORGET -> Action.FORGET;
+      case BOOTSTRAP, RENEW, REMOVE, HOLD, MOVE, RELOCATE ->
+          throw new IllegalStateException("autopilot does not plan this change: " + change);
+    };
   }
 
   private void end(Step step, long term, @Nullable Throwable error) {

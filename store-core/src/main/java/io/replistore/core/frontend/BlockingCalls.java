@@ -1,13 +1,13 @@
-package io.replistore.core.engine.request;
+package io.replistore.core.frontend;
 
 import io.replistore.api.Result;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.util.Futures;
+import io.replistore.core.value.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -1,4 +1,4 @@
-package io.replistore.core.engine.request;
+package io.replistore.core.frontend;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
@@ -7,7 +7,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeOptions.Projection;
 import io.replistore.api.kv.Sort;
-import io.replistore.core.mvcc.read.RangePage;
+import io.replistore.core.value.RangePage;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -45,11 +45,6 @@ public final class RangeStream implements Iterator<KeyValue> {
       throw new InvalidArgumentException(
           "projection", options.projection().toString(), "must return entries for a stream");
     }
-  }
-
-  public static Stream<KeyValue> open(LocalReader reader, KeyRange range, RangeOptions options) {
-    long revision = reader.pinnedRevision(options.read());
-    return open(range, options, rest -> reader.page(rest, options, revision));
   }
 
   /**

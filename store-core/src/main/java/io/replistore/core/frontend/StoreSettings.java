@@ -1,4 +1,4 @@
-package io.replistore.core.engine;
+package io.replistore.core.frontend;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.SessionOptions;

@@ -1,11 +1,11 @@
-package io.replistore.core.engine.request;
+package io.replistore.core.frontend;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.error.DuplicateKeyException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
-import io.replistore.core.mvcc.RangeSet;
+import io.replistore.core.value.RangeSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;

@@ -1,4 +1,4 @@
-package io.replistore.core.engine.request;
+package io.replistore.core.frontend;
 
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
@@ -33,7 +33,7 @@ public final class TxnPuts {
     return Optional.empty();
   }
 
-  static Stream<Op.Put> all(TxnRequest request) {
+  public static Stream<Op.Put> all(TxnRequest request) {
     return Stream.concat(request.success().stream(), request.failure().stream())
         .flatMap(
             op -> {
@@ -58,7 +58,7 @@ public final class TxnPuts {
         request.failure().stream().map(ofOp).toList());
   }
 
-  static Op.Put map(Op.Put put, UnaryOperator<PutOptions> change) {
+  public static Op.Put map(Op.Put put, UnaryOperator<PutOptions> change) {
     return new Op.Put(put.key(), put.value(), change.apply(put.options()));
   }
 }

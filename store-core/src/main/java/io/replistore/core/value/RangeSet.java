@@ -1,4 +1,4 @@
-package io.replistore.core.mvcc;
+package io.replistore.core.value;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
@@ -14,7 +14,7 @@ public final class RangeSet {
   /** Maps the start of each range to its end; empty for a range without an end. */
   private final TreeMap<Bytes, Optional<Bytes>> ranges = new TreeMap<>();
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return ranges.isEmpty();
   }
 

@@ -1,9 +1,9 @@
-package io.replistore.core.engine.request;
+package io.replistore.core.frontend;
 
 import io.replistore.api.Result;
 import io.replistore.api.error.OverloadedException;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.threads.Tasks;
+import io.replistore.core.value.Outcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

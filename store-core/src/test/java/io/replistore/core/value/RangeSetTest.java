@@ -1,4 +1,4 @@
-package io.replistore.core.mvcc;
+package io.replistore.core.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

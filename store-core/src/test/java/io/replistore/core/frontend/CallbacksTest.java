@@ -1,4 +1,4 @@
-package io.replistore.core.engine.request;
+package io.replistore.core.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.replistore.core.engine.request;
+package io.replistore.core.frontend;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
@@ -128,7 +128,7 @@ public final class RequestValidator {
   }
 
   /** Checks {@code condition}, and returns the validator for the writes that have it. */
-  RequestValidator when(WriteCondition condition) {
+  public RequestValidator when(WriteCondition condition) {
     long bytes = (long) Long.BYTES * condition.leases().size();
     for (Compare compare : condition.compares()) {
       bytes += compareBytes(compare);

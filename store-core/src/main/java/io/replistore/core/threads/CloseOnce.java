@@ -1,4 +1,4 @@
-package io.replistore.core.engine;
+package io.replistore.core.threads;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;

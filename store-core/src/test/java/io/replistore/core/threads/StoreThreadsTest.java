@@ -1,4 +1,4 @@
-package io.replistore.core.engine.state;
+package io.replistore.core.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,5 @@
-package io.replistore.core.engine.state;
+package io.replistore.core.threads;
 
-import io.replistore.core.threads.DaemonThreads;
-import io.replistore.core.threads.Dispatcher;
-import io.replistore.core.threads.ElasticPool;
-import io.replistore.core.threads.ScopedTicker;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.SystemTicker;
 import io.replistore.core.time.Ticker;

@@ -1,4 +1,4 @@
-package io.replistore.core.mvcc.read;
+package io.replistore.core.value;
 
 import io.replistore.api.KeyValue;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.replistore.core.engine.request;
+package io.replistore.core.frontend;
 
 import io.replistore.api.error.OverloadedException;
 import java.util.concurrent.CompletableFuture;

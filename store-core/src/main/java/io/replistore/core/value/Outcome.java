@@ -1,4 +1,4 @@
-package io.replistore.core.command;
+package io.replistore.core.value;
 
 import io.replistore.api.Header;
 import io.replistore.api.Result;

@@ -1,14 +1,14 @@
-package io.replistore.core.engine.state;
+package io.replistore.core.frontend;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.time.AcquisitionTimer;
 import io.replistore.core.time.RequestTimings;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
+import io.replistore.core.value.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

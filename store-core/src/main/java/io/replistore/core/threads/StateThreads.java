@@ -1,7 +1,5 @@
-package io.replistore.core.engine.state;
+package io.replistore.core.threads;
 
-import io.replistore.core.threads.Dispatcher;
-import io.replistore.core.watch.WatchThreads;
 import java.util.concurrent.Executor;
 
 /**
@@ -26,7 +24,7 @@ public record StateThreads(
     this(dispatcher, background, background, dispatcher, dispatcher);
   }
 
-  WatchThreads ofWatchers() {
+  public WatchThreads ofWatchers() {
     boolean hasThreads = dispatcher.hasThreads();
     return new WatchThreads(
         dispatcher, hasThreads ? background : dispatcher, listeners, listenersBehind, !hasThreads);

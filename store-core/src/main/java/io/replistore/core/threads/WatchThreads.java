@@ -1,4 +1,4 @@
-package io.replistore.core.watch;
+package io.replistore.core.threads;
 
 import java.util.concurrent.Executor;
 
