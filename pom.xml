@@ -42,6 +42,7 @@
     <module>store-tools/server</module>
     <module>store-tools/bench</module>
     <module>store-examples/basic</module>
+    <module>store-examples/advanced</module>
     <module>store-examples/spring</module>
     <module>store-examples/orders</module>
     <module>store-examples/kubernetes</module>

@@ -23,6 +23,8 @@
     <maven.source.skip>true</maven.source.skip>
   </properties>
 
+  <!-- The demo builds all of these, whatever their scope. An example that needs another module
+       belongs in ../advanced. -->
   <dependencies>
     <dependency>
       <groupId>io.replistore</groupId>
@@ -35,16 +37,6 @@
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.replistore</groupId>
-      <artifactId>store-gateway</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.replistore</groupId>
-      <artifactId>store-client</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <!-- Nullness annotations, for the compiler only: provided keeps them out of a consumer's tree. -->
     <dependency>
@@ -65,12 +57,6 @@
       <groupId>io.replistore</groupId>
       <artifactId>store-core</artifactId>
       <classifier>testkit</classifier>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.replistore</groupId>
-      <artifactId>store-simulator</artifactId>
-      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

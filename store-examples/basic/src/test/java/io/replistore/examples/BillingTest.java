@@ -3,6 +3,7 @@ package io.replistore.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.NamedPorts;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.replistore.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.core.CapturedOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

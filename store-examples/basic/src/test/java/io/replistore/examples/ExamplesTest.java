@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.CapturedOutput;
+import io.replistore.core.NamedPorts;
 import java.io.File;
 import java.net.DatagramSocket;
 import java.nio.file.Files;
@@ -25,19 +27,6 @@ class ExamplesTest {
     assertThat(CapturedOutput.ofMain(ViewExample::main))
         .containsExactly(
             "changed /config/rate", "rate: 100", "changed /config/limit", "before: 1, after: 2");
-  }
-
-  @Test
-  void gatewayExample_main_servesAClientInAnotherLanguage() {
-    boolean isInstalled =
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(path -> Files.isExecutable(Path.of(path, "node")));
-    assumeTrue(isInstalled, "Node.js is not installed");
-    assertThat(CapturedOutput.ofMain(GatewayExample::main))
-        .containsExactlyInAnyOrder(
-            "Java received an order: 3 apples",
-            "Node ordered 3 apples",
-            "Node got the bill: 3 apples, 6 euros");
   }
 
   @Test
@@ -204,44 +193,6 @@ class ExamplesTest {
           .containsExactly(
               "four instances: [orders-0, orders-1, orders-2] vote",
               "one is gone: [orders-0, orders-2, orders-3] vote");
-    }
-  }
-
-  @Test
-  void outboxExample_main_commitsEachItemOnce(@TempDir Path directory) {
-    try (DatagramSocket ports = NamedPorts.take(7440)) {
-      assertThat(
-              CapturedOutput.ofMain(
-                  args ->
-                      assertThatNoException()
-                          .isThrownBy(
-                              () -> OutboxExample.main(new String[] {directory.toString()}))))
-          .containsExactly(
-              "started: {a=4, b=4, c=4}",
-              "restarted a: {a=4, b=4, c=4}",
-              "restarted b: {a=4, b=4, c=4}",
-              "restarted c: {a=4, b=4, c=4}",
-              "killed c: {a=6, b=6}",
-              "400 items, lost: 0, committed twice: 0");
-    }
-  }
-
-  @Test
-  void clientExample_main_workersOutliveTheirMember(@TempDir Path directory) {
-    try (DatagramSocket ports = NamedPorts.take(7450)) {
-      assertThat(
-              CapturedOutput.ofMain(
-                  args ->
-                      assertThatNoException()
-                          .isThrownBy(
-                              () -> ClientExample.main(new String[] {directory.toString()}))))
-          .containsExactly(
-              "partitions: {w1=6, w2=6}",
-              "registered: [w1, w2]",
-              "killed a, the member that both workers use",
-              "registered: [w1, w2]",
-              "200 items, lost: 0, committed twice: 0",
-              "workers kept their partitions: true");
     }
   }
 

@@ -24,6 +24,8 @@ import io.replistore.examples.guide.LeasesGuide;
 import io.replistore.examples.guide.RecipesGuide;
 import io.replistore.examples.guide.TransactionsGuide;
 import io.replistore.examples.guide.WatchesGuide;
+import io.replistore.core.CapturedOutput;
+import io.replistore.core.NamedPorts;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.time.Duration;

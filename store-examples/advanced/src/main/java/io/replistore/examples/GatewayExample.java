@@ -40,7 +40,7 @@ public final class GatewayExample {
 
   private static Path buyer() {
     // Maven runs this in the folder of the whole project, and tests in that of the module.
-    Path module = Path.of("store-examples/basic").toAbsolutePath();
+    Path module = Path.of("store-examples/advanced").toAbsolutePath();
     return (module.toFile().exists() ? module : Path.of("")).resolve("src/main/node/buyer.mjs");
   }
 

@@ -1,4 +1,4 @@
-package io.replistore.examples;
+package io.replistore.core;
 
 import static org.awaitility.Awaitility.await;
 
@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * The fixed ports of the examples. Concurrent builds on one machine take turns, using a UDP port as
  * a lock.
  */
-final class NamedPorts {
+public final class NamedPorts {
   /** The offset of the UDP port from the first port, into a range that is unlikely to be in use. */
   private static final int LOCK_PORT_OFFSET = 20_000;
 
   private NamedPorts() {}
 
   /** Waits for the ports from {@code first} on. Closing the result releases them. */
-  static DatagramSocket take(int first) {
+  public static DatagramSocket take(int first) {
     return await().until(() -> sign(first + LOCK_PORT_OFFSET), Objects::nonNull);
   }
 

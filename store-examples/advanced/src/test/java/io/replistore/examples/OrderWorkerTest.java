@@ -9,7 +9,6 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueItem;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.SharedQueue;
-import io.replistore.examples.guide.OrderWorker;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;

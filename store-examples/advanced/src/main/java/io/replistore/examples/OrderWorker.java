@@ -1,4 +1,4 @@
-package io.replistore.examples.guide;
+package io.replistore.examples;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Claim;

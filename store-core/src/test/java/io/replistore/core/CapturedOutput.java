@@ -1,4 +1,4 @@
-package io.replistore.examples;
+package io.replistore.core;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,7 +12,7 @@ public final class CapturedOutput {
   private CapturedOutput() {}
 
   /** The lines that {@code program} prints to the stream that it is given. */
-  static List<String> of(Consumer<PrintStream> program) {
+  public static List<String> of(Consumer<PrintStream> program) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     program.accept(new PrintStream(bytes, true, UTF_8));
     return bytes.toString(UTF_8).lines().toList();
