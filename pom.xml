@@ -139,13 +139,11 @@
     <!-- `exec:exec`, for store-bench, has the same requirement. -->
     <exec.executable>java</exec.executable>
     <exec.mainClass>io.replistore.examples.Demo</exec.mainClass>
-    <!-- A module with a public API keeps each release's API in src/released, and sets api.phase
-         to package, where it is compared or recorded. A module that a release did not have
-         sets api.phase.<the last such release> to none. -->
+    <!-- A module with a released API keeps each release's API in src/released, and sets api.phase
+         to package. A comparison with the latest release covers the earlier ones, because each
+         release has passed the same check. .ci/record-api sets api.release. -->
     <api.phase>none</api.phase>
-    <api.phase.0.3.0>${api.phase}</api.phase.0.3.0>
-    <api.phase.0.2.0>${api.phase.0.3.0}</api.phase.0.2.0>
-    <api.phase.0.1.0>${api.phase.0.2.0}</api.phase.0.1.0>
+    <api.release>0.5.0</api.release>
     <!-- A module that bundles libraries sets a phase before its shading, and the group IDs that it
          leaves out; see build/bundling/README.md. -->
     <bundle.phase>none</bundle.phase>
@@ -592,7 +590,8 @@
           <version>${japicmp-plugin.version}</version>
           <configuration>
             <parameter>
-              <!-- The public packages, without their subpackages. -->
+              <!-- The public packages, without their subpackages. .ci/record-api and
+                   DocumentedTypesTest read this list. -->
               <includeExclusively>true</includeExclusively>
               <includes>
                 <include>io.replistore.api</include>
@@ -639,49 +638,7 @@
           </configuration>
           <executions>
             <execution>
-              <id>api-0.1.0</id>
-              <phase>${api.phase.0.1.0}</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/released/${project.artifactId}-0.1.0-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>api-0.2.0</id>
-              <phase>${api.phase.0.2.0}</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/released/${project.artifactId}-0.2.0-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>api-0.3.0</id>
-              <phase>${api.phase.0.3.0}</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/released/${project.artifactId}-0.3.0-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>api-0.4.0</id>
+              <id>check-api</id>
               <phase>${api.phase}</phase>
               <goals>
                 <goal>cmp</goal>
@@ -689,21 +646,7 @@
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${project.basedir}/src/released/${project.artifactId}-0.4.0-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>api-0.5.0</id>
-              <phase>${api.phase}</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/released/${project.artifactId}-0.5.0-api.jar</path>
+                    <path>${project.basedir}/src/released/${project.artifactId}-${api.release}-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>
@@ -923,52 +866,6 @@
         <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</errorprone.tests>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
-    </profile>
-
-    <!-- At a release, writes its public API to src/released of each module, for the check of all later
-         builds: ./mvnw -Precord-api package -DskipTests, then add a japicmp execution for it. -->
-    <profile>
-      <id>record-api</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>record-api</id>
-                <phase>${api.phase}</phase>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-                <configuration>
-                  <classifier>api</classifier>
-                  <outputDirectory>${project.basedir}/src/released</outputDirectory>
-                  <includes>
-                    <include>io/replistore/api/**/*.class</include>
-                    <include>io/replistore/core/*.class</include>
-                    <include>io/replistore/core/time/ManualTicker*.class</include>
-                    <include>io/replistore/core/time/Ticker*.class</include>
-                    <include>io/replistore/raft/*.class</include>
-                    <include>io/replistore/raft/testing/*.class</include>
-                    <include>io/replistore/gateway/*.class</include>
-                    <include>io/replistore/client/*.class</include>
-                    <include>io/replistore/cli/Replistore.class</include>
-                    <include>io/replistore/server/Main.class</include>
-                    <include>io/replistore/jackson/*.class</include>
-                    <include>io/replistore/junit5/*.class</include>
-                    <include>io/replistore/simulator/*.class</include>
-                    <include>io/replistore/micrometer/*.class</include>
-                    <include>io/replistore/shedlock/*.class</include>
-                    <include>io/replistore/spring/*.class</include>
-                    <include>io/replistore/spring/integration/*.class</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <!-- For .ci/release: builds and signs all artifacts into target/release; uploads nothing. -->

@@ -13,7 +13,6 @@
 
   <properties>
     <api.phase>package</api.phase>
-    <api.phase.0.3.0>none</api.phase.0.3.0>
   </properties>
 
   <dependencies>

@@ -12,7 +12,6 @@
 
   <properties>
     <api.phase>package</api.phase>
-    <api.phase.0.2.0>none</api.phase.0.2.0>
     <module.name>io.replistore.simulator</module.name>
   </properties>
 

@@ -164,32 +164,6 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <!-- japicmp takes a new annotation element for an abstract method, even with a default. -->
-            <excludes>
-              <exclude>io.replistore.spring.OnLeader#catchUp()</exclude>
-              <exclude>io.replistore.spring.OnLeader#runTimeout()</exclude>
-              <exclude>io.replistore.spring.OnPartitions#catchUp()</exclude>
-              <exclude>io.replistore.spring.OnPartitions#runTimeout()</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
-        <executions>
-          <execution>
-            <id>api-0.5.0</id>
-            <configuration>
-              <parameter>
-                <!-- This release has those elements. -->
-                <excludes combine.self="override"/>
-              </parameter>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>

@@ -18,7 +18,6 @@
 
   <properties>
     <api.phase>package</api.phase>
-    <api.phase.0.1.0>none</api.phase.0.1.0>
     <main.class>io.replistore.cli.Replistore</main.class>
     <program>${project.build.directory}/replistore</program>
     <bundle.phase>prepare-package</bundle.phase>

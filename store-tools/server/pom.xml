@@ -18,7 +18,6 @@
     <!-- Where npm has installed one of the clients. -->
     <test.node.modules/>
     <api.phase>package</api.phase>
-    <api.phase.0.1.0>none</api.phase.0.1.0>
     <main.class>io.replistore.server.Main</main.class>
     <program>${project.build.directory}/store-server</program>
     <bundle.phase>prepare-package</bundle.phase>
