@@ -152,6 +152,8 @@
     <test.excluded>sockets,processes,seeds,lincheck,programs,stress</test.excluded>
     <!-- Whether the starter's tests run a second time, with Spring Boot 4: none or test. -->
     <test.boot4.phase>none</test.boot4.phase>
+    <!-- Many tests provoke errors on purpose, so their output goes to target/*-reports/*-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
     <test.log.level>error</test.log.level>
     <!-- The transport logs an error for each connection that a stopped member refuses. -->
@@ -837,7 +839,7 @@
       </properties>
     </profile>
 
-    <!-- A test that is named with -Dtest runs whatever its tags. -->
+    <!-- A test that is named with -Dtest runs whatever its tags, and prints its output. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -848,6 +850,20 @@
       <properties>
         <test.excluded>none</test.excluded>
         <test.boot4.phase>test</test.boot4.phase>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+
+    <!-- A seed is repeated for its output. -->
+    <profile>
+      <id>named-seed</id>
+      <activation>
+        <property>
+          <name>replistore.seed</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
 

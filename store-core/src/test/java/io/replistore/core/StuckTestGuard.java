@@ -1,6 +1,9 @@
 package io.replistore.core;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.nio.file.Path;
@@ -90,6 +93,8 @@ public final class StuckTestGuard
   }
 
   private static void end(String name) {
+    // The build sends System.err to a file, but this failure belongs on the console.
+    System.setErr(new PrintStream(new FileOutputStream(FileDescriptor.err)));
     ProcessHandle.current().descendants().forEach(StuckTestGuard::printThreads);
     Map<Thread, StackTraceElement[]> stacks = Thread.getAllStackTraces();
     stacks.keySet().stream()
