@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [jdk17, compatibility, upgrades, jdk25, reproducible, stress, soak, windows]
+        job: [lint, jdk17, compatibility, upgrades, jdk25, reproducible, stress, soak, windows]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.

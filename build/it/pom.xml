@@ -188,6 +188,8 @@
             <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
           </properties>
           <showErrors>true</showErrors>
+          <!-- The default follows maven.test.failure.ignore, which .ci/run sets. -->
+          <ignoreFailures>false</ignoreFailures>
         </configuration>
         <executions>
           <execution>

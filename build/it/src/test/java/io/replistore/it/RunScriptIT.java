@@ -71,6 +71,50 @@ class RunScriptIT {
   }
 
   @Test
+  void run_testsFailInTwoModules_listsThemWithTheRerunCommand() throws Exception {
+    repository.stub(
+        "mvnw",
+        """
+        report() {
+          mkdir -p "${1%/*}"
+          echo "<testcase name=\\"passes\\"/><testcase name=\\"$2\\"> <$3/></testcase>" >"$1"
+          touch -d '1 second' "$1"
+          echo '[ERROR] Tests run: 2, Failures: 1, Errors: 0, Skipped: 0'
+        }
+        report 'core/target/surefire-reports/TEST-io.LockTest$Fair-boot-4.xml' waits failure
+        [[ $* == *-Dmaven.test.failure.ignore=true* ]] || exit 1
+        report tools/cli/target/failsafe-reports/TEST-io.CliIT.xml starts error
+        """);
+
+    assertThat(repository.run(".ci/run stress"))
+        .contains(
+            "stress: FAILED",
+            "stress: failed in core: LockTest waits",
+            "stress: failed in tools/cli: CliIT starts",
+            "./mvnw -pl core,tools/cli -am -Dtest=LockTest ",
+            " -Dit.test=CliIT ")
+        .doesNotContain("passes")
+        .endsWith("2 passed, 2 failed\nexit 1");
+  }
+
+  @Test
+  void run_mavenIgnoresAForkThatTimedOut_fails() throws Exception {
+    repository.stub("mvnw", "echo 'Tests run: 1'; echo '[ERROR] There was a timeout in the fork'");
+
+    assertThat(repository.run(".ci/run stress")).contains("timed out").endsWith("exit 1");
+  }
+
+  @Test
+  void lint_runsNoTest_failsOnlyIfTheBuildFails() throws Exception {
+    repository.stub("mvnw", "exit ${BUILD_STATUS:-0}");
+
+    assertThat(repository.run(".ci/run lint")).contains("lint: passed").endsWith("exit 0");
+    assertThat(repository.run("BUILD_STATUS=1 .ci/run lint"))
+        .contains("lint: FAILED")
+        .endsWith("exit 1");
+  }
+
+  @Test
   void run_buildRunsNoTest_fails() throws Exception {
     repository.stub("mvnw", "echo 'BUILD SUCCESS'");
 
