@@ -258,6 +258,7 @@ class OperationsRegressionTest {
     behind.restart();
     simulation.sleep(Duration.ofSeconds(30));
 
+    assertThat(cluster.leader()).isNotSameAs(slow);
     assertThat(behind.store().kv().get("k").utf8()).isEqualTo("v99");
   }
 
