@@ -20,7 +20,9 @@ public final class RepeatHint implements TestWatcher {
       return;
     }
     Class<?> outermost =
-        context.getEnclosingTestClasses().stream().findFirst().orElse(context.getRequiredTestClass());
+        context.getEnclosingTestClasses().stream()
+            .findFirst()
+            .orElse(context.getRequiredTestClass());
     failure.addSuppressed(new Hint(command(outermost.getSimpleName())));
   }
 
