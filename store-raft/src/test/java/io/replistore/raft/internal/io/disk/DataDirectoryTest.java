@@ -173,6 +173,8 @@ class DataDirectoryTest {
       Process other = holder();
       try {
         assertThat(other.inputReader().readLine()).isNull();
+        assertThat(other.errorReader().lines())
+            .anyMatch(line -> line.contains("DataDirectoryInUseException"));
       } finally {
         other.destroyForcibly().waitFor();
       }
@@ -196,7 +198,6 @@ class DataDirectoryTest {
             System.getProperty("java.class.path"),
             Holder.class.getName(),
             root().toString())
-        .redirectError(ProcessBuilder.Redirect.INHERIT)
         .start();
   }
 
