@@ -61,6 +61,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -99,10 +100,24 @@ public final class Client {
 
   /** Opens a client, which connects in the background. */
   public static ReplicatedStore open(Settings settings) {
-    return new Client(settings).store;
+    StoreLimits limits = settings.store().limits();
+    long entryBytesMax = (long) limits.requestBytesMax() + HEADER_BYTES_MAX;
+    return open(
+        settings,
+        blocking ->
+            new GrpcTransport(
+                "replistore-" + settings.name() + "-network",
+                settings.tls(),
+                blocking,
+                Math.max(limits.responseBytesMax(), entryBytesMax)));
   }
 
-  private Client(Settings settings) {
+  /** Opens a client on the transport that {@code network} creates, given threads that may block. */
+  public static ReplicatedStore open(Settings settings, Function<Executor, Transport> network) {
+    return new Client(settings, network).store;
+  }
+
+  private Client(Settings settings, Function<Executor, Transport> network) {
     this.settings = settings;
     StoreLimits limits = settings.store().limits();
     MemoryBudget memory = settings.store().memory();
@@ -111,13 +126,7 @@ public final class Client {
     StateThreads pools = threads.ofState();
     // Not the listener pool, which the application could keep busy just when it must reconnect.
     Executor blocking = pools.listenersBehind();
-    long entryBytesMax = (long) limits.requestBytesMax() + HEADER_BYTES_MAX;
-    transport =
-        new GrpcTransport(
-            prefix + "network",
-            settings.tls(),
-            blocking,
-            Math.max(limits.responseBytesMax(), entryBytesMax));
+    transport = network.apply(blocking);
     Loop loop = transport.loop();
     RevisionAges ages = new RevisionAges(threads.ticker(), () -> {});
     position = new Position(ages);

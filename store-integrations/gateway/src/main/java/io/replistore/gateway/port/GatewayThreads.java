@@ -6,6 +6,7 @@ import io.replistore.gateway.shaded.netty.channel.nio.NioIoHandler;
 import io.replistore.gateway.shaded.netty.util.ResourceLeakDetector;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -46,8 +47,7 @@ final class GatewayThreads implements AutoCloseable {
 
   private volatile Runnable closeConnections = () -> {};
   private final ErrorRecovery recovery = new ErrorRecovery(() -> closeConnections.run());
-  private final EventLoopGroup accepting = loops(1, "accept");
-  private final EventLoopGroup connections = loops(PROCESSORS, "connection");
+  private final List<EventLoopGroup> groups = new CopyOnWriteArrayList<>();
   private final ExecutorService responses =
       Executors.newFixedThreadPool(Math.max(2, PROCESSORS), named("answer"));
   private final ThreadPoolExecutor blocking =
@@ -77,7 +77,9 @@ final class GatewayThreads implements AutoCloseable {
   }
 
   private EventLoopGroup loops(int count, String name) {
-    return recovery.loops(count, named(name), NioIoHandler.newFactory());
+    EventLoopGroup group = recovery.loops(count, named(name), NioIoHandler.newFactory());
+    groups.add(group);
+    return group;
   }
 
   /**
@@ -105,12 +107,12 @@ final class GatewayThreads implements AutoCloseable {
     return recovery.newServerChannel();
   }
 
-  EventLoopGroup accepting() {
-    return accepting;
+  EventLoopGroup newAcceptingLoop() {
+    return loops(1, "accept");
   }
 
-  EventLoopGroup connections() {
-    return connections;
+  EventLoopGroup newConnectionLoops() {
+    return loops(PROCESSORS, "connection");
   }
 
   Executor responses() {
@@ -142,7 +144,7 @@ final class GatewayThreads implements AutoCloseable {
     backups.shutdownNow();
     passwords.shutdownNow();
     responses.shutdown();
-    for (EventLoopGroup group : List.of(accepting, connections)) {
+    for (EventLoopGroup group : groups) {
       group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
   }

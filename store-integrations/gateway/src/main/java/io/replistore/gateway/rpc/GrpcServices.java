@@ -10,6 +10,7 @@ import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.Metadata;
+import io.replistore.gateway.shaded.grpc.ServerCall;
 import io.replistore.gateway.shaded.grpc.ServerCallHandler;
 import io.replistore.gateway.shaded.grpc.ServerServiceDefinition;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Exposes the calls as gRPC services. */
@@ -34,11 +36,17 @@ public final class GrpcServices {
   private final CallLimiter limiter;
   private final GrpcCallers callers;
   private final SendBudget budget;
-  private final LargeRanges largeRanges;
+  private final RangeFallback largeRanges;
+
+  /** How the transport responds to a range that does not fit in memory. */
+  public interface RangeFallback {
+    /** Called as {@code call} starts. The result takes the call over, before anything was sent. */
+    Consumer<RangeRequest> prepare(ServerCall<?, ?> call, Caller caller);
+  }
 
   /** Services whose calls pass {@code limiter}. */
   public GrpcServices(
-      CallLimiter limiter, GrpcCallers callers, SendBudget budget, LargeRanges largeRanges) {
+      CallLimiter limiter, GrpcCallers callers, SendBudget budget, RangeFallback largeRanges) {
     this.limiter = limiter;
     this.callers = callers;
     this.budget = budget;
@@ -73,11 +81,11 @@ public final class GrpcServices {
       Call.Single<Q, A> call) {
     return (transport, headers) -> {
       Caller caller = callers.of(transport, headers);
-      GrpcStream stream = GrpcStream.of(transport);
+      Consumer<RangeRequest> fallback = largeRanges.prepare(transport, caller);
       ServerCallHandler<Supplier<Q>, A> handler =
           ServerCalls.asyncUnaryCall(
               (request, client) ->
-                  respond(call, request, caller, stream, (ServerCallStreamObserver<A>) client));
+                  respond(call, request, caller, fallback, (ServerCallStreamObserver<A>) client));
       return handler.startCall(new ExtendedCall<>(transport, caller.extensions()), headers);
     };
   }
@@ -86,7 +94,7 @@ public final class GrpcServices {
       Call.Single<Q, A> call,
       Supplier<Q> parsed,
       Caller caller,
-      GrpcStream stream,
+      Consumer<RangeRequest> fallback,
       ServerCallStreamObserver<A> client) {
     Q request;
     try {
@@ -115,7 +123,7 @@ public final class GrpcServices {
           } else if (failure == null
               ? LargeRanges.canServe(request)
               : LargeRanges.canRecover(request, failure)) {
-            largeRanges.serve((RangeRequest) request, caller, stream);
+            fallback.accept((RangeRequest) request);
           } else if (failure != null) {
             budget.warnings().onFailure(failure);
             LimitReply.of(failure)

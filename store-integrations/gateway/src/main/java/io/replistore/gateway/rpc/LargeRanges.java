@@ -12,16 +12,18 @@ import io.replistore.gateway.service.kv.RangeStream;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeStreamResponse;
 import io.replistore.gateway.shaded.google.protobuf.Message;
+import io.replistore.gateway.shaded.grpc.ServerCall;
 import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Reads;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
  * Serves a {@code Range} whose response does not fit in memory by repeating it as a {@link
  * RangeStream}. A shorter page would not do: many clients ignore {@code more}.
  */
-public final class LargeRanges {
+public final class LargeRanges implements GrpcServices.RangeFallback {
   private final GatewayContext context;
   private final CallLimiter limiter;
   private final SendBudget budget;
@@ -47,8 +49,13 @@ public final class LargeRanges {
         && canServe(request);
   }
 
-  /** Takes over a call that has sent nothing yet. */
-  void serve(RangeRequest request, Caller caller, GrpcStream stream) {
+  @Override
+  public Consumer<RangeRequest> prepare(ServerCall<?, ?> call, Caller caller) {
+    GrpcStream stream = GrpcStream.of(call);
+    return request -> serve(request, caller, stream);
+  }
+
+  private void serve(RangeRequest request, Caller caller, GrpcStream stream) {
     MergingSink sink = new MergingSink(stream, caller.extensions(), sentBytes);
     ResponseQueue<RangeStreamResponse> responses = new ResponseQueue<>(sink, budget);
     sink.onReady(responses::drain);
