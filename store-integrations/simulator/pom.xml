@@ -37,6 +37,19 @@
       <scope>provided</scope>
     </dependency>
 
+    <!-- The campaign runs clients and gateways. -->
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-client</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-gateway</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For its history checker and its workloads. -->
     <dependency>
       <groupId>io.replistore</groupId>

@@ -31,6 +31,7 @@ enum Depth {
       List.of("java/util/concurrent/locks/LockSupport", "java/util/concurrent/ThreadLocalRandom");
 
   private static final String SHADED = "io/replistore/raft/shaded/";
+  private static final String SHADED_GRPC = "io/replistore/gateway/shaded/";
   private static final String JRAFT = SHADED + "alipay/sofa/jraft/";
 
   /** Registries that are filled on first use, which would make the first run of a JVM differ. */
@@ -53,7 +54,7 @@ enum Depth {
       return ADVICE;
     }
     boolean isTested =
-        name.startsWith(SHADED)
+        name.startsWith(SHADED) || name.startsWith(SHADED_GRPC)
             ? name.startsWith(JRAFT) && !startsWithAny(name, REGISTRIES)
             : name.startsWith("io/replistore/")
                 || location.endsWith("/")

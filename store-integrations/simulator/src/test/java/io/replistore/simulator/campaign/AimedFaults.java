@@ -8,6 +8,7 @@ import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedNetwork;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.Collections;
@@ -179,7 +180,7 @@ final class AimedFaults {
   }
 
   /**
-   * Begins an outage of a member at a critical step of {@code workload}.
+   * Begins an outage of a member or client at a critical step of {@code workload}.
    *
    * @param mayDamage whether the others can replace the data of any member
    */
@@ -187,7 +188,7 @@ final class AimedFaults {
     CompletableFuture<Duration> outage = new CompletableFuture<>();
     workload.trap =
         part ->
-            outage.complete(beginOutage(cluster.member(part.cluster().self().name()), mayDamage));
+            outage.complete(beginOutage(operator.deployment.clients.instanceOf(part), mayDamage));
     for (int left = 50; left > 0 && workload.trap != null; left--) {
       simulation.sleep(Duration.ofMillis(100));
     }
@@ -199,18 +200,21 @@ final class AimedFaults {
   }
 
   /** Returns its length, which may exceed the timeout of a release, that of a request, or a TTL. */
-  private Duration beginOutage(SimulatedMember member, boolean mayDamage) {
+  private Duration beginOutage(SimulatedProcess instance, boolean mayDamage) {
     // The number of repairs per hour is limited.
-    if (mayDamage && !Internals.isDamaged(member) && dice.oneIn(3)) {
+    if (mayDamage
+        && instance instanceof SimulatedMember member
+        && !Internals.isDamaged(member)
+        && dice.oneIn(3)) {
       simulation.note("a read on " + member + " meets a damaged block");
       Internals.onDamaged(member);
       StoreInternals.state(member.store()).fail(new CorruptionException("a block is damaged"));
       return Duration.ZERO;
     }
     if (dice.oneIn(3)) {
-      operator.othersThan(List.of(member)).forEach(other -> network.cut(other, member));
+      operator.othersThan(List.of(instance)).forEach(other -> network.cut(other, instance));
     } else {
-      network.isolate(member);
+      network.isolate(instance);
     }
     return Duration.ofMillis(dice.oneOf(2_500, 5_500, 9_000) + dice.below(1_000));
   }

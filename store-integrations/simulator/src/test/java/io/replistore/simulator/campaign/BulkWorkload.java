@@ -38,6 +38,11 @@ final class BulkWorkload extends RecipeWorkload {
   }
 
   @Override
+  boolean runsOnClients() {
+    return false;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     own(store, watchSlowly(store.readOnly()));
     repeat(1_200, () -> store.kv().put("/large", "v".repeat(random.nextInt(12_000))));

@@ -13,6 +13,7 @@ import io.replistore.simulator.Internals;
 import io.replistore.simulator.ProcessDownException;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.Collection;
@@ -118,7 +119,7 @@ final class ClusterOperator {
     retry(cluster.members(), request);
   }
 
-  void retry(List<SimulatedMember> members, Consumer<ReplicatedStore> request) {
+  void retry(List<? extends SimulatedProcess> members, Consumer<ReplicatedStore> request) {
     while (!attempt(dice.pick(members), request)) {
       simulation.sleep(POLL);
     }
@@ -147,7 +148,7 @@ final class ClusterOperator {
   }
 
   /** False after a failure that faults explain. Any other failure is thrown. */
-  boolean attempt(SimulatedMember member, Consumer<ReplicatedStore> request) {
+  boolean attempt(SimulatedProcess member, Consumer<ReplicatedStore> request) {
     return query(
             member,
             store -> {
@@ -158,11 +159,11 @@ final class ClusterOperator {
   }
 
   /** Empty after a failure that faults explain. Any other failure is thrown. */
-  <T> Optional<T> query(SimulatedMember member, Function<ReplicatedStore, T> request) {
+  <T> Optional<T> query(SimulatedProcess member, Function<ReplicatedStore, T> request) {
     try {
       return member.isPaused()
           ? Optional.empty()
-          : Optional.of(member.call(() -> request.apply(member.store())));
+          : Optional.of(member.call(() -> request.apply(deployment.clients.storeOf(member))));
     } catch (UnavailableException
         | IndeterminateException
         | StorageException
@@ -205,7 +206,7 @@ final class ClusterOperator {
         .toList();
   }
 
-  List<SimulatedMember> othersThan(Collection<SimulatedMember> excluded) {
+  List<SimulatedMember> othersThan(Collection<? extends SimulatedProcess> excluded) {
     return cluster.members().stream().filter(member -> !excluded.contains(member)).toList();
   }
 
@@ -223,7 +224,11 @@ final class ClusterOperator {
   void deployRolling() {
     simulation.note("operator: begins a rolling deployment");
     for (SimulatedMember member : dice.some(cluster.members(), cluster.members().size())) {
-      injector.execute(member::stop);
+      injector.execute(
+          () -> {
+            attempt(member, deployment.clients::closeGateway);
+            member.stop();
+          });
       dice.sleepUpTo(dice.oneOf(50, 1_500));
       member.restart();
       inTime(

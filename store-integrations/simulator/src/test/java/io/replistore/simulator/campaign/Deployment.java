@@ -25,6 +25,7 @@ final class Deployment {
   final Plan plan;
   final SimulatedCluster cluster;
   final BackupFolder backups;
+  final Clients clients;
   private final Simulation simulation;
 
   /** Includes retired members, which stay in the lists of the others. */
@@ -41,6 +42,7 @@ final class Deployment {
     this.plan = plan;
     backups = new BackupFolder(simulation.process("backups", process -> {}).disk().directory());
     cluster = Internals.emptyCluster(simulation, application);
+    clients = new Clients(simulation, plan, cluster);
   }
 
   /** Adds a process that is down. It joins the cluster unless it becomes a founder. */

@@ -10,7 +10,7 @@ import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.simulator.SimulatedCluster;
-import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,9 +148,9 @@ final class ElectionWorkload extends RecipeWorkload {
 
   @Override
   void verify(SimulatedCluster cluster) {
-    awaitEach(cluster, "writes as the leader", writers);
+    awaitEach("writes as the leader", writers);
     stop();
-    for (SimulatedMember member : cluster.members()) {
+    for (SimulatedProcess member : instances()) {
       Election election = storeOf(member).coordination().election(NAME);
       eventually(
           "the observer of " + member + " reports the leader",

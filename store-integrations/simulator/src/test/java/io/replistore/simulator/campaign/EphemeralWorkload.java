@@ -78,7 +78,7 @@ final class EphemeralWorkload extends RecipeWorkload {
   void verify(SimulatedCluster cluster) {
     stop();
     List<EphemeralKey> keys =
-        cluster.members().stream().flatMap(m -> ownOf(m, keysByStore).stream()).toList();
+        instances().stream().flatMap(m -> ownOf(m, keysByStore).stream()).toList();
     ReplicatedStore part = storeOf(cluster.leader()).namespace(NAMESPACE);
     eventually("the store has exactly the open keys", () -> matches(part, keys));
     for (EphemeralKey key : keys) {

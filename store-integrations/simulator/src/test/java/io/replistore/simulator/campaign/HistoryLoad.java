@@ -24,7 +24,7 @@ import io.replistore.history.traffic.WholeWatches;
 import io.replistore.history.traffic.Workload;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
-import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,12 +34,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Records what clients see, and checks that history. The load is light, with a burst around each
  * fault and each heal, so that a seed is cheap and yet has requests in flight when it matters.
  */
-final class HistoryLoad implements Members {
+final class HistoryLoad {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration CLIENT_PAUSE = Duration.ofSeconds(2);
   private static final Duration LEASE_TTL = Duration.ofSeconds(3);
@@ -55,23 +56,25 @@ final class HistoryLoad implements Members {
   private final Simulation simulation;
   private final Dice dice;
   private final SimulatedCluster cluster;
+  private final Clients clients;
   private final Recorder recorder;
   private final WholeWatches wholeWatches;
   private final Traffic traffic;
   private final Map<String, Endpoint> endpoints = new TreeMap<>();
-  private final List<SimulatedMember> processes = new ArrayList<>();
+  private final List<SimulatedProcess> processes = new ArrayList<>();
   private boolean isOver;
 
-  HistoryLoad(Simulation simulation, SimulatedCluster cluster) {
+  HistoryLoad(Simulation simulation, Deployment deployment) {
     this.simulation = simulation;
-    this.cluster = cluster;
+    cluster = deployment.cluster;
+    clients = deployment.clients;
     dice = new Dice(simulation);
     // The clocks of the processes differ.
     recorder = new Recorder(() -> simulation.elapsed().toNanos());
     wholeWatches = new WholeWatches(recorder, CLIENT_PAUSE);
     traffic =
         new Traffic(
-            this,
+            endpointsOf(clients::instances),
             recorder,
             wholeWatches,
             new TrafficOptions(simulation.seed(), REQUEST_TIMEOUT, CLIENT_PAUSE, LEASE_TTL));
@@ -87,13 +90,15 @@ final class HistoryLoad implements Members {
         new StoreEndpoint(new Incarnation(origin.member().name(), 0), store), origin, entries);
   }
 
-  /** Runs in the process of {@code member}, which watches all keys from then on. */
-  void attach(SimulatedMember member, ReplicatedStore store) {
-    processes.add(member);
+  /** Runs in the process of {@code instance}, which watches all keys from then on. */
+  void attach(SimulatedProcess instance, ReplicatedStore store) {
+    processes.add(instance);
     Endpoint endpoint =
-        new MemberEndpoint(
-            member, new StoreEndpoint(new Incarnation(member.name(), processes.size()), store));
-    Optional.ofNullable(endpoints.put(member.name(), endpoint)).ifPresent(recorder::lost);
+        new InstanceEndpoint(
+            instance,
+            clients,
+            new StoreEndpoint(new Incarnation(instance.name(), processes.size()), store));
+    Optional.ofNullable(endpoints.put(instance.name(), endpoint)).ifPresent(recorder::lost);
     wholeWatches.opened(endpoint);
   }
 
@@ -152,7 +157,8 @@ final class HistoryLoad implements Members {
   void verify(boolean isCompacted, Clocks clocks) {
     isOver = true;
     // A watch may have been opened just as its process ended.
-    List<Endpoint> running = names().stream().map(endpoints::get).toList();
+    List<Endpoint> running =
+        clients.instances().stream().map(instance -> endpoints.get(instance.name())).toList();
     recorder.openWatches().stream()
         .filter(watch -> !running.contains(watch.endpoint()))
         .forEach(OpenWatch::lost);
@@ -162,7 +168,8 @@ final class HistoryLoad implements Members {
             key -> key.startsWith(UNRECORDED),
             isCompacted,
             processes.stream().anyMatch(Internals::isDamaged));
-    new Ending(this, recorder, wholeWatches, SimulatedCluster.RECOVERY_TIME)
+    new Ending(
+            endpointsOf(cluster::members), recorder, wholeWatches, SimulatedCluster.RECOVERY_TIME)
         .conclude("healed", neighbors);
     Report report =
         new HistoryChecker(LEASE_SLACK, neighbors).check(recorder.history().sinceOrigin());
@@ -175,16 +182,20 @@ final class HistoryLoad implements Members {
     recorder.openWatches().forEach(OpenWatch::close);
   }
 
-  @Override
-  public List<String> names() {
-    return cluster.members().stream().map(SimulatedMember::name).toList();
-  }
+  private Members endpointsOf(Supplier<List<? extends SimulatedProcess>> instances) {
+    return new Members() {
+      @Override
+      public List<String> names() {
+        return instances.get().stream().map(SimulatedProcess::name).toList();
+      }
 
-  @Override
-  public Optional<Endpoint> find(String name) {
-    return cluster.members().stream()
-        .filter(member -> member.name().equals(name) && member.isUp())
-        .findAny()
-        .map(member -> endpoints.get(name));
+      @Override
+      public Optional<Endpoint> find(String name) {
+        return instances.get().stream()
+            .filter(instance -> instance.name().equals(name) && instance.isUp())
+            .findAny()
+            .map(instance -> endpoints.get(name));
+      }
+    };
   }
 }

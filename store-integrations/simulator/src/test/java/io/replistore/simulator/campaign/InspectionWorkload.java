@@ -25,6 +25,11 @@ final class InspectionWorkload extends RecipeWorkload {
   }
 
   @Override
+  boolean runsOnClients() {
+    return false;
+  }
+
+  @Override
   void start(ReplicatedStore store) {
     Cluster cluster = store.cluster();
     var unusedMembers = cluster.addMembershipListener(members -> notified.put(store, members));

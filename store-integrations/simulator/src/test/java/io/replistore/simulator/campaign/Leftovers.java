@@ -5,25 +5,27 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.SimulatedCluster;
-import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Checks that closed recipes have left no key, lease, watcher or timer. */
 final class Leftovers {
   private static final Duration POLL = Duration.ofMillis(500);
 
   private final ClusterOperator operator;
+  private final Clients clients;
   private final Map<ReplicatedStore, RecipeTimers> timers = new IdentityHashMap<>();
 
   Leftovers(ClusterOperator operator) {
     this.operator = operator;
+    clients = operator.deployment.clients;
   }
 
   /** To be called before {@code store} is used. */
@@ -33,15 +35,13 @@ final class Leftovers {
 
   void closeAndCheck(List<RecipeWorkload> workloads) {
     operator.simulation.note("the recipes are closed");
-    workloads.forEach(workload -> workload.closeRecipes(operator.cluster));
+    workloads.forEach(workload -> workload.closeRecipes());
     // Sessions stay open until now, because their end would remove what a recipe has forgotten.
     awaitNone("keys", () -> operator.get(Leftovers::heldKeys));
-    awaitNone(
-        "watchers",
-        () -> ofEachMember(store -> Collections.nCopies(store.metrics().watchers(), "one")));
-    workloads.forEach(workload -> workload.closeSessions(operator.cluster));
+    awaitNone("watchers", () -> ofEach(clients.instances(), this::watchers));
+    workloads.forEach(workload -> workload.closeSessions());
     awaitNone("leases", this::leases);
-    awaitNone("timers", () -> ofEachMember(this::timers));
+    awaitNone("timers", () -> ofEach(operator.cluster.members(), this::timers));
   }
 
   private static List<String> heldKeys(ReplicatedStore store) {
@@ -52,10 +52,20 @@ final class Leftovers {
         .toList();
   }
 
+  /** A gateway watches its users. */
+  private List<String> watchers(ReplicatedStore store) {
+    return Stream.generate(() -> "one")
+        .limit(store.metrics().watchers())
+        .skip(clients.hasGateway(store) ? 1 : 0)
+        .toList();
+  }
+
   private List<LeaseId> leases() {
     List<LeaseId> leases = new ArrayList<>(operator.get(store -> store.leases().list().leases()));
-    for (SimulatedMember member : operator.cluster.members()) {
-      member.call(() -> StoreInternals.defaultSession(member.store())).ifPresent(leases::remove);
+    for (SimulatedProcess instance : clients.instances()) {
+      instance
+          .call(() -> StoreInternals.defaultSession(clients.storeOf(instance)))
+          .ifPresent(leases::remove);
     }
     return leases;
   }
@@ -69,12 +79,13 @@ final class Leftovers {
     return pending;
   }
 
-  private List<String> ofEachMember(Function<ReplicatedStore, List<String>> finder) {
+  private List<String> ofEach(
+      List<? extends SimulatedProcess> instances, Function<ReplicatedStore, List<String>> finder) {
     List<String> found = new ArrayList<>();
-    for (SimulatedMember member : operator.cluster.members()) {
-      member
-          .call(() -> finder.apply(member.store()))
-          .forEach(one -> found.add(one + " on " + member));
+    for (SimulatedProcess instance : instances) {
+      instance
+          .call(() -> finder.apply(clients.storeOf(instance)))
+          .forEach(one -> found.add(one + " on " + instance));
     }
     return found;
   }

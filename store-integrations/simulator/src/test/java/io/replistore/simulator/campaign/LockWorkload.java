@@ -193,7 +193,7 @@ final class LockWorkload extends RecipeWorkload {
 
   @Override
   void verify(SimulatedCluster cluster) {
-    awaitEach(cluster, "writes as a holder", writers);
+    awaitEach("writes as a holder", writers);
     stop();
     ReplicatedStore store = storeOf(cluster.leader());
     eventually(

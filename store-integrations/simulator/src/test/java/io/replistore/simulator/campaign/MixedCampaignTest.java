@@ -8,6 +8,7 @@ import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,7 @@ class MixedCampaignTest {
   private Mishaps mishaps;
   private Disasters disasters;
   private AimedFaults aimed;
+  private ClientFaults clientFaults;
   private Leftovers leftovers;
   private Upgrade upgrade;
   private boolean isLoadOver;
@@ -93,7 +96,7 @@ class MixedCampaignTest {
     deployment = new Deployment(simulation, plan, this::application);
     cluster = deployment.cluster;
     ledger = new WriteLedger(simulation);
-    history = new HistoryLoad(simulation, cluster);
+    history = new HistoryLoad(simulation, deployment);
     ReadWorkload reads = new ReadWorkload(simulation);
     Executor injector =
         change ->
@@ -105,12 +108,13 @@ class MixedCampaignTest {
                 });
     operator = new ClusterOperator(simulation, deployment, injector);
     aimed = new AimedFaults(operator, injector);
+    clientFaults = new ClientFaults(operator, injector);
     leftovers = new Leftovers(operator);
     upgrade = new Upgrade(operator);
     changes = new MemberChanges(operator);
     mishaps = new Mishaps(operator, changes);
     disasters = new Disasters(operator, changes, ledger);
-    recipes = RecipeWorkload.draw(simulation, plan, reads);
+    recipes = RecipeWorkload.draw(simulation, deployment, reads);
     recipes.forEach(recipe -> operator.exclude(recipe.excludedFaults()));
   }
 
@@ -120,6 +124,7 @@ class MixedCampaignTest {
             .filter(one -> one.name().equals(store.cluster().self().name()))
             .findAny()
             .orElse(null);
+    deployment.clients.openGateway(store);
     if (plan.backsUp()) {
       var unused = store.maintenance().scheduleBackups(deployment.backups, any -> SCHEDULE);
     }
@@ -131,11 +136,20 @@ class MixedCampaignTest {
     }
   }
 
+  private void clientApplication(SimulatedProcess client, ReplicatedStore store) {
+    new Thread(() -> ledger.load(store), "ledger").start();
+    if (loadBegins.join() && !isLoadOver) {
+      history.attach(client, store);
+      recipes.forEach(recipe -> recipe.attach(store));
+    }
+  }
+
   private void bootstrap() {
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
     if (dice.oneIn(4)) {
       upgrade.prepareFounders();
     }
+    deployment.clients.start(this::clientApplication);
     Runnable start =
         () -> {
           for (SimulatedMember member : cluster.members()) {
@@ -158,12 +172,15 @@ class MixedCampaignTest {
 
   private void runUnderLoad() throws Exception {
     operator.inTime(() -> operator.retry(history::begin));
-    operator.inTime(() -> operator.onEach(ledger::read));
+    onEachInstance(ledger::read);
     loadBegins.complete(true);
     history.startClients();
     upgrade.finalizeLater();
     for (int i = 0; i < plan.episodes(); i++) {
       disturb(dice.below(5) < 2 ? operator::deployRolling : this::incident);
+    }
+    if (!plan.clients().isEmpty()) {
+      disturb(clientFaults::any);
     }
     if (operator.voters().size() >= 3) {
       // These are last, because a restart would hide a recipe that they have left stuck.
@@ -241,6 +258,15 @@ class MixedCampaignTest {
     }
   }
 
+  private void onEachInstance(Consumer<ReplicatedStore> request) {
+    operator.inTime(
+        () ->
+            deployment
+                .clients
+                .instances()
+                .forEach(instance -> operator.retry(List.of(instance), request)));
+  }
+
   private void settle() {
     cluster.awaitHealthy();
     operator.inTime(changes::awaitSettled);
@@ -253,7 +279,7 @@ class MixedCampaignTest {
       // The next write often repairs a member that is stuck, and so would hide that.
       operator.injectFaults(Duration.ofSeconds(4));
     }
-    operator.inTime(() -> operator.onEach(ledger::verify));
+    onEachInstance(ledger::verify);
     operator.inTime(changes::awaitSettled);
     if (dice.oneIn(25)) {
       disasters.leaveLastCopyOnLearner();

@@ -10,7 +10,7 @@ import io.replistore.api.coordination.PartitionOptions;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.SimulatedCluster;
-import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -164,10 +164,10 @@ final class PartitionWorkload extends RecipeWorkload {
   @Override
   void verify(SimulatedCluster cluster) {
     List<Worker> all =
-        new ArrayList<>(cluster.members().stream().map(member -> ownOf(member, workers)).toList());
+        new ArrayList<>(instances().stream().map(member -> ownOf(member, workers)).toList());
     List<LeaseId> sessions = awaitBalance(all);
 
-    SimulatedMember member = cluster.leader();
+    SimulatedProcess member = cluster.leader();
     Worker extra = new Worker(storeOf(member));
     int before = assignments;
     completedHandOvers = 0;
@@ -207,7 +207,7 @@ final class PartitionWorkload extends RecipeWorkload {
   }
 
   /** The others take its share, and it gets that back when it has recovered. */
-  private void verifyBrokenWorker(SimulatedMember member, List<Worker> all) {
+  private void verifyBrokenWorker(SimulatedProcess member, List<Worker> all) {
     Worker broken = new Worker(storeOf(member));
     broken.isBroken = true;
     broken.participation = member.call(() -> broken.join(broken.store.coordination()));

@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param restores whether {@code restoreFrom} is set; it needs {@code backsUp}
  * @param isLoopback whether all members are on one machine, which shortens a bootstrap
  * @param hasSmallVolumes whether the disks have sizes; otherwise their free space is unknown
+ * @param clients how each client finds the gateways; without clients, members have none
  */
 record Plan(
     int voters,
@@ -26,6 +28,7 @@ record Plan(
     boolean restores,
     boolean isLoopback,
     boolean hasSmallVolumes,
+    List<Clients.Routing> clients,
     Tuning tuning) {
   /** About two simulated minutes. */
   private static final int EPISODES_OF_LONG_RUN = 10;
@@ -47,6 +50,7 @@ record Plan(
         backsUp && dice.oneIn(2),
         dice.oneIn(4),
         !tuning.hasTinyQuota() && !tuning.fillsLogMemory() && dice.oneIn(4),
+        dice.some(List.of(Clients.Routing.values()), dice.oneOf(0, 0, 0, 1, 1, 2)),
         tuning);
   }
 

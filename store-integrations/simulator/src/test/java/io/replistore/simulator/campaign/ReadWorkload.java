@@ -87,7 +87,7 @@ final class ReadWorkload extends RecipeWorkload {
       } catch (UnavailableException e) {
         // It must catch up before it serves again. Once replication has restarted, it may already
         // have the read index for that, which later writes exceed.
-        if (servingOf(store).failure() != null) {
+        if (!isClient(store) && servingOf(store).failure() != null) {
           floor = Math.max(floor, acknowledged);
         }
       }

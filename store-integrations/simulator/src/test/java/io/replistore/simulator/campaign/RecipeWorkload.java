@@ -18,6 +18,7 @@ import io.replistore.core.engine.state.Availability;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application that runs in every member's process under faults, and records what it observes.
+ * An application that runs in the process of every member and client under faults, and records what
+ * it observes.
  *
  * <p>The records outlive the processes. They are plain fields and collections: the simulator runs
  * one thread at a time and never switches inside them, whereas a lock could die with its process.
@@ -73,6 +75,8 @@ abstract class RecipeWorkload {
   /** Set before the workload starts. */
   Clocks clocks = Clocks.EXACT;
 
+  private Clients clients;
+
   /** From then on, the workload causes no trouble itself. */
   boolean areFaultsOver;
 
@@ -91,7 +95,9 @@ abstract class RecipeWorkload {
   /**
    * The workloads that every seed has, and some of the others. All their keys begin with a slash.
    */
-  static List<RecipeWorkload> draw(Simulation simulation, Plan plan, ReadWorkload reads) {
+  static List<RecipeWorkload> draw(
+      Simulation simulation, Deployment deployment, ReadWorkload reads) {
+    Plan plan = deployment.plan;
     Dice dice = new Dice(simulation);
     List<Function<Simulation, RecipeWorkload>> common =
         List.of(
@@ -118,7 +124,10 @@ abstract class RecipeWorkload {
     if (plan.tuning().hasTinyQuota() || dice.oneIn(30)) {
       drawn.add(new BulkWorkload(simulation));
     }
-    drawn.forEach(one -> one.clocks = plan.tuning().clocks());
+    for (RecipeWorkload workload : drawn) {
+      workload.clocks = plan.tuning().clocks();
+      workload.clients = deployment.clients;
+    }
     simulation.note(
         "recipes: "
             + drawn.stream().map(one -> one.getClass().getSimpleName() + one.namespace).toList());
@@ -145,12 +154,30 @@ abstract class RecipeWorkload {
     }
   }
 
+  boolean runsOnClients() {
+    return true;
+  }
+
+  final List<SimulatedProcess> instances() {
+    return clients.instances().stream()
+        .filter(instance -> runsOnClients() || instance instanceof SimulatedMember)
+        .toList();
+  }
+
+  final boolean isClient(ReplicatedStore store) {
+    String name = store.cluster().self().name();
+    return clients.processes().stream().anyMatch(client -> client.name().equals(name));
+  }
+
   Set<Fault> excludedFaults() {
     return Set.of();
   }
 
   /** Starts the workload in the calling process, as soon as the store allows it. */
   final void attach(ReplicatedStore store) {
+    if (isClient(store) && !runsOnClients()) {
+      return;
+    }
     ReplicatedStore part = namespace.isEmpty() ? store : store.namespace(namespace);
     parts.put(store, part);
     opened.put(part, new ArrayList<>());
@@ -168,16 +195,16 @@ abstract class RecipeWorkload {
     return resource;
   }
 
-  final void closeRecipes(SimulatedCluster cluster) {
-    close(cluster, resource -> !(resource instanceof Session));
+  final void closeRecipes() {
+    close(resource -> !(resource instanceof Session));
   }
 
-  final void closeSessions(SimulatedCluster cluster) {
-    close(cluster, Session.class::isInstance);
+  final void closeSessions() {
+    close(Session.class::isInstance);
   }
 
-  private void close(SimulatedCluster cluster, Predicate<AutoCloseable> isDue) {
-    for (SimulatedMember member : cluster.members()) {
+  private void close(Predicate<AutoCloseable> isDue) {
+    for (SimulatedProcess member : instances()) {
       for (AutoCloseable resource : ownOf(member, opened).stream().filter(isDue).toList()) {
         member.call(
             () -> {
@@ -189,14 +216,14 @@ abstract class RecipeWorkload {
   }
 
   /** The store that {@link #start} has got in the current process of {@code member}. */
-  final ReplicatedStore storeOf(SimulatedMember member) {
-    eventually(member + " has started", () -> parts.containsKey(member.store()));
-    return parts.get(member.store());
+  final ReplicatedStore storeOf(SimulatedProcess member) {
+    eventually(member + " has started", () -> parts.containsKey(clients.storeOf(member)));
+    return parts.get(clients.storeOf(member));
   }
 
   /** How many repairs the process of {@code part} has begun. */
   final long repairsOf(ReplicatedStore part) {
-    return servingOf(part).epoch();
+    return isClient(part) ? 0 : servingOf(part).epoch();
   }
 
   final Availability servingOf(ReplicatedStore part) {
@@ -305,16 +332,16 @@ abstract class RecipeWorkload {
   }
 
   /** Waits until the process of each member has added its store to {@code served} once more. */
-  final void awaitEach(SimulatedCluster cluster, String goal, List<ReplicatedStore> served) {
+  final void awaitEach(String goal, List<ReplicatedStore> served) {
     served.clear();
-    for (SimulatedMember member : cluster.members()) {
+    for (SimulatedProcess member : instances()) {
       ReplicatedStore own = storeOf(member);
       eventually(member + " " + goal, () -> served.contains(own));
     }
   }
 
   /** What the current process of {@code member} has put into {@code byStore}. */
-  final <T> T ownOf(SimulatedMember member, Map<ReplicatedStore, T> byStore) {
+  final <T> T ownOf(SimulatedProcess member, Map<ReplicatedStore, T> byStore) {
     eventually(member + " has started", () -> byStore.containsKey(storeOf(member)));
     return Objects.requireNonNull(byStore.get(storeOf(member)));
   }
@@ -343,7 +370,8 @@ abstract class RecipeWorkload {
    */
   final Duration checkAge(ReplicatedStore store, LeaseId lease, Duration renewed) {
     LeaseStatus status = store.leases().timeToLive(lease);
-    Duration age = simulation.elapsed().minus(renewed);
+    // A client gets the remaining TTL in whole seconds.
+    Duration age = simulation.elapsed().minus(renewed).plusSeconds(isClient(store) ? 1 : 0);
     check(
         status.granted().minus(status.remaining()).compareTo(age) <= 0,
         "lease %s has %s of %s left after only %s"

@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,7 +37,18 @@ class SmallVolumesTest {
     simulation.checkInvariants();
     Plan plan =
         new Plan(
-            3, true, 1, Optional.empty(), false, false, false, false, true, true, Tuning.DEFAULTS);
+            3,
+            true,
+            1,
+            Optional.empty(),
+            false,
+            false,
+            false,
+            false,
+            true,
+            true,
+            List.of(),
+            Tuning.DEFAULTS);
     Deployment deployment = new Deployment(simulation, plan, store -> {});
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
     deployment.cluster.awaitHealthy();

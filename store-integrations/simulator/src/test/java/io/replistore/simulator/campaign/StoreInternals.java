@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.recipes.session.SessionLease;
@@ -21,7 +22,8 @@ final class StoreInternals {
 
   /** The lease of the session that recipes share; it lasts until the store is closed. */
   static Optional<LeaseId> defaultSession(ReplicatedStore store) {
-    Object shared = ((AtomicReference<?>) get(get(store, "sessions"), "shared")).get();
+    Object owner = store.status().role() == Role.CLIENT ? get(store, "client") : store;
+    Object shared = ((AtomicReference<?>) get(get(owner, "sessions"), "shared")).get();
     return Optional.ofNullable((CompletableFuture<?>) shared)
         .map(opening -> (SessionLease) opening.exceptionally(failure -> null).getNow(null))
         .filter(SessionLease::isAlive)

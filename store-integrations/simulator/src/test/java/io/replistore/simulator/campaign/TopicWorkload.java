@@ -13,7 +13,7 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.core.value.Outcome;
 import io.replistore.simulator.SimulatedCluster;
-import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -139,7 +139,7 @@ final class TopicWorkload extends RecipeWorkload {
     int before = published.size();
     eventually("a message is published", () -> published.size() > before);
     stop();
-    for (SimulatedMember member : cluster.members()) {
+    for (SimulatedProcess member : instances()) {
       eventually(
           "the subscriber of " + member + " has caught up",
           () -> ownOf(member, latest).next.isAfter(published.lastKey()));

@@ -2,9 +2,12 @@ package io.replistore.simulator.campaign;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.engine.StoreSettings;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * The options of one seed that change no guarantee. Each is at its default or at an extreme.
@@ -96,12 +99,24 @@ record Tuning(
     return hasTinyQuota() || !compaction.equals(AutoCompaction.nearQuota());
   }
 
+  /** Sessions with a short TTL of their own inherit the margin, so it must fit them too. */
+  private Duration sessionTtl() {
+    return clocks == Clocks.DRIFTING_WITH_MARGIN
+        ? RecipeWorkload.TTL
+        : Duration.ofSeconds(sessionTtlSeconds);
+  }
+
+  StoreSettings ofClient() {
+    return new StoreSettings(
+        limits,
+        StoreSettings.REQUEST_TIMEOUT_DEFAULT,
+        sessionTtl(),
+        clocks.safetyMargin(sessionTtl()),
+        MemoryBudget.onHeap(OptionalLong.empty()));
+  }
+
   void applyTo(RaftStoreConfig.Builder config) {
-    // Sessions with a short TTL of their own inherit the margin, so it must fit them too.
-    Duration sessionTtl =
-        clocks == Clocks.DRIFTING_WITH_MARGIN
-            ? RecipeWorkload.TTL
-            : Duration.ofSeconds(sessionTtlSeconds);
+    Duration sessionTtl = sessionTtl();
     config
         .electionTimeout(Duration.ofMillis(electionMillis))
         .snapshotEntries(snapshotEntries)

@@ -15,7 +15,7 @@ import io.replistore.api.registry.ServiceView;
 import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.simulator.SimulatedCluster;
-import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -134,14 +134,14 @@ final class ViewWorkload extends RecipeWorkload {
           return true;
         });
     List<ServiceInstance> running =
-        cluster.members().stream()
+        instances().stream()
             .map(member -> ownOf(member, views).registration.instance())
             .sorted(Comparator.comparing(ServiceInstance::id))
             .toList();
     eventually(
         "exactly " + running + " are registered",
         () -> store.coordination().registry("main").discover(SERVICE).equals(running));
-    for (SimulatedMember member : cluster.members()) {
+    for (SimulatedProcess member : instances()) {
       Views own = ownOf(member, views);
       eventually(
           "the live view of " + member + " is current",

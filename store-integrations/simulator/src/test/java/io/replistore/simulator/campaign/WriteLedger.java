@@ -39,6 +39,7 @@ final class WriteLedger {
   private final Map<Long, MemberId> leaders = new HashMap<>();
   private Revision newest = Revision.ZERO;
   private int attempts;
+  private int histories;
   private boolean isIdle;
 
   WriteLedger(Simulation simulation) {
@@ -47,12 +48,17 @@ final class WriteLedger {
     pauseMillisMax = dice.oneOf(2_000, 6_000, 6_000);
   }
 
-  /** Runs in the process of a member until {@link #stop}. */
+  /** As {@link #load}, and records the leaders that this member sees. */
   void run(ReplicatedStore store) {
     var unused =
         store
             .cluster()
             .addListener((leader, term) -> leader.ifPresent(id -> onLeader(id, term.value())));
+    load(store);
+  }
+
+  /** Runs in the process of a member or a client until {@link #stop}. */
+  void load(ReplicatedStore store) {
     while (!isIdle) {
       try {
         switch (dice.below(16)) {
@@ -74,6 +80,7 @@ final class WriteLedger {
 
   /** Terms and revisions begin again after a rollback or a new bootstrap. All members are down. */
   void beginNewHistory() {
+    histories++;
     leaders.clear();
     acknowledged.clear();
     newest = Revision.ZERO;
@@ -95,8 +102,12 @@ final class WriteLedger {
 
   Revision write(ReplicatedStore store) {
     int number = attempts++;
+    int history = histories;
     Revision before = newest;
     Revision revision = store.kv().put(PREFIX + number, valueOf(number)).revision();
+    if (history != histories) {
+      return revision; // A client has outlived the cluster.
+    }
     requireAtLeast(store, revision, before.next());
     acknowledged.put(number, revision);
     newest = Collections.max(List.of(newest, revision));
@@ -105,7 +116,9 @@ final class WriteLedger {
 
   void read(ReplicatedStore store) {
     Revision before = newest;
-    requireAtLeast(store, store.kv().get("?").revision(), before);
+    int history = histories;
+    Revision revision = store.kv().get("?").revision();
+    requireAtLeast(store, revision, history == histories ? before : Revision.ZERO);
   }
 
   void writeAndRead(ReplicatedStore store) {

@@ -6,6 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Result;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.history.History.MemberEnd;
@@ -14,26 +15,32 @@ import io.replistore.history.traffic.ForwardingEndpoint;
 import io.replistore.history.traffic.StoreEndpoint;
 import io.replistore.simulator.ProcessDownException;
 import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 
-/** One incarnation of a simulated member. Its callers are paused and killed with its process. */
-final class MemberEndpoint extends ForwardingEndpoint {
-  private final SimulatedMember member;
+/**
+ * One incarnation of a simulated member or client. Its callers are paused and killed with its
+ * process.
+ */
+final class InstanceEndpoint extends ForwardingEndpoint {
+  private final SimulatedProcess instance;
+  private final Clients clients;
   private final ReplicatedStore store;
 
-  MemberEndpoint(SimulatedMember member, StoreEndpoint target) {
+  InstanceEndpoint(SimulatedProcess instance, Clients clients, StoreEndpoint target) {
     super(target);
-    this.member = member;
+    this.instance = instance;
+    this.clients = clients;
     this.store = target.store();
   }
 
   @Override
   public Result execute(Request request, Duration timeout) {
     try {
-      return member.call(inThisIncarnation(() -> super.execute(request, timeout)));
+      return instance.call(inThisIncarnation(() -> super.execute(request, timeout)));
     } catch (ProcessDownException e) {
       throw new IndeterminateException(e.toString());
     }
@@ -45,7 +52,13 @@ final class MemberEndpoint extends ForwardingEndpoint {
    */
   @Override
   public long revision() {
-    return call(() -> Math.max(StoreInternals.revisionBeforeReopen(store), super.revision()));
+    return call(
+        () ->
+            Math.max(
+                instance instanceof SimulatedMember
+                    ? StoreInternals.revisionBeforeReopen(store)
+                    : 0,
+                super.revision()));
   }
 
   @Override
@@ -71,6 +84,9 @@ final class MemberEndpoint extends ForwardingEndpoint {
 
   @Override
   public Header backup(Path file) {
+    if (!(instance instanceof SimulatedMember)) {
+      throw new UnavailableException("a client makes no backups");
+    }
     return call(() -> super.backup(file));
   }
 
@@ -81,7 +97,7 @@ final class MemberEndpoint extends ForwardingEndpoint {
 
   private <T> T call(Callable<T> work) {
     try {
-      return member.call(inThisIncarnation(work));
+      return instance.call(inThisIncarnation(work));
     } catch (ProcessDownException e) {
       throw new StoreClosedException();
     }
@@ -91,7 +107,7 @@ final class MemberEndpoint extends ForwardingEndpoint {
   @SuppressWarnings("ReferenceEquality")
   private <T> Callable<T> inThisIncarnation(Callable<T> work) {
     return () -> {
-      if (member.store() != store) {
+      if (clients.storeOf(instance) != store) {
         throw new StoreClosedException();
       }
       return work.call();
