@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.LockKind;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Election;
@@ -56,9 +57,14 @@ final class ElectionWorkload extends RecipeWorkload {
   private record Term(Leadership leadership, Holders.Holder holder, AtomicBoolean isLost) {}
 
   private final class Candidate implements CandidateListener {
+    final ReplicatedStore store;
     @Nullable SessionRecipes session;
     @Nullable Candidacy candidacy;
     @Nullable Term term;
+
+    Candidate(ReplicatedStore store) {
+      this.store = store;
+    }
 
     @Override
     public void onElected(Leadership leadership) {
@@ -66,6 +72,7 @@ final class ElectionWorkload extends RecipeWorkload {
       AtomicBoolean isLost = new AtomicBoolean();
       leadership.onLost(reason -> isLost.set(true));
       term = new Term(leadership, leaders.add(leadership, 1), isLost);
+      defect.accept(store);
     }
 
     @Override
@@ -77,6 +84,7 @@ final class ElectionWorkload extends RecipeWorkload {
         check(!term.leadership.isHeld(), "onRevoked without a lost leadership");
       }
       term = null;
+      defect.accept(store);
     }
 
     /** The next leader cannot start during this work, unless a fault has deposed this one. */
@@ -91,7 +99,7 @@ final class ElectionWorkload extends RecipeWorkload {
       check(isHeld || last.isLost.get() || isLate, "the leadership was released during onRevoked");
     }
 
-    void act(ReplicatedStore store, SessionRecipes current) {
+    void act(SessionRecipes current) {
       if (candidacy == null
           || !current.equals(session)
           || (withdraws && !areFaultsOver && oneIn(25))) {
@@ -126,9 +134,9 @@ final class ElectionWorkload extends RecipeWorkload {
     Observer observer = new Observer();
     observers.put(store, observer);
     own(store, store.coordination().election(NAME).observe(observer));
-    Candidate candidate = new Candidate();
+    Candidate candidate = new Candidate(store);
     Supplier<SessionRecipes> sessions = sessions(store);
-    repeat(500, () -> candidate.act(store, sessions.get()));
+    repeat(500, () -> candidate.act(sessions.get()));
   }
 
   private void lead(ReplicatedStore store, Term term) {
@@ -144,6 +152,11 @@ final class ElectionWorkload extends RecipeWorkload {
     } else if (oneIn(4)) {
       term.leadership.proclaim("after write " + writers.size());
     }
+  }
+
+  @Override
+  void operate(ReplicatedStore part) {
+    leaders.release(part, LockKind.ELECTION, NAME);
   }
 
   @Override

@@ -1,12 +1,17 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.LockKind;
 import io.replistore.api.coordination.Fenced;
+import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.simulator.Simulation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -20,6 +25,7 @@ final class Holders {
   private final int capacity;
   private final List<Span> instants = new ArrayList<>();
   private final List<Span> revisions = new ArrayList<>();
+  private final Set<FencingToken> released = new HashSet<>();
   private long clock;
 
   /** Both ends are inclusive. */
@@ -37,6 +43,23 @@ final class Holders {
     return new Holder(held, weight);
   }
 
+  /**
+   * Takes the resource from its first holder, which learns of that only after its successor may
+   * have begun.
+   */
+  void release(ReplicatedStore store, LockKind kind, String name) {
+    Admin admin = store.coordination().admin();
+    admin
+        .lock(kind, name)
+        .flatMap(lock -> lock.holders().stream().findFirst())
+        .ifPresent(
+            holder -> {
+              released.add(holder.token());
+              simulation.note("operator: releases " + resource + " with token " + holder.token());
+              admin.release(kind, name, holder.token());
+            });
+  }
+
   final class Holder {
     private final Fenced held;
     private final int weight;
@@ -52,7 +75,7 @@ final class Holders {
     boolean observe() {
       long now = ++clock;
       boolean isHeld = held.isHeld();
-      if (isHeld && !clocks.get().allowOverlap()) {
+      if (isHeld && !clocks.get().allowOverlap() && !released.contains(held.token())) {
         record(instants, new Span(held.token().value(), weight, granted, now), "isHeld");
       }
       return isHeld;

@@ -2,6 +2,7 @@ package io.replistore.simulator.campaign;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.LockKind;
 import io.replistore.api.coordination.Fenced;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.FencedReadWriteLock;
@@ -189,6 +190,11 @@ final class LockWorkload extends RecipeWorkload {
       criticalStep(store);
       release.run();
     }
+  }
+
+  @Override
+  void operate(ReplicatedStore part) {
+    holders.release(part, LockKind.valueOf(kind.name()), NAME);
   }
 
   @Override

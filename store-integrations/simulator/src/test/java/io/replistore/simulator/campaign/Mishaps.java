@@ -15,6 +15,7 @@ import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -72,6 +73,19 @@ final class Mishaps {
             }
           });
     }
+  }
+
+  /** The damaged member must not repair itself at the cost of a write that the absent one lacks. */
+  void damageWhileAnotherVoterIsDown() {
+    SimulatedMember victim = victim();
+    List<SimulatedMember> others = new ArrayList<>(operator.voters());
+    others.remove(victim);
+    operator.shutDown(dice.some(others, 1));
+    dice.sleepUpTo(1_000);
+    whileDown(
+        victim, dice.oneIn(4) ? victim.disk()::lose : new DataFiles(simulation, victim)::damageAny);
+    dice.sleepUpTo(6_000);
+    cluster.heal();
   }
 
   /** A volume returns to a snapshot from before the member's disk was replaced. */

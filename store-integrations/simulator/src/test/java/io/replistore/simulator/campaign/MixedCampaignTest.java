@@ -179,6 +179,10 @@ class MixedCampaignTest {
     for (int i = 0; i < plan.episodes(); i++) {
       disturb(dice.below(5) < 2 ? operator::deployRolling : this::incident);
     }
+    disturb(upgrade::finalizeDuringFaults);
+    if (dice.oneIn(3)) {
+      disturb(() -> new FaultyApplication(operator).run(recipes));
+    }
     if (!plan.clients().isEmpty()) {
       disturb(clientFaults::any);
     }
@@ -196,7 +200,7 @@ class MixedCampaignTest {
       disturb(() -> aimed.atRecipe(target, mishaps.areSurvivable()));
     }
     simulation.note("the incidents have ended");
-    operator.inTime(upgrade::finalizeNow);
+
     recipes.forEach(recipe -> recipe.areFaultsOver = true);
     List<FutureTask<?>> checks = new ArrayList<>();
     recipes.forEach(recipe -> checks.add(operator.start(() -> recipe.verify(cluster))));
@@ -247,6 +251,8 @@ class MixedCampaignTest {
       LastingFault.runAny(operator, ledger);
     } else if (choice < 14 && changes.canGrowByPeers()) {
       changes.growByPeers();
+    } else if (choice >= 18 && isRedundant) {
+      mishaps.damageWhileAnotherVoterIsDown();
     } else if (choice == 14) {
       // Few kinds, so that appends, votes and snapshots often meet a failing sync.
       operator.injectOnly(

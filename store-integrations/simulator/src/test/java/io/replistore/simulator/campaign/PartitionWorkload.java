@@ -69,6 +69,7 @@ final class PartitionWorkload extends RecipeWorkload {
 
     @Override
     public void onAssigned(HeldPartition partition) {
+      defect.accept(store);
       if (isBroken || (!areFaultsOver && oneIn(40))) {
         failures++;
         throw new IllegalStateException("the work cannot start");
@@ -82,6 +83,7 @@ final class PartitionWorkload extends RecipeWorkload {
     @Override
     public CompletionStage<?> onRevoked(HeldPartition partition) {
       Holders.Holder holder = end(partition);
+      defect.accept(store);
       criticalStep(store);
       if (!areFaultsOver && oneIn(20)) {
         return new CompletableFuture<>();

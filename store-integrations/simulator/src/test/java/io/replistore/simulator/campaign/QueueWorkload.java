@@ -3,6 +3,9 @@ package io.replistore.simulator.campaign;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.DeadItem;
+import io.replistore.api.admin.QueueKind;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.ItemQueue;
 import io.replistore.api.coordination.QueueAddition;
@@ -207,6 +210,7 @@ final class QueueWorkload extends RecipeWorkload {
   private void handle(ReplicatedStore store, Claim claim) {
     Item item = items.get(claim.utf8());
     check(item != null, "an unknown item: " + claim.utf8());
+    defect.accept(store);
     boolean[] isLeftToWorker = {false};
     attempt(
         () -> {
@@ -238,6 +242,18 @@ final class QueueWorkload extends RecipeWorkload {
           }
         }
       }
+    }
+  }
+
+  /** An operator's redrive ignores the bound. */
+  @Override
+  void operate(ReplicatedStore part) {
+    Admin admin = part.coordination().admin();
+    QueueKind queueKind = QueueKind.valueOf(kind.name());
+    List<String> ids =
+        admin.deadLetters(queueKind, NAME, o -> o).items().stream().map(DeadItem::id).toList();
+    if (sizeMax == QueueOptions.UNLIMITED && !ids.isEmpty()) {
+      simulation.note("operator: has redriven " + admin.redrive(queueKind, NAME, ids));
     }
   }
 

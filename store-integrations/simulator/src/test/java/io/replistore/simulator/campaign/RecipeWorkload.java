@@ -26,6 +26,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -83,6 +84,9 @@ abstract class RecipeWorkload {
   /** The fault for one of the next critical steps. */
   @Nullable Consumer<ReplicatedStore> trap;
 
+  /** Each handler and callback calls this; see {@link FaultyApplication}. */
+  Consumer<ReplicatedStore> defect = store -> {};
+
   RecipeWorkload(Simulation simulation) {
     this.simulation = simulation;
     random = simulation.random();
@@ -108,7 +112,8 @@ abstract class RecipeWorkload {
             NumberWorkload::new,
             TopicWorkload::new);
     List<Function<Simulation, RecipeWorkload>> rare =
-        List.of(ViewWorkload::new, BarrierWorkload::new, InspectionWorkload::new);
+        List.of(
+            ViewWorkload::new, BarrierWorkload::new, InspectionWorkload::new, ScanWorkload::new);
     List<RecipeWorkload> drawn =
         new ArrayList<>(
             List.of(
@@ -118,7 +123,7 @@ abstract class RecipeWorkload {
                 new LockWorkload(simulation),
                 new KeyTtlWorkload(simulation)));
     dice.some(common, 2).forEach(kind -> drawn.add(kind.apply(simulation)));
-    if (dice.oneIn(3)) {
+    if (!dice.oneIn(3)) {
       drawn.add(dice.pick(rare).apply(simulation));
     }
     if (plan.tuning().hasTinyQuota() || dice.oneIn(30)) {
@@ -152,6 +157,14 @@ abstract class RecipeWorkload {
       trap = null;
       fault.accept(store);
     }
+  }
+
+  /** Does what an operator may do when the application misbehaves. */
+  void operate(ReplicatedStore part) {}
+
+  /** What the workload uses of {@code store}; empty until it has started there. */
+  final Optional<ReplicatedStore> partOf(ReplicatedStore store) {
+    return Optional.ofNullable(parts.get(store));
   }
 
   boolean runsOnClients() {

@@ -49,7 +49,9 @@ record Tuning(
 
   static Tuning draw(Dice dice, int episodes) {
     boolean fillsLogMemory = dice.oneIn(60);
-    AutoCompaction scheduled = AutoCompaction.keepFor(Duration.ofSeconds(3));
+    AutoCompaction scheduled =
+        dice.either(
+            AutoCompaction.keepFor(Duration.ofSeconds(3)), AutoCompaction.keepRevisions(100));
     boolean hasTinyQuota = !fillsLogMemory && dice.oneIn(6);
     StoreLimits.Builder limits = drawLimits(dice);
     if (hasTinyQuota) {

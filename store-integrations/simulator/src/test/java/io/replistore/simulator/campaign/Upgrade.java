@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.core.PreviousRelease;
 import io.replistore.simulator.SimulatedMember;
+import java.time.Duration;
 
 /**
  * Lets a cluster bootstrap in format 4, and finalizes its upgrade among the faults. So leases run
@@ -29,9 +30,21 @@ final class Upgrade {
     }
   }
 
-  /** Returns at once. */
-  void finalizeLater() {
+  /** Raises the format among faults and crashes of the leader, unless that has happened already. */
+  void finalizeDuringFaults() {
     if (isPending) {
+      operator.duringFaults(
+          Duration.ofSeconds(3),
+          () -> {
+            operator.perhapsCrashSoon(operator.cluster::leader);
+            finalizeNow();
+          });
+    }
+  }
+
+  /** Returns at once. Half of the seeds leave the upgrade to {@link #finalizeDuringFaults}. */
+  void finalizeLater() {
+    if (isPending && operator.dice.oneIn(2)) {
       var unused =
           operator.start(
               () -> {
@@ -42,7 +55,7 @@ final class Upgrade {
   }
 
   /** Retries until all members are reachable. */
-  void finalizeNow() {
+  private void finalizeNow() {
     while (isPending) {
       if (attempt(operator.dice.pick(operator.cluster.members()))) {
         operator.simulation.note("operator: has finalized the upgrade");

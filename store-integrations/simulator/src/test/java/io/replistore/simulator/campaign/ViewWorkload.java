@@ -5,9 +5,12 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.admin.Admin;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
+import io.replistore.api.error.ConfigRejectedException;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.api.registry.ServiceRegistry;
@@ -60,6 +63,7 @@ final class ViewWorkload extends RecipeWorkload {
       var unused = own(store, store.watch().view(DATA)).addListener(this::onData);
       config = own(store, store.coordination().config("/config/", ViewWorkload::readShare));
       unused = config.addListener(this::onConfig);
+      unused = config.addListener(version -> defect.accept(store));
       ServiceRegistry registry = store.coordination().registry("main");
       services = own(store, registry.follow(SERVICE));
       ServiceInstance self = ServiceInstance.of(SERVICE, "instance-" + instances++);
@@ -121,6 +125,20 @@ final class ViewWorkload extends RecipeWorkload {
 
   private static void setShare(ConfigView<Integer> config, int share) {
     config.change(edit -> edit.put("share", "" + share).put("rest", "" + (TOTAL - share)));
+  }
+
+  @Override
+  void operate(ReplicatedStore part) {
+    Admin admin = part.coordination().admin();
+    Bytes prefix = Bytes.utf8("/config/");
+    try {
+      admin.history(prefix).stream()
+          .skip(random.nextInt(3))
+          .findFirst()
+          .ifPresent(version -> admin.revert(prefix, version.revision()));
+    } catch (ConfigRejectedException | InvalidArgumentException e) {
+      // The version is invalid or has left the history, or this process has no view yet.
+    }
   }
 
   @Override
