@@ -51,7 +51,8 @@ public final class SharedPoolHooks {
       })
   public static ForkJoinPool own(ForkJoinPool pool) {
     Task me = Task.active();
-    if (me == null || !PoolHooks.isStatic(me, pool)) {
+    // The JDK may have created the common pool during this run.
+    if (me == null || (pool != ForkJoinPool.commonPool() && !PoolHooks.isStatic(me, pool))) {
       return pool;
     }
     return me.group.local(pool, ForkJoinPool.class, () -> copyOf(pool));

@@ -16,7 +16,7 @@ class DeterminismTest {
   private static List<Run> runAndClose(WorkerProcess worker, long... seeds) {
     List<Run> runs = new ArrayList<>();
     try (worker) {
-      for (String test : List.of("clusterWithFaults", "randomValues")) {
+      for (String test : List.of("randomValues", "clusterWithFaults")) {
         for (long seed : seeds) {
           Outcome outcome = worker.run(Examples.id(test), seed, 30);
           assertThat(outcome.failure()).isNull();
@@ -48,9 +48,9 @@ class DeterminismTest {
 
     assertThat(runs).containsExactlyInAnyOrderElementsOf(other.join());
     assertThat(runs).extracting(Run::timeline).doesNotHaveDuplicates();
-    assertThat(runs.get(0).trace()).isNotEqualTo(runs.get(1).trace());
-    assertThat(runs.get(0).switches()).isGreaterThan(1_000);
-    assertThat(runs.get(0).timeline())
+    assertThat(runs.get(2).trace()).isNotEqualTo(runs.get(3).trace());
+    assertThat(runs.get(2).switches()).isGreaterThan(1_000);
+    assertThat(runs.get(2).timeline())
         .anyMatch(line -> line.matches(".* [abc] is the Raft leader in term \\d+"))
         .anyMatch(line -> line.matches(".* [abc] acquires job with token .*"));
   }
