@@ -167,7 +167,7 @@ final class ElectionWorkload extends RecipeWorkload {
       Election election = storeOf(member).coordination().election(NAME);
       eventually(
           "the observer of " + member + " reports the leader",
-          () -> ownOf(member, observers).leader.equals(election.leader()));
+          () -> ownOf(member, observers).leader.equals(member.call(election::leader)));
     }
   }
 }

@@ -9,12 +9,14 @@ import io.replistore.api.registry.Registration.State;
 import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.core.value.Outcome;
 import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
 
 /**
  * After the faults, the store has exactly the open ephemeral keys of the running processes, each
@@ -26,6 +28,9 @@ final class EphemeralWorkload extends RecipeWorkload {
 
   /** Distinguishes its leases from those of other workloads. */
   private static final Duration OWN_TTL = TTL.plusMillis(123);
+
+  /** What a client makes of that TTL. */
+  private static final Duration ROUNDED_TTL = TTL.plusSeconds(1);
 
   private final Map<ReplicatedStore, List<EphemeralKey>> keysByStore = new IdentityHashMap<>();
   private int numbers;
@@ -84,10 +89,18 @@ final class EphemeralWorkload extends RecipeWorkload {
     for (EphemeralKey key : keys) {
       boolean mayEnd = key.key().utf8().equals(CONTENDED) && key.state() == State.REPLACED;
       check(mayEnd || isOpen(key), key.key() + " is " + key.state());
-      key.close();
     }
-    eventually("no lease is left", () -> leasesWithTtl(cluster, OWN_TTL).isEmpty());
-    check(admitted(() -> matches(part, keys)), "a key has outlived its lease");
+    for (SimulatedProcess instance : instances()) {
+      ownOf(instance, keysByStore).forEach(key -> instance.call(Executors.callable(key::close)));
+    }
+    eventually(
+        "no lease is left",
+        () ->
+            leasesWithTtl(cluster, OWN_TTL).isEmpty()
+                && leasesWithTtl(cluster, ROUNDED_TTL).isEmpty());
+    check(
+        admitted(() -> part.kv().range(KeyRange.all())).count() == 0,
+        "a key has outlived its lease");
   }
 
   private static boolean isOpen(EphemeralKey key) {

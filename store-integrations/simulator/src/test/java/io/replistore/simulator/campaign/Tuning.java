@@ -2,7 +2,7 @@ package io.replistore.simulator.campaign;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.maintenance.AutoCompaction;
-import io.replistore.core.engine.StoreSettings;
+import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
