@@ -433,6 +433,18 @@ class ScheduledJobsTest {
   }
 
   @Test
+  void lateRunOutlastsItsPeriod_theOtherInheritedTicksStillRun() {
+    start("a", Leading.class, MINUTELY).close();
+    sleep(180);
+    work = call -> sleep(calls.size() == 1 ? 70 : 0);
+
+    var context = start("a", Leading.class, MINUTELY);
+    sleep(75);
+
+    assertThat(ranFailedSkippedMissed(context)).containsExactly(4, 0, 0, 0);
+  }
+
+  @Test
   void downtime_withCatchUp_keepsEachTick() {
     readsDueTime = false;
     start("a", Leading.class, MINUTELY, "catch-up=1h").close();

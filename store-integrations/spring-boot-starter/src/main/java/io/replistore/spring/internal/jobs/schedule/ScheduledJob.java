@@ -242,7 +242,10 @@ public final class ScheduledJob implements HoldListener, RunListener {
     wasRerunLast = false;
     calls.forEach(
         (slot, plan) -> {
-          slots.plan(slot, plan, "this instance was paused or busy, or its clock was set");
+          slots.plan(
+              slot,
+              plan,
+              "this instance waited for the store, was paused or busy, or its clock was set");
           slot.isDispatched = true;
           slot.lastDispatched = plan.due();
           slot.openRuns++;
@@ -325,7 +328,11 @@ public final class ScheduledJob implements HoldListener, RunListener {
                 - Math.min(run.storeWait().toNanos(), FAILOVER.toNanos()));
     for (Slot slot : dispatched) {
       if (slot.isDispatched && !isCancelled && ownership.admits(slot.hold)) {
-        slots.advance(slot, cadence.afterRun(slot.plan.due(), took, now));
+        // A slow run, as in a cold JVM, must not cost the ticks that this instance has inherited.
+        boolean isNextInherited =
+            slot.plan.isBacklog() && !cadence.after(slot.plan.due()).isAfter(slot.since);
+        slots.advance(
+            slot, cadence.afterRun(slot.plan.due(), isNextInherited ? Duration.ZERO : took, now));
       }
       slot.isDispatched = false;
     }

@@ -16,6 +16,9 @@ final class Slot {
   /** The revision of the record that was found; later ones are this owner's. */
   final long foundRevision;
 
+  /** When this instance took the job over. */
+  final Instant since;
+
   volatile JobRecord record;
   Plan plan;
 
@@ -70,6 +73,7 @@ final class Slot {
   Slot(Hold hold, long foundRevision, JobRecord record, Plan plan) {
     this.hold = hold;
     this.foundRevision = foundRevision;
+    this.since = record.updated();
     this.record = record;
     this.plan = plan;
     this.storedRun = record.last();
