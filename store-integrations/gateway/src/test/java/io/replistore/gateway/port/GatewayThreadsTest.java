@@ -42,7 +42,7 @@ class GatewayThreadsTest {
         Pipe.SourceChannel unused = pipe.source()) {
       threads.afterError(closed::countDown);
       sink.configureBlocking(false);
-      IoEventLoop loop = (IoEventLoop) threads.accepting().next();
+      IoEventLoop loop = (IoEventLoop) threads.newAcceptingLoop().next();
       var failing =
           new NioSelectableChannelIoHandle<Pipe.SinkChannel>(sink) {
             @Override
@@ -67,9 +67,10 @@ class GatewayThreadsTest {
   void threads_doNotInheritTheContextOfTheirCreator() {
     ClassLoader ofOpener = Thread.currentThread().getContextClassLoader();
     try (GatewayThreads threads = new GatewayThreads()) {
+      Executor connections = threads.newConnectionLoops();
       USER.set("ann");
       Thread.currentThread().setContextClassLoader(null);
-      for (Executor pool : List.of(threads.responses(), threads.connections(), threads.timer())) {
+      for (Executor pool : List.of(threads.responses(), connections, threads.timer())) {
         assertThat(CompletableFuture.supplyAsync(USER::get, pool).join()).isNull();
         assertThat(
                 CompletableFuture.supplyAsync(
