@@ -94,7 +94,7 @@ public final class BlockedRecipes {
     public void replaceRejected(List<Object> identity, Runnable end) {
       this.onReplaced = end;
       this.identity = identity;
-      for (Status old : denied) {
+      for (Status old : List.copyOf(denied)) {
         if (old.identity.equals(identity) && denied.remove(old)) {
           log.info("a new recipe replaces one that was denied recipe={}", recipe());
           old.onReplaced.run();
