@@ -15,6 +15,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.replistore.api.ReplicatedStore;
 import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -211,6 +212,26 @@ class ArchitectureTest {
                             "io.replistore.core.time..",
                             "io.replistore.core.util.."))),
         Violation.dependency(CORE + ".recipes.lock", CORE + ".mvcc"));
+  }
+
+  /** The application can block the callbacks of its own view, which also has no reserve. */
+  @Test
+  void recipes_useARecipeStore_unlessTheyRunApplicationCode() {
+    ARCHITECTURE.check(
+        noClasses()
+            .that(resideInAnyPackage(CORE + ".recipes.."))
+            .and(
+                resideOutsideOfPackages(
+                    CORE + ".recipes.config",
+                    CORE + ".recipes.coordination",
+                    CORE + ".recipes.keyspace",
+                    CORE + ".recipes.scope",
+                    CORE + ".recipes.stm",
+                    CORE + ".recipes.topic"))
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(ReplicatedStore.class),
+        Violation.member(CORE + ".recipes.lock", "io.replistore.api.ReplicatedStore store;"));
   }
 
   /** This lets every layer use them. */

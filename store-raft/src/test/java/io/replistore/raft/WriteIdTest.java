@@ -11,7 +11,7 @@ import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.internal.Deduplication;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
@@ -26,7 +26,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Writes whose caller retries them; see {@link Deduplication#once}. */
+/** Writes whose caller retries them; see {@link MemberExtensions#once}. */
 class WriteIdTest {
   private static final Duration TTL = Duration.ofMinutes(5);
 
@@ -42,11 +42,11 @@ class WriteIdTest {
   }
 
   private static WriteId newId(ReplicatedStore of) {
-    return Deduplication.of(of.async()).writeId(UUID.randomUUID()).orElseThrow();
+    return MemberExtensions.of(of.async()).writeId(UUID.randomUUID()).orElseThrow();
   }
 
   private AsyncStore once() {
-    return Deduplication.of(store.async(Runnable::run)).once(newId(store));
+    return MemberExtensions.of(store.async(Runnable::run)).once(newId(store));
   }
 
   @Test
@@ -62,17 +62,18 @@ class WriteIdTest {
       for (TestMember member : cluster.members()) {
         AsyncStore view = member.store().namespace("/app/").async();
         AsyncStore fenced =
-            Deduplication.of(view)
+            MemberExtensions.of(view)
                 .once(put)
                 .when(new WriteCondition(List.of(), List.of(), List.of()))
-                .orElse(Deduplication.of(view).once(put));
+                .orElse(MemberExtensions.of(view).once(put));
         PutResult result =
             fenced.kv().put(Bytes.utf8("k"), Bytes.utf8("new"), PutOptions::withPrevious).join();
 
         assertThat(result.previous().version()).isOne();
-        assertThat(Deduplication.of(view).once(grant).leases().grant(TTL).join().id())
+        assertThat(MemberExtensions.of(view).once(grant).leases().grant(TTL).join().id())
             .isEqualTo(leader.leases().list().leases().get(0));
-        assertThatThrownBy(Deduplication.of(view).once(outsideWindow).kv().put("k", "never")::join)
+        assertThatThrownBy(
+                MemberExtensions.of(view).once(outsideWindow).kv().put("k", "never")::join)
             .hasCauseInstanceOf(UnavailableException.class);
       }
       assertThat(leader.kv().get("/app/k").find().orElseThrow().version()).isEqualTo(2);
@@ -96,7 +97,7 @@ class WriteIdTest {
   void idOfAnotherHistory_isRejected() {
     try (ReplicatedStore other = InMemoryStore.create()) {
       assertThatThrownBy(
-              Deduplication.of(other.async()).once(newId(store)).kv().put("k", "v")::join)
+              MemberExtensions.of(other.async()).once(newId(store)).kv().put("k", "v")::join)
           .hasMessageContaining("another cluster");
     }
   }

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Identifies one write over all its attempts, on any member; see {@link Deduplication#once}.
+ * Identifies one write over all its attempts, on any member; see {@link MemberExtensions#once}.
  *
  * @param history identifies the log; a cluster that is restored or rebuilt has another one
  * @param afterIndex an index of that log that was committed before the first attempt

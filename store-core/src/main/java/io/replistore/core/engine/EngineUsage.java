@@ -4,7 +4,6 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.internal.UsageSource;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.mvcc.usage.UsageScan;
 import io.replistore.core.recipes.request.BlockingWaits;
@@ -12,7 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Measures usage on the callers' threads, one at a time, so that it takes at most one CPU. */
-final class EngineUsage implements UsageSource {
+final class EngineUsage {
   static final int CALLS_MAX = 4;
 
   private final LocalState state;
@@ -23,8 +22,7 @@ final class EngineUsage implements UsageSource {
     this.state = state;
   }
 
-  @Override
-  public Usage usage(KeyRange keys, int prefixLength) {
+  Usage usage(KeyRange keys, int prefixLength) {
     if (!calls.tryAcquire()) {
       throw new OverloadedException("the limit of concurrent usage calls", CALLS_MAX);
     }

@@ -15,9 +15,7 @@ import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.internal.Deduplication;
-import io.replistore.api.internal.RecipeSupport;
-import io.replistore.api.internal.UsageSource;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
@@ -41,14 +39,14 @@ import io.replistore.core.engine.request.RequestProposer;
 import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.frontend.Callbacks;
+import io.replistore.core.frontend.RootRecipeStore;
 import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.frontend.TxnBuilder;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.recipes.config.RejectedConfigs;
-import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.request.AsyncCalls;
-import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.scope.ScopedStore;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
@@ -69,7 +67,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the public interface of the store on top of the local state, and of the parts that
  * replication provides.
  */
-public final class StoreEngine implements ReplicatedStore, InternalAccess, ReserveAccess {
+public final class StoreEngine implements ReplicatedStore {
   private final LocalState state;
   private final Seams seams;
   private final Duration timeout;
@@ -83,8 +81,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
   private final BackupJobs backups;
   private final Maintenance maintenance;
   private final AsyncStore async;
-  private final ReplicatedStore inner;
-  private final ReplicatedStore reserve;
+  private final RecipeStore recipeStore;
   private final SessionRegistry sessions;
   private final Recipes recipes;
   private final CloseOnce closing;
@@ -156,16 +153,17 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     this.backups = new BackupJobs(state, backupCreator, seams.cluster());
     this.maintenance = new EngineMaintenance(state, reader, backupCreator, backups);
     this.async = new Async(callbacks, keyValues, committer, leases);
-    this.inner = newInner(ownCallbacks, committer, leases);
     RequestProposer reserved = requests.withReserve();
-    this.reserve =
-        newInner(
+    RecipeStore reserve =
+        newRecipeStore(
             ownCallbacks,
             new TxnCommitter(reader, reserved, timeout),
-            new EngineLeases(state, reader, reserved, seams.leases(), timeout));
+            new EngineLeases(state, reader, reserved, seams.leases(), timeout),
+            null);
+    this.recipeStore = newRecipeStore(ownCallbacks, committer, leases, reserve);
     this.sessions =
         new SessionRegistry(
-            inner,
+            recipeStore,
             new RecipeContext(
                 state.threads()::callListener,
                 state.threads()::dispatch,
@@ -193,9 +191,16 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
             this::end, () -> state.hub().isInsideListener() || seams.isWaitedFor().getAsBoolean());
   }
 
-  private InternalStore newInner(Callbacks callbacks, TxnCommitter txns, EngineLeases grants) {
-    return new InternalStore(
-        this, watches.own(), new Async(callbacks, keyValues, txns, grants), txns, grants);
+  private RecipeStore newRecipeStore(
+      Callbacks callbacks, TxnCommitter txns, EngineLeases grants, @Nullable RecipeStore reserve) {
+    return new RootRecipeStore(
+        this,
+        keyValues,
+        () -> new TxnBuilder(txns::commit),
+        watches.own(),
+        grants,
+        new Async(callbacks, keyValues, txns, grants),
+        reserve);
   }
 
   @Override
@@ -230,7 +235,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
 
   @Override
   public Coordination coordination() {
-    return recipes.over(this);
+    return recipes.over(this, recipeStore);
   }
 
   @Override
@@ -243,16 +248,6 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     Objects.requireNonNull(executor, "executor");
     return new Async(
         Callbacks.ofApplication(executor, seams.callbacks()), keyValues, committer, leases);
-  }
-
-  @Override
-  public ReplicatedStore inner() {
-    return inner;
-  }
-
-  @Override
-  public ReplicatedStore reserve() {
-    return reserve;
   }
 
   @Override
@@ -297,12 +292,12 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
 
   @Override
   public ReplicatedStore namespace(Bytes prefix) {
-    return ScopedStore.namespace(this, prefix, recipes);
+    return ScopedStore.namespace(this, recipeStore, prefix, recipes);
   }
 
   @Override
   public ReplicatedStore readOnly() {
-    return ScopedStore.readOnly(this, recipes);
+    return ScopedStore.readOnly(this, recipeStore, recipes);
   }
 
   @Override
@@ -320,7 +315,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     closer.run();
   }
 
-  private final class Async implements RecipeSupport, UsageSource, Deduplication, AsyncStore {
+  private final class Async implements MemberExtensions, AsyncStore {
     private final Callbacks callbacks;
     private final RequestProposer writes;
     private final @Nullable WriteId id;
@@ -364,11 +359,17 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     }
 
     @Override
-    public AsyncStore withReserve() {
+    public boolean isMember() {
+      return true;
+    }
+
+    @Override
+    public Optional<AsyncStore> withReserve() {
       AsyncStore reserved = through(writes.withReserve(), id);
       // The leader's heap has no reserve for an unbounded number of clients.
-      return new ClientReserve(
-          this, reserved, state.leaseMemory().isFull() ? asyncLeases : reserved.leases());
+      return Optional.of(
+          new ClientReserve(
+              this, reserved, state.leaseMemory().isFull() ? asyncLeases : reserved.leases()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.LossyStore.Fate;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
@@ -32,8 +33,9 @@ public final class LossyFixture implements AutoCloseable {
   }
 
   public Coordination recipesOver(ReplicatedStore part) {
-    return new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, clock)))
-        .over(part);
+    return new Recipes(
+            new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, clock)))
+        .over(part, RecipeStores.of(part));
   }
 
   /** Sets the faults of the next writes; later writes succeed. */

@@ -2,6 +2,7 @@ package io.replistore.core.recipes;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.session.SessionRegistry;
@@ -21,9 +22,11 @@ public final class OtherProcess {
   /** Takes its session from {@code store}, and accesses the data through {@code part}. */
   public OtherProcess(ReplicatedStore store, ReplicatedStore part, ManualTicker clock) {
     ticker = new PausableTicker(clock);
-    Recipes all = new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, ticker)));
-    sessions = new SharedSession(part, all);
-    recipes = all.over(part);
+    Recipes all =
+        new Recipes(
+            new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, ticker)));
+    sessions = new SharedSession(RecipeStores.of(part), all);
+    recipes = all.over(part, RecipeStores.of(part));
   }
 
   /** Its default session, for recipes that a test builds itself. */

@@ -3,7 +3,7 @@ package io.replistore.core.recipes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.SessionOptions;
-import io.replistore.core.recipes.coordination.InternalAccess;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.SessionRegistry;
@@ -21,7 +21,7 @@ public final class Process implements AutoCloseable {
     ticker = new PausableTicker(clock);
     network = new FaultyStore(shared);
     store = network.view();
-    context = new SessionRegistry(store, TestContexts.of(Runnable::run, ticker));
+    context = new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, ticker));
   }
 
   public Coordination recipes() {
@@ -30,12 +30,12 @@ public final class Process implements AutoCloseable {
 
   /** The recipes in a namespace. */
   public Coordination recipesOver(ReplicatedStore part) {
-    return new Recipes(context).over(part);
+    return new Recipes(context).over(part, RecipeStores.of(part));
   }
 
   /** An internal session in a namespace. */
   public BoundSession session(ReplicatedStore part, Duration ttl) {
-    return context.open(InternalAccess.of(part), new SessionOptions(ttl));
+    return context.open(RecipeStores.of(part), new SessionOptions(ttl));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeContext;
@@ -56,8 +57,10 @@ public abstract class ScriptedFixture {
   protected volatile Supplier<Duration> stall = () -> Duration.ZERO;
 
   protected final CountingTicker ticker = new CountingTicker(clock);
-  protected final SessionRegistry registry = new SessionRegistry(script.view(), context());
-  protected final Coordination recipes = new Recipes(registry).over(script.view());
+  protected final SessionRegistry registry =
+      new SessionRegistry(RecipeStores.of(script.view()), context());
+  protected final Coordination recipes =
+      new Recipes(registry).over(script.view(), RecipeStores.of(script.view()));
 
   private RecipeContext context() {
     RecipeContext plain = TestContexts.of(Runnable::run, clock);
@@ -100,7 +103,7 @@ public abstract class ScriptedFixture {
   }
 
   protected final BoundSession defaultSession() {
-    return new BoundSession(registry.shared().join(), script.view(), registry);
+    return new BoundSession(registry.shared().join(), RecipeStores.of(script.view()), registry);
   }
 
   /** Writes the fencing key of the default session, as the rollback of another request does. */

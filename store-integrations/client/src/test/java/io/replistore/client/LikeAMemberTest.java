@@ -24,7 +24,7 @@ import io.replistore.api.topic.Topic;
 import io.replistore.core.FaultyProxy;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
-import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.util.Closer;
 import io.replistore.gateway.GatewayLimits;
@@ -126,7 +126,8 @@ class LikeAMemberTest {
             TxnRequest.when().then(item, value),
             TxnRequest.when().then(Op.delete(queue + "value/none"), item, value),
             TxnRequest.when().then(Op.delete(queue + "value/small"), item, value))) {
-      assertThatThrownBy(ReserveAccess.of(client).async().txn(request)::join, "%s", request)
+      assertThatThrownBy(
+              RecipeStores.of(client).withReserve().async().txn(request)::join, "%s", request)
           .hasCauseInstanceOf(NoSpaceException.class);
     }
   }

@@ -3,7 +3,7 @@ package io.replistore.gateway;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.WriteCondition;
-import io.replistore.api.internal.Deduplication;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.view.LiveView;
@@ -92,7 +92,7 @@ final class LaggingUsers implements AutoCloseable {
         });
   }
 
-  interface OfMember extends AsyncStore, Deduplication {}
+  interface OfMember extends AsyncStore, MemberExtensions {}
 
   private AsyncStore intercepted(AsyncStore store) {
     AsyncLeases leases =

@@ -7,6 +7,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.duty.Duties;
 import io.replistore.core.frontend.LatencyRecorder;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
@@ -112,6 +113,8 @@ final class ClientRecipes {
 
   private Session open(LeaseId lease, String name) {
     ReplicatedStore part = new LentLease(store.namespace(directory(name)), lease).asStore();
-    return new Recipes(new SessionRegistry(part, context)).over(part).openSession();
+    return new Recipes(new SessionRegistry(RecipeStores.of(part), context))
+        .over(part, RecipeStores.of(part))
+        .openSession();
   }
 }

@@ -5,7 +5,6 @@ import static io.replistore.api.internal.MessageText.quoted;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.AdminOptions;
@@ -15,6 +14,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 public record AdminScope(SessionSource sessions, AdminOptions options) {
   private static final Logger log = LoggerFactory.getLogger(Admin.class);
 
-  public ReplicatedStore store() {
-    return sessions.part();
+  public RecipeStore store() {
+    return sessions.store();
   }
 
   public boolean mayRead(KeyRange keys) {

@@ -3,7 +3,6 @@ package io.replistore.core.recipes.barrier;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.LeaseNotFoundException;
@@ -18,6 +17,7 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.ConflictRetry;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
@@ -44,7 +44,7 @@ import java.util.function.UnaryOperator;
  * enter does.
  */
 final class BarrierRounds {
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final RecipeKeys keys;
   private final RecipeKeys places;
   private final KeyRange waiting;
@@ -95,7 +95,7 @@ final class BarrierRounds {
    *
    * @param comparesMax the maximum number of compares per transaction
    */
-  BarrierRounds(ReplicatedStore store, String name, int participants, int comparesMax) {
+  BarrierRounds(RecipeStore store, String name, int participants, int comparesMax) {
     this.comparesMax = comparesMax;
     this.store = store;
     this.keys = RecipeKind.DOUBLE_BARRIER.keys(name);

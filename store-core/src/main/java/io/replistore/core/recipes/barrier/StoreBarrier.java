@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.barrier;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.SharedBarrier;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
@@ -10,6 +9,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
@@ -17,12 +17,12 @@ import java.util.Optional;
 
 /** A barrier that is held as long as its key exists. */
 public final class StoreBarrier implements SharedBarrier {
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final Bytes key;
   private final SessionSource sessions;
 
   public StoreBarrier(SessionSource sessions, String name) {
-    this.store = sessions.part();
+    this.store = sessions.store();
     this.key = RecipeKind.BARRIER.keys(name).key("held");
     this.sessions = sessions;
   }

@@ -59,7 +59,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     this.sessions = sessions;
     this.rounds =
         new BarrierRounds(
-            sessions.part(), name, participants, sessions.context().limits().txnOpsMax());
+            sessions.store(), name, participants, sessions.context().limits().txnOpsMax());
     this.participants = participants;
   }
 
@@ -126,7 +126,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     member.session().sessionLease().add(stop);
     try {
       return wait.await(
-          sessions.part().watch(),
+          sessions.store().watch(),
           rounds.all(),
           since.next(),
           events -> events.stream().anyMatch(event -> isChange(event, member)),
@@ -193,13 +193,13 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
       EventWait.End end =
           new EventWait()
               .await(
-                  sessions.part().watch(),
+                  sessions.store().watch(),
                   rounds.waiting(),
                   others.seen().next(),
                   events -> left.addAndGet(-deletes(events)) <= 0,
                   deadline);
       if (end == EventWait.End.TIME_OVER) {
-        BlockingWaits.checkLeader(sessions.part());
+        BlockingWaits.checkLeader(sessions.store());
       }
       if (end != EventWait.End.MISSED) {
         return end == EventWait.End.HAPPENED;

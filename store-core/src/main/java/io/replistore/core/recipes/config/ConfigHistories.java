@@ -2,12 +2,11 @@ package io.replistore.core.recipes.config;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.AdminOptions;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.admin.AdminScope;
-import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.threads.CoalescingTask;
@@ -32,11 +31,11 @@ final class ConfigHistories {
   private final RecipeContext context;
   private final LogThrottle warnings;
   private final CoalescingTask sweeps;
-  private final Map<ReplicatedStore, SessionSource> due = new ConcurrentHashMap<>();
+  private final Map<RecipeStore, SessionSource> due = new ConcurrentHashMap<>();
   private final Map<HistoryRecorder, SessionSource> open = new ConcurrentHashMap<>();
 
   @GuardedBy("this")
-  private final Map<ReplicatedStore, Long> sweptNanos = new HashMap<>();
+  private final Map<RecipeStore, Long> sweptNanos = new HashMap<>();
 
   @GuardedBy("this")
   private Ticker.@Nullable Timer timer;
@@ -65,7 +64,7 @@ final class ConfigHistories {
     // A full store still accepts deletes, which must be possible to undo.
     HistoryWriter writer =
         new HistoryWriter(
-            ReserveAccess.of(sessions.part()).async(),
+            sessions.store().withReserve().async(),
             keys,
             context.limits(),
             new Fingerprint.Cache());
@@ -116,23 +115,23 @@ final class ConfigHistories {
   private void requestSweep(SessionSource sessions) {
     synchronized (this) {
       long now = context.ticker().nanos();
-      Long swept = sweptNanos.get(sessions.part());
+      Long swept = sweptNanos.get(sessions.store());
       if ((swept != null && now - swept < INTERVAL.toNanos()) || due.size() >= NAMESPACES_MAX) {
         return;
       }
       if (sweptNanos.size() == NAMESPACES_MAX) {
         sweptNanos.clear();
       }
-      sweptNanos.put(sessions.part(), now);
+      sweptNanos.put(sessions.store(), now);
     }
-    due.put(sessions.part(), sessions);
+    due.put(sessions.store(), sessions);
     sweeps.signal();
   }
 
   private void sweepDue() {
     due.forEach(
-        (part, sessions) -> {
-          due.remove(part);
+        (store, sessions) -> {
+          due.remove(store);
           new HistorySweeper(new AdminScope(sessions, AdminOptions.DEFAULT)).sweep();
         });
   }

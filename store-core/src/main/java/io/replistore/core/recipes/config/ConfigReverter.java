@@ -12,7 +12,6 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.request.ConflictRetry;
-import io.replistore.core.recipes.request.ReserveAccess;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +33,8 @@ record ConfigReverter(AdminScope scope, HistoryKeys keys, List<StoreConfig<?>> v
     for (int attempt = 0; attempt < ConflictRetry.ATTEMPTS_MAX; attempt++) {
       List<KeyValue> stored = keys.read(kv, "revert", o -> o);
       ConfigHistory history =
-          ConfigHistory.of(kv, keys, stored, StoredValues.readAll(scope.store(), keys.prefix()));
+          ConfigHistory.of(
+              kv, keys, stored, StoredValues.readAll(scope.store().kv(), keys.prefix()));
       ConfigContent target = history.contentAt(revision).orElseThrow(() -> unknown(revision));
       views.forEach(view -> view.validate(target));
       ConfigDiff diff = ConfigDiff.between(history.now().content(), target);
@@ -61,7 +61,9 @@ record ConfigReverter(AdminScope scope, HistoryKeys keys, List<StoreConfig<?>> v
     recorder.ifPresent(one -> one.observe(now));
     // The value to be undone may be what has filled the store.
     TxnResult result =
-        ReserveAccess.of(scope.store())
+        scope
+            .store()
+            .withReserve()
             .txn()
             .when(Compare.modRevision(keys.values()).isLessThan(now.revision().next()))
             .then(nested(ops(diff)).toArray(Op[]::new))

@@ -11,7 +11,6 @@ import io.replistore.api.kv.Op;
 import io.replistore.core.duty.Duty;
 import io.replistore.core.duty.DutyKind;
 import io.replistore.core.recipes.admin.AdminScope;
-import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.session.RecipeKind;
 import java.time.Duration;
 import java.util.Optional;
@@ -68,7 +67,9 @@ record HistorySweeper(AdminScope scope) {
       return;
     }
     Revision read = stored.map(KeyValue::modRevision).orElse(Revision.ZERO);
-    ReserveAccess.of(scope.store())
+    scope
+        .store()
+        .withReserve()
         .txn()
         .when(Compare.modRevision(keys.head()).isEqualTo(read))
         .then(step)

@@ -1,9 +1,8 @@
 package io.replistore.core.recipes.config;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.config.ConfigRejection;
-import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.Collections;
 import java.util.List;
@@ -15,28 +14,27 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Tracks the open configuration views of one member, to report those that reject their content. */
 public final class RejectedConfigs {
   /** The namespace of each view. */
-  private final Map<StoreConfig<?>, ReplicatedStore> open = new ConcurrentHashMap<>();
+  private final Map<StoreConfig<?>, Bytes> open = new ConcurrentHashMap<>();
 
   static RejectedConfigs of(SessionSource sessions) {
     return sessions.registry().common(RejectedConfigs.class, RejectedConfigs::new);
   }
 
-  void add(StoreConfig<?> view, ReplicatedStore part) {
-    open.put(view, namespaceOf(part));
+  void add(StoreConfig<?> view, RecipeStore store) {
+    open.put(view, store.prefix());
   }
 
   void remove(StoreConfig<?> view) {
     open.remove(view);
   }
 
-  /** The open views in the namespace of {@code part}. */
-  List<StoreConfig<?>> viewsIn(ReplicatedStore part) {
-    ReplicatedStore namespace = namespaceOf(part);
-    return open.keySet().stream().filter(view -> namespace.equals(open.get(view))).toList();
-  }
-
-  private static ReplicatedStore namespaceOf(ReplicatedStore part) {
-    return ReserveAccess.of(part.readOnly()); // equal for all variants of a store
+  /** The open views in the namespace of {@code store}. */
+  List<StoreConfig<?>> viewsIn(RecipeStore store) {
+    Bytes namespace = store.prefix();
+    return open.entrySet().stream()
+        .filter(view -> view.getValue().equals(namespace))
+        .<StoreConfig<?>>map(Map.Entry::getKey)
+        .toList();
   }
 
   /** The current rejections, ordered by prefix. */

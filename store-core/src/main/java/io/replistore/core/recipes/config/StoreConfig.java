@@ -103,9 +103,9 @@ public final class StoreConfig<T> implements ConfigView<T> {
             prefix,
             context,
             () -> known.unread().get(),
-            () -> monitored.viewsIn(store).stream().map(StoreConfig::unread).toList());
+            () -> monitored.viewsIn(sessions.store()).stream().map(StoreConfig::unread).toList());
     this.changes = new ChangeEvents(prefix, context.events());
-    monitored.add(this, store);
+    monitored.add(this, sessions.store());
     view.addListener(new Following());
   }
 

@@ -5,6 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewSnapshot;
@@ -46,14 +47,14 @@ record StoredValues(
       ViewSnapshot now = view.await(newest).get(VIEW_WAIT_MILLIS, TimeUnit.MILLISECONDS);
       return of(prefix, now);
     } catch (ExecutionException | TimeoutException endedOrLagging) {
-      return readAll(store, prefix);
+      return readAll(store.kv(), prefix);
     } catch (InterruptedException e) {
       throw BlockingWaits.interrupted(e);
     }
   }
 
-  static StoredValues readAll(ReplicatedStore store, Bytes prefix) {
-    RangeResult all = store.kv().range(KeyRange.prefix(prefix));
+  static StoredValues readAll(KeyValueStore kv, Bytes prefix) {
+    RangeResult all = kv.range(KeyRange.prefix(prefix));
     return of(prefix, all.revision(), all.keyValues());
   }
 

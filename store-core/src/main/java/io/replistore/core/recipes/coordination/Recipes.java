@@ -3,6 +3,7 @@ package io.replistore.core.recipes.coordination;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
@@ -23,9 +24,9 @@ public record Recipes(
     this(registry, null);
   }
 
-  /** The recipes whose keys are in {@code part}. */
-  public Coordination over(ReplicatedStore part) {
-    return new StoreCoordination(part, this);
+  /** The recipes whose keys are in {@code store}. {@code application} is the same scope. */
+  public Coordination over(ReplicatedStore application, RecipeStore store) {
+    return new StoreCoordination(application, store, this);
   }
 
   /** A variant that rejects writes with the exception from {@code rejection}. */
@@ -40,8 +41,8 @@ public record Recipes(
     }
   }
 
-  /** The default session of the store, for the recipes in a part of it. */
-  public record SharedSession(ReplicatedStore part, Recipes recipes) implements SessionSource {
+  /** The default session of the store, for the recipes in one of its scopes. */
+  public record SharedSession(RecipeStore store, Recipes recipes) implements SessionSource {
     @Override
     public SessionRegistry registry() {
       return recipes.registry();
@@ -55,7 +56,7 @@ public record Recipes(
     @Override
     public CompletableFuture<BoundSession> next() {
       SessionRegistry registry = recipes.registry();
-      return registry.shared().thenApply(lease -> new BoundSession(lease, part, registry));
+      return registry.shared().thenApply(lease -> new BoundSession(lease, store, registry));
     }
 
     @Override

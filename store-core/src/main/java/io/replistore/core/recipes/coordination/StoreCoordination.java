@@ -38,6 +38,7 @@ import io.replistore.core.recipes.number.StoreCounter;
 import io.replistore.core.recipes.number.StoreLatch;
 import io.replistore.core.recipes.number.StoreSequence;
 import io.replistore.core.recipes.registry.StoreServiceRegistry;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKind;
@@ -49,16 +50,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The recipes of a part of the store. */
+/** The recipes of a store or scope. */
 final class StoreCoordination extends NamedRecipes implements Coordination {
-  /** The part as the application uses it; that of {@link #sessions} is for the library. */
-  private final ReplicatedStore part;
+  /** The application's view of the scope, for recipes that call its code from their watchers. */
+  private final ReplicatedStore application;
 
   private final RecipeContext context;
 
-  StoreCoordination(ReplicatedStore part, Recipes recipes) {
-    super(new SharedSession(InternalAccess.of(part), recipes));
-    this.part = part;
+  StoreCoordination(ReplicatedStore application, RecipeStore store, Recipes recipes) {
+    super(new SharedSession(store, recipes));
+    this.application = application;
     this.context = sessions.context();
   }
 
@@ -66,7 +67,7 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
   public Session openSession(UnaryOperator<SessionOptions> options) {
     SessionOptions chosen = options.apply(sessions.registry().defaults());
     sessions.checkPermitted("openSession");
-    return new StoreSession(sessions.registry().open(sessions.part(), chosen));
+    return new StoreSession(sessions.registry().open(sessions.store(), chosen));
   }
 
   @Override
@@ -92,36 +93,37 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
 
   @Override
   public Stm stm() {
-    return new StoreStm(part, context.limits().txnOpsMax());
+    return new StoreStm(application, context.limits().txnOpsMax());
   }
 
   @Override
   public <K, V> KeySpace<K, V> keySpace(Bytes prefix, Codec<K> keys, Codec<V> values) {
-    return new StoreKeySpace<>(part, prefix, keys, values);
+    return new StoreKeySpace<>(application, prefix, keys, values);
   }
 
   @Override
   public <T> ConfigView<T> config(Bytes prefix, ConfigReader<T> reader) {
-    return new StoreConfig<>(part, prefix, reader, sessions);
+    return new StoreConfig<>(application, prefix, reader, sessions);
   }
 
   @Override
   public ServiceRegistry registry(String name) {
     Bytes directory = RecipeKind.REGISTRY.keys(name).directory();
-    return new StoreServiceRegistry(sessions.part(), directory, ephemeralContext());
+    return new StoreServiceRegistry(sessions.store(), directory, ephemeralContext());
   }
 
   @Override
   public EphemeralKey ephemeralKey(
       Bytes key, Bytes value, UnaryOperator<RegistrationOptions> options) {
     sessions.checkPermitted("ephemeralKey");
-    return new EphemeralKeys(sessions.part(), ephemeralContext()).create(key, value, options);
+    return new EphemeralKeys(sessions.store(), ephemeralContext()).create(key, value, options);
   }
 
   private EphemeralContext ephemeralContext() {
     SessionRegistry registry = sessions.registry();
     return new EphemeralContext(
-        options -> registry.openLater(sessions.part(), options).thenApply(StoreSession::new),
+        options -> openSession(defaults -> options),
+        options -> registry.openLater(sessions.store(), options).thenApply(StoreSession::new),
         registry::keeps,
         registry.common(AttemptQueue.class, () -> new AttemptQueue(context.own())),
         context,
@@ -130,7 +132,8 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
 
   @Override
   public <T> Topic<T> topic(String name, Codec<T> codec, UnaryOperator<TopicOptions> options) {
-    return new StoreTopic<>(name, part, codec, options.apply(TopicOptions.DEFAULT), context);
+    return new StoreTopic<>(
+        name, application, sessions.store(), codec, options.apply(TopicOptions.DEFAULT), context);
   }
 
   @Override

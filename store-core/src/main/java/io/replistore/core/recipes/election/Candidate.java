@@ -99,7 +99,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   /** Joins the election: with an open session at once, so in call order. Does not block. */
   void start() {
     status.replaceRejected(
-        List.of(sessions.part(), keys.all(), value, listener.getClass()), this::beginLeaving);
+        List.of(sessions.store(), keys.all(), value, listener.getClass()), this::beginLeaving);
     CompletableFuture<BoundSession> session = Futures.of(sessions::next);
     if (session.isDone() && !session.isCompletedExceptionally()) {
       enter(session.join()); // no turn can begin before its request is sent

@@ -52,7 +52,7 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
   public Optional<Leader> leader() {
     List<KeyValue> first =
         sessions
-            .part()
+            .store()
             .kv()
             .range(keys.all(), o -> o.sort(Sort.ascending(Sort.Target.CREATE_REVISION)).limit(1))
             .keyValues();
@@ -66,7 +66,7 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
   @Override
   public Subscription observe(LeaderListener listener) {
     Objects.requireNonNull(listener, "listener");
-    LiveView candidates = sessions.part().watch().view(keys.all());
+    LiveView candidates = sessions.store().watch().view(keys.all());
     candidates.addListener(new LeaderObserver(listener));
     return candidates::close;
   }

@@ -27,7 +27,7 @@ final class QueueLeadership extends LockHandle implements Leadership {
       throw lost(reason());
     }
     try {
-      if (!acquisition().session().part().txn().when(guard()).then(change).commit().succeeded()) {
+      if (!acquisition().session().store().txn().when(guard()).then(change).commit().succeeded()) {
         throw lost(LossReason.DELETED);
       }
     } catch (LeaseNotFoundException e) {

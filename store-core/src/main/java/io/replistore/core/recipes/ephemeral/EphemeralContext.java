@@ -14,12 +14,14 @@ import java.util.function.Predicate;
 /**
  * What ephemeral keys need besides a store.
  *
+ * @param open opens a session on the caller's thread
  * @param sessions opens a session without blocking
  * @param isKept whether a session of this store renews a lease
  * @param attempts shared by all ephemeral keys of the store
  * @param ttl the TTL of keys that set none
  */
 public record EphemeralContext(
+    Function<SessionOptions, Session> open,
     Function<SessionOptions, CompletableFuture<Session>> sessions,
     Predicate<LeaseId> isKept,
     AttemptQueue attempts,

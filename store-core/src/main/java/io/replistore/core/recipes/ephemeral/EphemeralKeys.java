@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.ephemeral;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreStatus;
@@ -20,6 +19,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.registry.RegistrationOptions;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the ephemeral keys of a store or namespace, each with a session of its own. */
-public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
+public record EphemeralKeys(RecipeStore store, EphemeralContext context) {
   private static final Logger log = LoggerFactory.getLogger(EphemeralKeys.class);
 
   /** What a compare and a put count against {@code requestBytesMax}, besides keys and values. */
@@ -41,7 +41,7 @@ public record EphemeralKeys(ReplicatedStore store, EphemeralContext context) {
     Optional<Session> session = Optional.empty();
     try {
       // Without the store's safety margin, because the key is not a lock.
-      Session opened = store.coordination().openSession(o -> new SessionOptions(chosen.ttl()));
+      Session opened = context.open().apply(new SessionOptions(chosen.ttl()));
       session = Optional.of(opened);
       TxnResult result = put(key, value, opened, chosen.replaces());
       if (result.succeeded()) {

@@ -1,11 +1,11 @@
 package io.replistore.core.recipes.ephemeral;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
@@ -44,7 +44,7 @@ final class OwnerProbe {
    * Blocks while the owner of {@code lease} may be renewing it on time. Returns true only if the
    * renewals were observed.
    */
-  static boolean awaitRenewals(ReplicatedStore store, LeaseId lease, Ticker ticker) {
+  static boolean awaitRenewals(RecipeStore store, LeaseId lease, Ticker ticker) {
     OwnerProbe probe = new OwnerProbe();
     Deadline deadline = Deadline.inRealTime(WAIT_MAX);
     try {

@@ -2,7 +2,6 @@ package io.replistore.core.recipes.ephemeral;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
@@ -17,6 +16,7 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.api.registry.RegistrationOptions;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.threads.NeverBlocks;
@@ -40,7 +40,7 @@ final class Reconciler implements RecipeLoop.Recipe {
   /** The key can only be on the lease of one of the last two sessions. */
   private static final int OWN_LEASES_MAX = 16;
 
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final EphemeralContext context;
   private final StoreEphemeralKey owner;
   private final Bytes key;
@@ -70,7 +70,7 @@ final class Reconciler implements RecipeLoop.Recipe {
   private record Content(LeaseId lease, Bytes value) {}
 
   Reconciler(
-      ReplicatedStore store,
+      RecipeStore store,
       EphemeralContext context,
       StoreEphemeralKey owner,
       RegistrationOptions options,

@@ -2,7 +2,6 @@ package io.replistore.core.recipes.ephemeral;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.EphemeralKey;
@@ -16,6 +15,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.ListWatch;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.threads.ListenerNotifier;
 import java.util.List;
@@ -50,7 +50,7 @@ final class StoreEphemeralKey implements EphemeralKey {
    * @param session the session to use first, if one is open
    */
   StoreEphemeralKey(
-      ReplicatedStore store,
+      RecipeStore store,
       EphemeralContext context,
       Bytes key,
       Bytes value,

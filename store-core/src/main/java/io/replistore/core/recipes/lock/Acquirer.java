@@ -1,13 +1,13 @@
 package io.replistore.core.recipes.lock;
 
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.AcquireTimeoutException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.threads.Rethrown;
@@ -39,7 +39,7 @@ final class Acquirer {
   static void acquire(Acquisition acquisition, Deadline deadline, String what) {
     Ticker.Timer timer = deadline.whenOver(acquisition::stopWaiting);
     try {
-      acquisition.enterAndWait(RequestTimeouts.until(deadline, acquisition.session().part()));
+      acquisition.enterAndWait(RequestTimeouts.until(deadline, acquisition.session().store()));
       if (!await(acquisition)) {
         throw timeout(acquisition, deadline, what);
       }
@@ -51,27 +51,28 @@ final class Acquirer {
   /** The failure of a wait that has timed out; throws instead if there is no leader. */
   private static AcquireTimeoutException timeout(
       Acquisition acquisition, Deadline deadline, String what) {
-    ReplicatedStore part = acquisition.session().part();
-    BlockingWaits.checkLeader(part);
+    RecipeStore store = acquisition.session().store();
+    BlockingWaits.checkLeader(store);
     RangeResult queue =
-        part.kv().range(acquisition.predecessors().range(), inspection(deadline, part));
+        store.kv().range(acquisition.predecessors().range(), inspection(deadline, store));
     return timedOut(acquisition, deadline, what, queue);
   }
 
   /** Like {@link #timeout}, without blocking. */
   static CompletableFuture<AcquireTimeoutException> timeoutAsync(
       Acquisition acquisition, Deadline deadline, String what) {
-    ReplicatedStore part = acquisition.session().part();
-    BlockingWaits.checkLeader(part);
+    RecipeStore store = acquisition.session().store();
+    BlockingWaits.checkLeader(store);
     return acquisition
         .session()
         .context()
         .async()
         .step(
             () ->
-                part.async()
+                store
+                    .async()
                     .kv()
-                    .range(acquisition.predecessors().range(), inspection(deadline, part)))
+                    .range(acquisition.predecessors().range(), inspection(deadline, store)))
         .thenApply(queue -> timedOut(acquisition, deadline, what, queue));
   }
 
@@ -89,11 +90,11 @@ final class Acquirer {
   }
 
   /** A client sends this read, so it needs a timeout although it is serializable. */
-  private static UnaryOperator<RangeOptions> inspection(Deadline deadline, ReplicatedStore part) {
+  private static UnaryOperator<RangeOptions> inspection(Deadline deadline, RecipeStore store) {
     return o ->
         o.serializable()
             .limit(INSPECTED_MAX + 1)
-            .timeout(BlockingWaits.requestTimeout(deadline, part));
+            .timeout(BlockingWaits.requestTimeout(deadline, store));
   }
 
   /** Acquires if that is possible without waiting. */

@@ -224,7 +224,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
       }
     }
     WaitQueue joined =
-        WaitQueue.join(session.registry(), session.part(), this, mode == Mode.IMMEDIATE);
+        WaitQueue.join(session.registry(), session.store(), this, mode == Mode.IMMEDIATE);
     queue = joined;
     if (state.get() == State.ENDED) {
       joined.leave(this);
@@ -282,14 +282,14 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     if (state.get() == State.WAITING) {
       Ticker ticker = session.context().ticker();
       Duration limit =
-          BlockingWaits.requestTimeout(Deadline.after(Duration.ZERO, ticker), session.part());
+          BlockingWaits.requestTimeout(Deadline.after(Duration.ZERO, ticker), session.store());
       Ticker.Timer timer =
           ticker.schedule(
               limit,
               () ->
                   abandon(
-                      session.part().cluster().leader().isEmpty()
-                          ? BlockingWaits.noLeader(session.part())
+                      session.store().cluster().leader().isEmpty()
+                          ? BlockingWaits.noLeader(session.store())
                           : new DeadlineExceededException(limit)));
       CompletableFuture<?> unused = outcome.whenComplete((held, failure) -> timer.cancel());
     }

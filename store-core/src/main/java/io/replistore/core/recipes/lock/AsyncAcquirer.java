@@ -129,7 +129,7 @@ final class AsyncAcquirer<T> {
   }
 
   private CompletableFuture<Acquisition> enterUntil(BoundSession session, Deadline deadline) {
-    Acquisition place = enter(session, RequestTimeouts.until(deadline, session.part()));
+    Acquisition place = enter(session, RequestTimeouts.until(deadline, session.store()));
     Ticker.Timer timer = deadline.whenOver(place::stopWaiting);
     CompletableFuture<?> unused = place.outcome().whenComplete((held, failure) -> timer.cancel());
     return place.entered().thenApply(entered -> place);
@@ -180,7 +180,7 @@ final class AsyncAcquirer<T> {
     if (next.isDone()) {
       return next;
     }
-    return BlockingWaits.within(next, deadline, sessions.part(), sessions.context().ticker())
+    return BlockingWaits.within(next, deadline, sessions.store(), sessions.context().ticker())
         .exceptionallyCompose(
             failure ->
                 Futures.cause(failure) instanceof UnavailableException cause

@@ -1,8 +1,8 @@
 package io.replistore.core.recipes.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
@@ -64,21 +64,20 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
   static final class Lines {
     /** The key is no record, because the JDK retains a class of the last record that it hashed. */
     @GuardedBy("this")
-    private final Map<Map.Entry<ReplicatedStore, String>, Line> all = new HashMap<>();
+    private final Map<Map.Entry<RecipeStore, String>, Line> all = new HashMap<>();
 
-    private synchronized void add(Map.Entry<ReplicatedStore, String> key, Call call) {
+    private synchronized void add(Map.Entry<RecipeStore, String> key, Call call) {
       all.computeIfAbsent(key, absent -> new Line()).waiting.add(call);
     }
 
     /** A loop, because thousands of calls that resume each other would overflow the stack. */
-    private void advance(Map.Entry<ReplicatedStore, String> key) {
+    private void advance(Map.Entry<RecipeStore, String> key) {
       for (Call next = next(key, false); next != null; next = next(key, true)) {
         next.turn().complete(true);
       }
     }
 
-    private synchronized @Nullable Call next(
-        Map.Entry<ReplicatedStore, String> key, boolean hasSent) {
+    private synchronized @Nullable Call next(Map.Entry<RecipeStore, String> key, boolean hasSent) {
       Line line = all.get(key);
       if (line == null || (line.isSending && !hasSent)) {
         return null;
@@ -107,7 +106,7 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
       CompletableFuture<S> ready,
       Deadline deadline,
       Function<S, CompletableFuture<R>> send) {
-    Map.Entry<ReplicatedStore, String> key = Map.entry(sessions.part(), name);
+    Map.Entry<RecipeStore, String> key = Map.entry(sessions.store(), name);
 
     CompletableFuture<Boolean> turn = new CompletableFuture<>();
     CompletableFuture<R> sent = turn.thenCompose(due -> ready).thenCompose(send);
@@ -133,7 +132,8 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
             .context()
             .ticker()
             .schedule(
-                BlockingWaits.requestTimeout(deadline, sessions.part()), () -> turn.complete(true));
+                BlockingWaits.requestTimeout(deadline, sessions.store()),
+                () -> turn.complete(true));
     CompletableFuture<?> unused = turn.thenRun(timer::cancel);
   }
 }

@@ -34,7 +34,7 @@ final class KeyWatch implements ListWatch.Handler {
     status = session.context().blocked().add("the watcher of held key", key);
     listWatch =
         new ListWatch(
-            session.part()::watch, KeyRange.single(key), session.context().ticker(), this);
+            session.store()::watch, KeyRange.single(key), session.context().ticker(), this);
   }
 
   /** Does not block. On a member, a key that is already gone is reported before this returns. */
@@ -45,9 +45,9 @@ final class KeyWatch implements ListWatch.Handler {
   @Override
   public CompletableFuture<WatchOptions> list() {
     return session.context().async().isRemote()
-        ? session.part().async().kv().get(key, GetOptions::serializable).thenApply(this::onRead)
+        ? session.store().async().kv().get(key, GetOptions::serializable).thenApply(this::onRead)
         : CompletableFuture.completedFuture(
-            onRead(session.part().kv().get(key, GetOptions::serializable)));
+            onRead(session.store().kv().get(key, GetOptions::serializable)));
   }
 
   private WatchOptions onRead(GetResult now) {

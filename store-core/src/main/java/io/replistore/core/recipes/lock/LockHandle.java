@@ -81,10 +81,10 @@ public abstract class LockHandle implements Fenced {
     BoundSession session = acquisition.session();
     Duration limit =
         BlockingWaits.requestTimeout(
-            Deadline.after(Duration.ZERO, session.context().ticker()), session.part());
+            Deadline.after(Duration.ZERO, session.context().ticker()), session.store());
     try {
       GetResult now =
-          session.part().kv().get(acquisition.key(), o -> o.serializable().timeout(limit));
+          session.store().kv().get(acquisition.key(), o -> o.serializable().timeout(limit));
       if (now.find().filter(key -> key.createRevision().equals(acquisition.token())).isEmpty()) {
         acquisition.lose(LossReason.DELETED);
       }
@@ -125,7 +125,7 @@ public abstract class LockHandle implements Fenced {
     try {
       DeleteResult result =
           session
-              .part()
+              .store()
               .kv()
               .delete(
                   KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));

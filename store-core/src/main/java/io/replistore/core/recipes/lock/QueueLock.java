@@ -87,7 +87,7 @@ public record QueueLock(
 
   private Acquisition newPlace(BoundSession session, Mode mode) {
     Bytes key = keys.ticket(session.sessionLease());
-    Bytes member = Bytes.utf8(session.part().cluster().self().name());
+    Bytes member = Bytes.utf8(session.store().cluster().self().name());
     return new Acquisition(new QueuedKey(session, key, member, predecessors), mode);
   }
 

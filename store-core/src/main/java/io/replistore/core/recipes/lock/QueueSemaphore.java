@@ -61,7 +61,7 @@ public final class QueueSemaphore implements FencedSemaphore {
   }
 
   private HeldPermits acquireUntil(int wanted, Deadline deadline) {
-    prepare("acquire", RequestTimeouts.until(deadline, sessions.part()));
+    prepare("acquire", RequestTimeouts.until(deadline, sessions.store()));
     Acquisition acquisition = newPlace(sessions.now(deadline), wanted, Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "semaphore " + name);
     return new LockHandle.Permits(name, acquisition, wanted);
@@ -76,7 +76,7 @@ public final class QueueSemaphore implements FencedSemaphore {
   private Optional<HeldPermits> acquireIfFree(int wanted) {
     prepare("tryAcquire", RequestTimeouts.DEFAULT);
     if (isTaken(
-        wanted, sessions.part().kv().stream(holders.all(), o -> o.limit(permits)).toList())) {
+        wanted, sessions.store().kv().stream(holders.all(), o -> o.limit(permits)).toList())) {
       return Optional.empty();
     }
     Acquisition acquisition = newPlace(sessions.now(), wanted, Mode.IMMEDIATE);
@@ -96,7 +96,7 @@ public final class QueueSemaphore implements FencedSemaphore {
             session -> newPlace(session, wanted, Mode.WAIT))
         .acquire(
             CallOrder.WHOLE * wanted / permits,
-            () -> prepareAsync("acquire", RequestTimeouts.until(deadline, sessions.part())),
+            () -> prepareAsync("acquire", RequestTimeouts.until(deadline, sessions.store())),
             deadline,
             place -> new LockHandle.Permits(name, place, wanted));
   }
@@ -119,7 +119,7 @@ public final class QueueSemaphore implements FencedSemaphore {
   }
 
   private CompletableFuture<RangeResult> firstHoldersAsync() {
-    return sessions.part().async().kv().range(holders.all(), o -> o.limit(permits));
+    return sessions.store().async().kv().range(holders.all(), o -> o.limit(permits));
   }
 
   private void checkWanted(int wanted) {
@@ -137,7 +137,7 @@ public final class QueueSemaphore implements FencedSemaphore {
    */
   private void prepare(String operation, RequestTimeouts timing) {
     sessions.checkPermitted(operation);
-    KeyValueStore kv = sessions.part().kv();
+    KeyValueStore kv = sessions.store().kv();
     if (mismatch(kv.get(legacyPermits, o -> timed(o, timing).serializable())).isPresent()) {
       checkLegacy(kv.get(legacyPermits, o -> timed(o, timing)));
     }
@@ -145,7 +145,7 @@ public final class QueueSemaphore implements FencedSemaphore {
 
   private CompletableFuture<?> prepareAsync(String operation, RequestTimeouts timing) {
     sessions.checkPermitted(operation);
-    AsyncKeyValueStore kv = sessions.part().async().kv();
+    AsyncKeyValueStore kv = sessions.store().async().kv();
     return kv.get(legacyPermits, o -> timed(o, timing).serializable())
         .thenCompose(
             local ->

@@ -2,13 +2,13 @@ package io.replistore.core.recipes.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.KeyRange;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.lock.Waiters.Waiter;
 import io.replistore.core.recipes.request.ListWatch;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.Ticker;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>No lock is held while anything else is called.
  */
 final class WaitQueue implements ListWatch.Handler {
-  private final ReplicatedStore part;
+  private final RecipeStore store;
   private final Predecessors predecessors;
   private final Consumer<WaitQueue> onEnd;
   private final ListWatch listWatch;
@@ -52,29 +52,29 @@ final class WaitQueue implements ListWatch.Handler {
   /** The queues of a store, one per key range. Scopes with the same keys are equal. */
   private static final class All {
     /** The key is no record, because the JDK retains a class of the last record that it hashed. */
-    private final Map<Map.Entry<ReplicatedStore, KeyRange>, WaitQueue> queues =
+    private final Map<Map.Entry<RecipeStore, KeyRange>, WaitQueue> queues =
         new ConcurrentHashMap<>();
   }
 
   private WaitQueue(
-      ReplicatedStore part, Predecessors predecessors, Ticker ticker, Consumer<WaitQueue> onEnd) {
-    this.part = part;
+      RecipeStore store, Predecessors predecessors, Ticker ticker, Consumer<WaitQueue> onEnd) {
+    this.store = store;
     this.predecessors = predecessors;
     this.onEnd = onEnd;
     this.waiters = new Waiters(predecessors);
-    this.listWatch = new ListWatch(part::watch, predecessors.range(), ticker, this);
+    this.listWatch = new ListWatch(store::watch, predecessors.range(), ticker, this);
   }
 
   /**
-   * Makes {@code waiter} wait for its predecessors in {@code part}. The waiter may be called before
-   * this returns. Returns the queue to {@link #leave} if it gives up.
+   * Makes {@code waiter} wait for its predecessors in {@code store}. The waiter may be called
+   * before this returns. Returns the queue to {@link #leave} if it gives up.
    *
    * @param isImpatient whether to notify it if it has to wait
    */
   static WaitQueue join(
-      SessionRegistry context, ReplicatedStore part, Waiter waiter, boolean isImpatient) {
+      SessionRegistry context, RecipeStore store, Waiter waiter, boolean isImpatient) {
     var queues = context.common(All.class, All::new).queues;
-    var key = Map.entry(part, waiter.predecessors().range());
+    var key = Map.entry(store, waiter.predecessors().range());
     Ticker ticker = context.context().ticker();
     while (true) {
       WaitQueue queue =
@@ -82,7 +82,7 @@ final class WaitQueue implements ListWatch.Handler {
               key,
               absent ->
                   new WaitQueue(
-                      part, waiter.predecessors(), ticker, ended -> queues.remove(key, ended)));
+                      store, waiter.predecessors(), ticker, ended -> queues.remove(key, ended)));
       if (queue.join(waiter, isImpatient)) {
         return queue;
       }
@@ -136,7 +136,8 @@ final class WaitQueue implements ListWatch.Handler {
   /** Reads the keys locally. This member's state is at least as new as what the waiters saw. */
   @Override
   public CompletableFuture<WatchOptions> list() {
-    return part.async()
+    return store
+        .async()
         .kv()
         .range(predecessors.range(), o -> predecessors.read(o).serializable())
         .thenApply(this::onListed);

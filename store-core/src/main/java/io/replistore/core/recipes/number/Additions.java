@@ -2,7 +2,6 @@ package io.replistore.core.recipes.number;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.error.ContendedException;
@@ -12,6 +11,7 @@ import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.recipes.number.NumberCell.Outcome;
 import io.replistore.core.recipes.number.NumberCell.Seen;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionSource;
@@ -73,7 +73,7 @@ final class Additions {
   /** The busy counters of a store. Scopes with the same keys are equal. */
   private static final class All {
     /** The key is no record, because the JDK retains a class of the last record that it hashed. */
-    private final Map<Map.Entry<ReplicatedStore, Bytes>, Additions> counters =
+    private final Map<Map.Entry<RecipeStore, Bytes>, Additions> counters =
         new ConcurrentHashMap<>();
   }
 
@@ -122,7 +122,7 @@ final class Additions {
   /** Enqueues {@code addition} for {@code cell}, and returns the queue that it has joined. */
   static Additions submit(SessionSource sessions, NumberCell cell, Addition addition) {
     var counters = sessions.registry().common(All.class, All::new).counters;
-    var key = Map.entry(sessions.part(), cell.key());
+    var key = Map.entry(sessions.store(), cell.key());
     while (true) {
       Additions additions =
           counters.computeIfAbsent(

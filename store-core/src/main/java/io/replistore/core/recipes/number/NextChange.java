@@ -2,19 +2,19 @@ package io.replistore.core.recipes.number;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.watch.Event;
 import io.replistore.core.recipes.number.NumberCell.Seen;
 import io.replistore.core.recipes.request.EventWait;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Finds the first change of a key after a known version, using the history. */
-record NextChange(ReplicatedStore store, Bytes key, Ticker ticker) {
+record NextChange(RecipeStore store, Bytes key, Ticker ticker) {
   /** The change is already applied on this member, so only watch delivery takes time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

@@ -2,7 +2,6 @@ package io.replistore.core.recipes.number;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
@@ -15,6 +14,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKind;
@@ -34,15 +34,15 @@ import java.util.function.ToLongFunction;
  * that it was based on has its mark.
  */
 final class NumberCell {
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final Bytes key;
   private final NextChange nextChange;
 
   NumberCell(SessionSource sessions, RecipeKind kind, String name) {
-    this(sessions.part(), kind.keys(name).key("value"), sessions.context().ticker());
+    this(sessions.store(), kind.keys(name).key("value"), sessions.context().ticker());
   }
 
-  NumberCell(ReplicatedStore store, Bytes key, Ticker ticker) {
+  NumberCell(RecipeStore store, Bytes key, Ticker ticker) {
     this.store = store;
     this.key = key;
     this.nextChange = new NextChange(store, key, ticker);

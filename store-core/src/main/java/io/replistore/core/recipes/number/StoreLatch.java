@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.number;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.SharedLatch;
@@ -11,6 +10,7 @@ import io.replistore.core.recipes.number.NumberCell.MarkedNumber;
 import io.replistore.core.recipes.number.NumberCell.Seen;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.EventWait;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
@@ -18,12 +18,12 @@ import java.util.OptionalLong;
 
 /** A latch in a cell that counts down. */
 public final class StoreLatch implements SharedLatch {
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final NumberCell cell;
   private final SessionSource sessions;
 
   public StoreLatch(SessionSource sessions, String name) {
-    this.store = sessions.part();
+    this.store = sessions.store();
     this.cell = new NumberCell(sessions, RecipeKind.LATCH, name);
     this.sessions = sessions;
   }

@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.partition;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LossReason;
@@ -17,8 +16,8 @@ import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
-import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.recipes.session.SessionLease;
@@ -73,9 +72,9 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
             options.handOverTimeout(),
             loop::signal);
     group = new GroupState(keys);
-    view = sessions.part().watch().view(keys.all());
+    view = sessions.store().watch().view(keys.all());
     status.replaceRejected(
-        List.of(sessions.part(), keys.all(), value, listener.getClass(), options),
+        List.of(sessions.store(), keys.all(), value, listener.getClass(), options),
         this::beginLeaving);
   }
 
@@ -140,7 +139,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
 
   private void reopenView() {
     try {
-      view = sessions.part().watch().view(context.keys().all());
+      view = sessions.store().watch().view(context.keys().all());
       group = new GroupState(context.keys());
       start();
     } catch (StoreException e) {
@@ -204,7 +203,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
   private void send(Seat sender, Seat.Request request) {
     // Without the reserve, a rebalance in a full store would stop the work that frees space.
     boolean isRebalance = request.kind() == Seat.Kind.CLAIM || request.kind() == Seat.Kind.LIMIT;
-    ReplicatedStore store = isRebalance ? ReserveAccess.of(sessions.part()) : sessions.part();
+    RecipeStore store = isRebalance ? sessions.store().withReserve() : sessions.store();
     loop.await(
         Futures.of(() -> store.async().txn(request.txn())),
         result -> {

@@ -77,7 +77,7 @@ public final class StorePartitionGroup implements PartitionGroup {
 
   @Override
   public Map<Integer, PartitionOwner> owners() {
-    List<KeyValue> entries = sessions.part().kv().range(keys.owners()).keyValues();
+    List<KeyValue> entries = sessions.store().kv().range(keys.owners()).keyValues();
     if (!entries.isEmpty() && PartitionKeys.countIn(entries.get(0)) != count()) {
       throw new PartitionCountMismatchException(
           name(), count(), PartitionKeys.countIn(entries.get(0)));
@@ -99,7 +99,7 @@ public final class StorePartitionGroup implements PartitionGroup {
   @Override
   public Subscription observe(PartitionOwnersListener listener) {
     Objects.requireNonNull(listener, "listener");
-    LiveView view = sessions.part().watch().view(keys.owners());
+    LiveView view = sessions.store().watch().view(keys.owners());
     view.addListener(
         new ViewListener() {
           @Override

@@ -12,7 +12,6 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.queue.StoreClaim.Taken;
 import io.replistore.core.recipes.request.RequestFailures;
-import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.time.LogThrottle;
@@ -76,7 +75,7 @@ final class ClaimRelease {
     try {
       TxnResult result =
           Txns.commit(
-              ReserveAccess.of(storage.store()),
+              storage.store().withReserve(),
               request(),
               () -> Optional.of(session.gracePeriod().next()));
       if (result.succeeded()) {

@@ -5,7 +5,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.RequestFailures;
-import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.time.Backoff;
@@ -60,7 +59,7 @@ final class ClaimWrite implements SessionLease.Dependent {
       return;
     }
     CompletableFuture<?> unused =
-        Futures.of(() -> ReserveAccess.of(storage.store()).async().txn(request.get()))
+        Futures.of(() -> storage.store().withReserve().async().txn(request.get()))
             .whenComplete(
                 (result, failure) -> {
                   if (failure == null) {

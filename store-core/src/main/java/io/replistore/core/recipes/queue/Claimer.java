@@ -14,7 +14,6 @@ import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.RequestTimeouts;
-import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
@@ -117,7 +116,7 @@ final class Claimer {
 
   private TxnResult commit(Revision gate, Op... also) {
     try {
-      return piggyback.commit(ReserveAccess.of(storage.store()), request(gate, also), timing);
+      return piggyback.commit(storage.store().withReserve(), request(gate, also), timing);
     } catch (IndeterminateException e) {
       isInDoubt = true;
       if (Thread.currentThread().isInterrupted()) {
@@ -125,7 +124,7 @@ final class Claimer {
       }
       Op[] more = Arrays.copyOf(also, also.length + 1);
       more[also.length] = session.fenceKey().move();
-      return piggyback.commit(ReserveAccess.of(storage.store()), request(gate, more), timing);
+      return piggyback.commit(storage.store().withReserve(), request(gate, more), timing);
     }
   }
 

@@ -1,9 +1,9 @@
 package io.replistore.core.recipes.queue;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import java.util.List;
@@ -22,7 +22,7 @@ record Piggyback(@Nullable StoreClaim finished) {
   }
 
   /** Commits {@code request}. The result may have one more entry at its end. */
-  TxnResult commit(ReplicatedStore store, TxnRequest request, RequestTimeouts timing) {
+  TxnResult commit(RecipeStore store, TxnRequest request, RequestTimeouts timing) {
     if (finished == null || !finished.isFinished()) {
       return Txns.commit(store, request, timing);
     }
@@ -42,7 +42,7 @@ record Piggyback(@Nullable StoreClaim finished) {
   }
 
   /** Commits the completion alone, because the thread has nothing else to write. */
-  void commitAlone(ReplicatedStore store, RequestTimeouts timing) {
+  void commitAlone(RecipeStore store, RequestTimeouts timing) {
     commit(store, new TxnRequest(List.of(), List.of(), List.of()), timing);
   }
 

@@ -2,12 +2,12 @@ package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.request.RecipeStore;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 record QueueCount(long items, long version, Revision created) {
   /** Counts the items, linearizably. */
-  static QueueCount read(ReplicatedStore store, QueueKeys keys) {
+  static QueueCount read(RecipeStore store, QueueKeys keys) {
     TxnResult seen =
         store
             .txn()

@@ -2,9 +2,9 @@ package io.replistore.core.recipes.queue;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.threads.Rethrown;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ final class QueueCounter {
   /** Forgetting a queue only costs another count. */
   private static final int QUEUES_MAX = 1_024;
 
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final QueueKeys keys;
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -36,10 +36,10 @@ final class QueueCounter {
   /** The recently used counters of a store. Scopes with the same keys are equal. */
   private static final class All {
     @GuardedBy("this")
-    private final Map<Map.Entry<ReplicatedStore, Bytes>, QueueCounter> counters =
+    private final Map<Map.Entry<RecipeStore, Bytes>, QueueCounter> counters =
         new LinkedHashMap<>(16, 0.75f, true);
 
-    synchronized QueueCounter of(ReplicatedStore store, QueueKeys keys) {
+    synchronized QueueCounter of(RecipeStore store, QueueKeys keys) {
       QueueCounter counter =
           counters.computeIfAbsent(
               Map.entry(store, keys.added()), absent -> new QueueCounter(store, keys));
@@ -50,7 +50,7 @@ final class QueueCounter {
     }
   }
 
-  private QueueCounter(ReplicatedStore store, QueueKeys keys) {
+  private QueueCounter(RecipeStore store, QueueKeys keys) {
     this.store = store;
     this.keys = keys;
   }

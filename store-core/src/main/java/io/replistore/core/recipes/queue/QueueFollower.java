@@ -2,7 +2,6 @@ package io.replistore.core.recipes.queue;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.StoreException;
@@ -13,6 +12,7 @@ import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
 import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
@@ -42,7 +42,7 @@ final class QueueFollower {
   private static final int LISTING_GROWTH = 4;
 
   private final QueueStorage storage;
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final Consumer<QueueFollower> onEnd;
 
   /** Held by the thread that lists the queue. */
@@ -68,7 +68,7 @@ final class QueueFollower {
   /** The followers of a store, one per queue. Scopes with the same keys are equal. */
   private static final class All {
     /** The key is no record, because the JDK retains a class of the last record that it hashed. */
-    private final Map<Map.Entry<ReplicatedStore, Bytes>, QueueFollower> followers =
+    private final Map<Map.Entry<RecipeStore, Bytes>, QueueFollower> followers =
         new ConcurrentHashMap<>();
   }
 

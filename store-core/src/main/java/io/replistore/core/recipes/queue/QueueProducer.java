@@ -2,7 +2,6 @@ package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueOptions;
@@ -15,8 +14,8 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestTimeouts;
-import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.request.RevisionStamps;
 import io.replistore.core.recipes.request.Txns;
 import java.util.ArrayList;
@@ -94,12 +93,12 @@ final class QueueProducer {
    * @throws QueueFullException if the queue is full
    */
   TxnResult move(TxnRequest request) {
-    ReplicatedStore reserve = ReserveAccess.of(queue.store());
+    RecipeStore reserve = queue.store().withReserve();
     TxnResult result = withinBound(guard -> commit(reserve, guard, List.of(Op.nested(request))));
     return (TxnResult) result.results().get(0);
   }
 
-  private TxnResult commit(ReplicatedStore store, List<Compare> guard, List<Op> ops) {
+  private TxnResult commit(RecipeStore store, List<Compare> guard, List<Op> ops) {
     return Txns.commit(store, new TxnRequest(guard, counted(ops), List.of()));
   }
 

@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.coordination.SharedDelayQueue;
@@ -19,6 +18,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.api.watch.Event;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.EventWait;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.RecipeName;
 import io.replistore.core.recipes.session.SessionSource;
@@ -150,8 +150,8 @@ public final class QueueStorage {
     return sessions;
   }
 
-  ReplicatedStore store() {
-    return sessions.part();
+  RecipeStore store() {
+    return sessions.store();
   }
 
   Ticker ticker() {

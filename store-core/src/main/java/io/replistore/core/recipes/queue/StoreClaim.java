@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
@@ -18,6 +17,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
@@ -42,7 +42,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   private static final String NOT_RELEASED =
       "the last claim ended without a release; the consumer may have crashed or lost its session";
 
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final QueueStorage storage;
   private final QueueMonitor monitor;
   private final BoundSession session;

@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.registry;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InstanceExistsException;
 import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.registry.Registration;
@@ -11,6 +10,7 @@ import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.api.registry.ServiceView;
 import io.replistore.core.recipes.ephemeral.EphemeralContext;
 import io.replistore.core.recipes.ephemeral.EphemeralKeys;
+import io.replistore.core.recipes.request.RecipeStore;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +19,13 @@ import java.util.function.UnaryOperator;
 
 /** A registry whose instances are ephemeral keys. */
 public final class StoreServiceRegistry implements ServiceRegistry {
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final EphemeralKeys ephemeral;
   private final InstanceKeys keys;
   private final InstanceCodec codec;
 
   /** The instances whose keys are in {@code directory}, which ends with a slash. */
-  public StoreServiceRegistry(ReplicatedStore store, Bytes directory, EphemeralContext context) {
+  public StoreServiceRegistry(RecipeStore store, Bytes directory, EphemeralContext context) {
     this.store = store;
     this.ephemeral = new EphemeralKeys(store, context);
     this.keys = new InstanceKeys(directory);

@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.request;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.NoLeaderException;
@@ -45,7 +44,7 @@ public final class BlockingWaits {
    * The timeout for a request to {@code store} that is sent now. Without a leader, there is no
    * point in waiting beyond the deadline.
    */
-  public static Duration requestTimeout(Deadline deadline, ReplicatedStore store) {
+  public static Duration requestTimeout(Deadline deadline, RecipeStore store) {
     long leastNanos = store.cluster().leader().isEmpty() ? 1 : RESPONSE_TIME_MIN.toNanos();
     return Duration.ofNanos(
         Math.min(Math.max(deadline.leftNanos(), leastNanos), REQUEST_MAX.toNanos()));
@@ -55,19 +54,19 @@ public final class BlockingWaits {
    * Throws if {@code store} has no leader at the end of a wait, because it is then unknown whether
    * the awaited event happened.
    */
-  public static void checkLeader(ReplicatedStore store) {
+  public static void checkLeader(RecipeStore store) {
     if (store.cluster().leader().isEmpty()) {
       throw noLeader(store);
     }
   }
 
   /** Explains the absence of a leader as health does, which names the unreachable members. */
-  public static NoLeaderException noLeader(ReplicatedStore store) {
+  public static NoLeaderException noLeader(RecipeStore store) {
     String reason = store.cluster().localHealth().reason();
     return reason.isEmpty() ? new NoLeaderException() : new NoLeaderException(reason);
   }
 
-  private static UnavailableException noResponse(Deadline deadline, ReplicatedStore store) {
+  private static UnavailableException noResponse(Deadline deadline, RecipeStore store) {
     return store.cluster().leader().isEmpty()
         ? noLeader(store)
         : new DeadlineExceededException(deadline.timeout());
@@ -89,13 +88,13 @@ public final class BlockingWaits {
 
   /** Like {@link #result(CompletableFuture)}, but throws if {@code deadline} passes first. */
   public static <T> T result(
-      CompletableFuture<T> future, Deadline deadline, ReplicatedStore store, Ticker ticker) {
+      CompletableFuture<T> future, Deadline deadline, RecipeStore store, Ticker ticker) {
     return result(future.isDone() ? future : within(future, deadline, store, ticker));
   }
 
   /** A copy of {@code future} that fails if {@code deadline} passes first. */
   public static <T> CompletableFuture<T> within(
-      CompletableFuture<T> future, Deadline deadline, ReplicatedStore store, Ticker ticker) {
+      CompletableFuture<T> future, Deadline deadline, RecipeStore store, Ticker ticker) {
     CompletableFuture<T> own = future.copy();
     Ticker.Timer timer =
         ticker.schedule(

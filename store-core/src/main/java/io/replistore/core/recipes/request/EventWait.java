@@ -3,7 +3,6 @@ package io.replistore.core.recipes.request;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
@@ -44,7 +43,7 @@ public final class EventWait {
    * @param isWanted called first on the caller's thread, then on a watcher's thread
    */
   public static boolean awaitKey(
-      ReplicatedStore store, Bytes key, Predicate<Optional<KeyValue>> isWanted, Deadline deadline) {
+      RecipeStore store, Bytes key, Predicate<Optional<KeyValue>> isWanted, Deadline deadline) {
     GetResult seen = check(store, key, deadline);
     while (!isWanted.test(seen.find())) {
       End end =
@@ -70,7 +69,7 @@ public final class EventWait {
     return true;
   }
 
-  private static GetResult check(ReplicatedStore store, Bytes key, Deadline deadline) {
+  private static GetResult check(RecipeStore store, Bytes key, Deadline deadline) {
     return store.kv().get(key, o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
   }
 
@@ -115,11 +114,7 @@ public final class EventWait {
    * found.
    */
   public static Optional<Event> firstEvent(
-      ReplicatedStore store,
-      Bytes key,
-      Revision since,
-      Predicate<Event> matches,
-      Deadline deadline) {
+      RecipeStore store, Bytes key, Revision since, Predicate<Event> matches, Deadline deadline) {
     AtomicReference<@Nullable Event> first = new AtomicReference<>();
     Predicate<List<Event>> findsIt =
         events -> {

@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.request;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -19,13 +18,13 @@ public interface RequestTimeouts {
    * Timeouts for requests that share one {@code timeout}, which starts now. As with {@link #until},
    * a late request still gets a short time if there is a leader.
    */
-  static RequestTimeouts sharing(Duration timeout, Ticker ticker, ReplicatedStore store) {
+  static RequestTimeouts sharing(Duration timeout, Ticker ticker, RecipeStore store) {
     RequestTimeouts left = until(Deadline.after(timeout, ticker), store);
     return () -> left.next().map(time -> time.compareTo(timeout) < 0 ? time : timeout);
   }
 
   /** Timeouts that end at {@code deadline}. */
-  static RequestTimeouts until(Deadline deadline, ReplicatedStore store) {
+  static RequestTimeouts until(Deadline deadline, RecipeStore store) {
     return () -> Optional.of(BlockingWaits.requestTimeout(deadline, store));
   }
 }

@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.request;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -11,13 +10,12 @@ public final class Txns {
   private Txns() {}
 
   /** Commits {@code request} on the caller's thread. */
-  public static TxnResult commit(ReplicatedStore store, TxnRequest request) {
+  public static TxnResult commit(RecipeStore store, TxnRequest request) {
     return commit(store, request, RequestTimeouts.DEFAULT);
   }
 
   /** Commits {@code request} with the timeout from {@code timing}. */
-  public static TxnResult commit(
-      ReplicatedStore store, TxnRequest request, RequestTimeouts timing) {
+  public static TxnResult commit(RecipeStore store, TxnRequest request, RequestTimeouts timing) {
     return store
         .txn()
         .when(request.compares().toArray(Compare[]::new))

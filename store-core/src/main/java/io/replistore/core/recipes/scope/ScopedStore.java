@@ -11,9 +11,7 @@ import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.Coordination;
-import io.replistore.api.internal.Deduplication;
-import io.replistore.api.internal.RecipeSupport;
-import io.replistore.api.internal.UsageSource;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
@@ -25,9 +23,8 @@ import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
-import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.coordination.Recipes;
-import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.request.RecipeStore;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,7 +35,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A view of a store that is limited to a namespace or is read-only. */
-public final class ScopedStore implements ReplicatedStore, InternalAccess, ReserveAccess {
+public final class ScopedStore implements ReplicatedStore {
   private final ReplicatedStore store;
   private final KeyPrefix prefix;
   private final Restriction restriction;
@@ -46,12 +43,17 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
   private final NamespacedResponses responses;
   private final Recipes recipes;
 
-  /** Kept, because recipes recognize their scope by this object. */
-  private volatile @Nullable ScopedStore inner;
+  /** What recipes use instead of {@link #store}. */
+  private final RecipeStore parent;
 
   private ScopedStore(
-      ReplicatedStore store, KeyPrefix prefix, Restriction restriction, Recipes recipes) {
+      ReplicatedStore store,
+      RecipeStore parent,
+      KeyPrefix prefix,
+      Restriction restriction,
+      Recipes recipes) {
     this.store = store;
+    this.parent = parent;
     this.prefix = prefix;
     this.restriction = restriction;
     this.recipes = recipes;
@@ -62,23 +64,27 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
   /**
    * The keys of {@code store} that begin with {@code prefix}.
    *
+   * @param parent what recipes use instead of {@code store}
    * @param recipes creates the recipes inside the namespace
    * @throws io.replistore.api.error.InvalidArgumentException if {@code prefix} is empty
    */
-  public static ReplicatedStore namespace(ReplicatedStore store, Bytes prefix, Recipes recipes) {
-    return namespace(store, new KeyPrefix(prefix), recipes);
+  public static ReplicatedStore namespace(
+      ReplicatedStore store, RecipeStore parent, Bytes prefix, Recipes recipes) {
+    return namespace(store, parent, new KeyPrefix(prefix), recipes);
   }
 
   private static ReplicatedStore namespace(
-      ReplicatedStore store, KeyPrefix prefix, Recipes recipes) {
-    return new ScopedStore(store, prefix, new Restriction("namespace " + prefix, false), recipes);
+      ReplicatedStore store, RecipeStore parent, KeyPrefix prefix, Recipes recipes) {
+    return new ScopedStore(
+        store, parent, prefix, new Restriction("namespace " + prefix, false), recipes);
   }
 
   /** A read-only view of {@code store}, which uses {@code recipes}. */
-  public static ReplicatedStore readOnly(ReplicatedStore store, Recipes recipes) {
+  public static ReplicatedStore readOnly(
+      ReplicatedStore store, RecipeStore parent, Recipes recipes) {
     Restriction restriction = new Restriction("read-only view", true);
     return new ScopedStore(
-        store, KeyPrefix.NONE, restriction, recipes.rejecting(restriction::rejection));
+        store, parent, KeyPrefix.NONE, restriction, recipes.rejecting(restriction::rejection));
   }
 
   @Override
@@ -93,9 +99,11 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
 
   @Override
   public Watches watch() {
-    return prefix.isNone()
-        ? store.watch()
-        : new NamespacedWatches(store.watch(), prefix, responses);
+    return scoped(store.watch());
+  }
+
+  private Watches scoped(Watches whole) {
+    return prefix.isNone() ? whole : new NamespacedWatches(whole, prefix, responses);
   }
 
   @Override
@@ -115,22 +123,7 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
 
   @Override
   public Coordination coordination() {
-    return recipes.over(this);
-  }
-
-  @Override
-  public ReplicatedStore inner() {
-    ScopedStore known = inner;
-    if (known == null) {
-      known = new ScopedStore(InternalAccess.of(store), prefix, restriction, recipes);
-      inner = known;
-    }
-    return known;
-  }
-
-  @Override
-  public ReplicatedStore reserve() {
-    return new ScopedStore(ReserveAccess.of(store), prefix, restriction, recipes);
+    return recipes.over(this, new ForRecipes(parent));
   }
 
   @Override
@@ -161,20 +154,20 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
   @Override
   public ReplicatedStore namespace(Bytes more) {
     return restriction.isReadOnly()
-        ? namespace(this, more, recipes)
-        : namespace(store, prefix.inner(more), recipes);
+        ? namespace(this, new ForRecipes(parent), more, recipes)
+        : namespace(store, parent, prefix.inner(more), recipes);
   }
 
   @Override
   public ReplicatedStore readOnly() {
-    return restriction.isReadOnly() ? this : readOnly(this, recipes);
+    return restriction.isReadOnly() ? this : readOnly(this, new ForRecipes(parent), recipes);
   }
 
   /** Does nothing: only the whole store can be closed. */
   @Override
   public void close() {}
 
-  /** Equal for the same scope of the same store, so that recipes can share state. */
+  /** Equal for the same scope of the same store. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof ScopedStore that
@@ -188,11 +181,83 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
     return Objects.hash(store, prefix);
   }
 
-  private final class Async implements RecipeSupport, UsageSource, Deduplication, AsyncStore {
+  /** This scope of {@code whole}, which is {@link #parent} with or without the reserve. */
+  private final class ForRecipes implements RecipeStore {
+    private final RecipeStore whole;
+
+    ForRecipes(RecipeStore whole) {
+      this.whole = whole;
+    }
+
+    @Override
+    public KeyValueStore kv() {
+      return new ScopedKeyValueStore(whole.kv(), prefix, responses, restriction);
+    }
+
+    @Override
+    public Txn txn() {
+      return new ScopedTxn(whole.txn(), requests, responses, restriction);
+    }
+
+    @Override
+    public Watches watch() {
+      return scoped(whole.watch());
+    }
+
+    @Override
+    public Leases leases() {
+      return new ScopedLeases(whole.leases(), responses, restriction);
+    }
+
+    @Override
+    public AsyncStore async() {
+      return new Async(whole.async());
+    }
+
+    @Override
+    public Cluster cluster() {
+      return restriction.of(whole.cluster());
+    }
+
+    @Override
+    public StoreStatus status() {
+      return whole.status();
+    }
+
+    @Override
+    public Bytes prefix() {
+      return whole.prefix().concat(prefix.place(Bytes.empty()));
+    }
+
+    @Override
+    public RecipeStore withReserve() {
+      return new ForRecipes(whole.withReserve());
+    }
+
+    private ScopedStore scope() {
+      return ScopedStore.this;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof ForRecipes that
+          && whole.equals(that.whole)
+          && scope().equals(that.scope());
+    }
+
+    @Override
+    public int hashCode() {
+      return scope().hashCode();
+    }
+  }
+
+  private final class Async implements MemberExtensions, AsyncStore {
     private final AsyncStore async;
+    private final MemberExtensions extensions;
 
     Async(AsyncStore async) {
       this.async = async;
+      this.extensions = MemberExtensions.of(async);
     }
 
     @Override
@@ -214,24 +279,28 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
     }
 
     @Override
-    public AsyncStore withReserve() {
-      return async instanceof RecipeSupport member ? new Async(member.withReserve()) : this;
+    public boolean isMember() {
+      return extensions.isMember();
+    }
+
+    @Override
+    public Optional<AsyncStore> withReserve() {
+      return extensions.withReserve().map(Async::new);
     }
 
     @Override
     public byte[] ages(long after, int limit) {
-      return async instanceof RecipeSupport member ? member.ages(after, limit) : new byte[0];
+      return extensions.ages(after, limit);
     }
 
     @Override
     public Usage usage(KeyRange keys, int prefixLength) {
-      return prefix.own(
-          UsageSource.of(async).usage(prefix.whole(keys), prefix.length() + prefixLength));
+      return prefix.own(extensions.usage(prefix.whole(keys), prefix.length() + prefixLength));
     }
 
     @Override
     public long newestOlderThan(Duration age) {
-      return async instanceof RecipeSupport member ? member.newestOlderThan(age) : 0;
+      return extensions.newestOlderThan(age);
     }
 
     @Override
@@ -241,12 +310,12 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
 
     @Override
     public Optional<WriteId> writeId(UUID request) {
-      return Deduplication.of(async).writeId(request);
+      return extensions.writeId(request);
     }
 
     @Override
     public AsyncStore once(WriteId id) {
-      return new Async(Deduplication.of(async).once(id));
+      return new Async(extensions.once(id));
     }
   }
 }

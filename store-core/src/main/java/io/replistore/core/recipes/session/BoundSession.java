@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.session;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
@@ -13,6 +12,7 @@ import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
@@ -34,15 +34,15 @@ public final class BoundSession implements SessionSource {
   private static final Logger log = LoggerFactory.getLogger(BoundSession.class);
 
   private final SessionLease lease;
-  private final ReplicatedStore part;
+  private final RecipeStore store;
   private final SessionRegistry registry;
   private final FenceKey fenceKey;
 
-  public BoundSession(SessionLease lease, ReplicatedStore part, SessionRegistry registry) {
+  public BoundSession(SessionLease lease, RecipeStore store, SessionRegistry registry) {
     this.lease = lease;
-    this.part = part;
+    this.store = store;
     this.registry = registry;
-    this.fenceKey = new FenceKey(lease, part);
+    this.fenceKey = new FenceKey(lease, store);
   }
 
   public SessionLease sessionLease() {
@@ -50,8 +50,8 @@ public final class BoundSession implements SessionSource {
   }
 
   @Override
-  public ReplicatedStore part() {
-    return part;
+  public RecipeStore store() {
+    return store;
   }
 
   @Override
@@ -130,7 +130,7 @@ public final class BoundSession implements SessionSource {
       UnaryOperator<TxnOptions> options,
       BiConsumer<@Nullable TxnResult, @Nullable StoreException> then) {
     CompletableFuture<?> unused =
-        Futures.of(() -> part.async().txn(request, options))
+        Futures.of(() -> store.async().txn(request, options))
             .whenComplete(
                 (response, failure) ->
                     then.accept(
@@ -170,7 +170,7 @@ public final class BoundSession implements SessionSource {
     TxnResult response = null;
     StoreException failure = null;
     try {
-      response = Txns.commit(part, request, timing);
+      response = Txns.commit(store, request, timing);
     } catch (StoreException e) {
       failure = e;
     } catch (Error e) {
@@ -204,7 +204,7 @@ public final class BoundSession implements SessionSource {
     Duration timeout = gracePeriod().next();
     Deadline deadline = Deadline.inRealTime(timeout);
     try {
-      part.leases().withTimeout(timeout).revoke(lease.id());
+      store.leases().withTimeout(timeout).revoke(lease.id());
     } catch (LeaseNotFoundException | StoreClosedException e) {
       log.debug("closed a session whose lease had already ended", e);
     } catch (NotPermittedException e) {

@@ -2,12 +2,12 @@ package io.replistore.core.recipes.session;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.recipes.request.RecipeStore;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -24,32 +24,32 @@ public final class FenceKey {
 
   private final LeaseId lease;
   private final Bytes key;
-  private final ReplicatedStore part;
+  private final RecipeStore store;
 
   /**
    * The last known revision of each written gate of this lease, by scope. A stale one costs one
    * failed attempt. Scopes with the same keys are equal.
    */
-  private final Map<ReplicatedStore, Revision> revisions;
+  private final Map<RecipeStore, Revision> revisions;
 
-  FenceKey(SessionLease lease, ReplicatedStore part) {
+  FenceKey(SessionLease lease, RecipeStore store) {
     this.lease = lease.id();
     this.key = RecipeKind.SESSION.directory().key(lease.id().toString());
-    this.part = part;
+    this.store = store;
     this.revisions = lease.gates();
   }
 
   /** The gate's last known revision; zero if it was never written. */
   public Revision revision() {
-    return revisions.getOrDefault(part, Revision.ZERO);
+    return revisions.getOrDefault(store, Revision.ZERO);
   }
 
   /** Records that the gate was found at {@code found}. */
   public void isAt(Revision found) {
     if (found.equals(Revision.ZERO)) {
-      revisions.remove(part);
+      revisions.remove(store);
     } else {
-      revisions.put(part, found);
+      revisions.put(store, found);
     }
   }
 

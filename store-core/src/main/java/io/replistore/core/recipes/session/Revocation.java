@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Releases the keys of a session that has ended. A namespace may not revoke a lease that has a key
  * outside of it, so it then deletes its own keys and leaves the rest to expire.
  */
-record Revocation(AsyncStore part, LeaseId lease) {
+record Revocation(AsyncStore store, LeaseId lease) {
   private static final Logger log = LoggerFactory.getLogger(Revocation.class);
 
   /** Deletions in flight. Each is a request of its own, because a transaction has a size limit. */
@@ -26,7 +26,7 @@ record Revocation(AsyncStore part, LeaseId lease) {
 
   /** Completes when the keys are gone, and fails if they may remain until the lease expires. */
   CompletableFuture<Void> send() {
-    return Futures.of(() -> part.leases().revoke(lease))
+    return Futures.of(() -> store.leases().revoke(lease))
         .thenAccept(revoked -> {})
         .exceptionallyCompose(
             failure ->
@@ -45,7 +45,7 @@ record Revocation(AsyncStore part, LeaseId lease) {
         "a session's lease has keys outside of its namespace, which remain until it expires; open"
             + " the session on a store that contains all its keys lease={}",
         lease);
-    return part.leases().timeToLive(lease).thenCompose(status -> delete(status.keys()));
+    return store.leases().timeToLive(lease).thenCompose(status -> delete(status.keys()));
   }
 
   private CompletableFuture<Void> delete(List<Bytes> keys) {
@@ -63,6 +63,6 @@ record Revocation(AsyncStore part, LeaseId lease) {
 
   /** Another client may have put the key since it was listed. */
   private CompletableFuture<?> delete(Bytes key) {
-    return part.txn(TxnRequest.when(Compare.lease(key).isEqualTo(lease)).then(Op.delete(key)));
+    return store.txn(TxnRequest.when(Compare.lease(key).isEqualTo(lease)).then(Op.delete(key)));
   }
 }

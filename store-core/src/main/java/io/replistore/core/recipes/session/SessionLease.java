@@ -2,7 +2,6 @@ package io.replistore.core.recipes.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.AsyncStore;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.LossReason;
@@ -12,6 +11,7 @@ import io.replistore.api.error.OverloadedException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys.Tickets;
 import io.replistore.core.threads.Tasks;
@@ -61,7 +61,7 @@ public final class SessionLease {
   /** The maximum number of acquisitions and claims per lease. */
   public static final int DEPENDENTS_MAX = 10_000;
 
-  private final AsyncStore part;
+  private final AsyncStore store;
   private final Ticker ticker;
   private final Executor own;
   private final Supplier<Duration> stall;
@@ -79,7 +79,7 @@ public final class SessionLease {
   private final RecipeEvents events;
   private final Set<Dependent> dependents = ConcurrentHashMap.newKeySet();
   private final Tickets tickets = new Tickets();
-  private final Map<ReplicatedStore, Revision> gates = new ConcurrentHashMap<>();
+  private final Map<RecipeStore, Revision> gates = new ConcurrentHashMap<>();
 
   private final Object lock = new Object();
 
@@ -109,14 +109,14 @@ public final class SessionLease {
    * @param onEnd called once, when it has ended
    */
   SessionLease(
-      AsyncStore part,
+      AsyncStore store,
       RecipeContext context,
       Lease granted,
       long sentNanos,
       Semaphore revocations,
       Duration margin,
       Consumer<SessionLease> onEnd) {
-    this.part = part;
+    this.store = store;
     this.ticker = context.ticker();
     this.own = context.own();
     this.stall = context.stall();
@@ -152,7 +152,7 @@ public final class SessionLease {
   }
 
   /** The revisions of its gates, for the scopes in which they were written. */
-  Map<ReplicatedStore, Revision> gates() {
+  Map<RecipeStore, Revision> gates() {
     return gates;
   }
 
@@ -215,7 +215,8 @@ public final class SessionLease {
     long sentNanos = ticker.nanos() - stalled.toNanos();
     renewIn(validity.minus(stalled).dividedBy(RENEWALS_PER_TTL));
     CompletableFuture<?> unused =
-        part.leases()
+        store
+            .leases()
             .keepAlive(id)
             .whenComplete((lease, failure) -> onResponse(sentNanos, failure));
   }
@@ -349,6 +350,6 @@ public final class SessionLease {
 
   /** Releases its keys. If the future fails, they expire, because it is no longer renewed. */
   CompletableFuture<Void> revoke() {
-    return new Revocation(part, id).send();
+    return new Revocation(store, id).send();
   }
 }

@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.session;
 
 import io.replistore.api.AsyncStore;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionOptions;
@@ -12,8 +11,8 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
-import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.time.Pauses;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +41,7 @@ public final class SessionRegistry implements AutoCloseable {
    */
   static final int REVOCATIONS_MAX = 256;
 
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final RecipeContext context;
   private final SessionOptions defaults;
   private final SessionGrants grants = new SessionGrants();
@@ -58,12 +57,12 @@ public final class SessionRegistry implements AutoCloseable {
       new AtomicReference<>();
 
   /** The sessions of {@code store}, which is not accessed until one is needed. */
-  public SessionRegistry(ReplicatedStore store, RecipeContext context) {
+  public SessionRegistry(RecipeStore store, RecipeContext context) {
     this(store, context, SessionOptions.DEFAULT);
   }
 
   /** The same with other {@link #defaults}. */
-  public SessionRegistry(ReplicatedStore store, RecipeContext context, SessionOptions defaults) {
+  public SessionRegistry(RecipeStore store, RecipeContext context, SessionOptions defaults) {
     this.defaults = defaults.ttl(limited(defaults.ttl(), context.limits()));
     this.store = store;
     this.context = context;
@@ -145,7 +144,7 @@ public final class SessionRegistry implements AutoCloseable {
 
   private void grantShared(CompletableFuture<SessionLease> promise) {
     // Queue consumers need a session to drain a full store.
-    AsyncStore reserve = ReserveAccess.of(store).async();
+    AsyncStore reserve = store.withReserve().async();
     long sentNanos = context.ticker().nanos();
     CompletableFuture<?> unused =
         grants
@@ -161,30 +160,30 @@ public final class SessionRegistry implements AutoCloseable {
                 });
   }
 
-  /** Opens a dedicated session for {@code part}, on the caller's thread. */
-  public BoundSession open(ReplicatedStore part, SessionOptions options) {
+  /** Opens a dedicated session for {@code store}, on the caller's thread. */
+  public BoundSession open(RecipeStore store, SessionOptions options) {
     SafetyMargins.check(options);
     long sentNanos = context.ticker().nanos();
     try {
-      Lease granted = grants.grant(ReserveAccess.of(part).leases(), options.ttl()).join();
-      return new BoundSession(keep(part.async(), granted, sentNanos, options), part, this);
+      Lease granted = grants.grant(store.withReserve().leases(), options.ttl()).join();
+      return new BoundSession(keep(store.async(), granted, sentNanos, options), store, this);
     } catch (CompletionException e) {
       throw notOpened(e);
     }
   }
 
-  /** Opens a dedicated session for {@code part} without blocking. */
-  public CompletableFuture<BoundSession> openLater(ReplicatedStore part, SessionOptions options) {
+  /** Opens a dedicated session for {@code store} without blocking. */
+  public CompletableFuture<BoundSession> openLater(RecipeStore store, SessionOptions options) {
     SafetyMargins.check(options);
     long sentNanos = context.ticker().nanos();
     return grants
-        .grant(part.async().leases(), options.ttl())
+        .grant(store.async().leases(), options.ttl())
         .handle(
             (lease, failure) -> {
               if (failure != null) {
                 throw notOpened(failure);
               }
-              return new BoundSession(keep(part.async(), lease, sentNanos, options), part, this);
+              return new BoundSession(keep(store.async(), lease, sentNanos, options), store, this);
             });
   }
 
@@ -197,10 +196,10 @@ public final class SessionRegistry implements AutoCloseable {
   }
 
   private SessionLease keep(
-      AsyncStore part, Lease granted, long sentNanos, SessionOptions options) {
+      AsyncStore store, Lease granted, long sentNanos, SessionOptions options) {
     SessionLease lease =
         new SessionLease(
-            part, context, granted, sentNanos, revocations, options.safetyMargin(), kept::remove);
+            store, context, granted, sentNanos, revocations, options.safetyMargin(), kept::remove);
     kept.add(lease);
     lease.start();
     if (closed) {
@@ -244,10 +243,10 @@ public final class SessionRegistry implements AutoCloseable {
     /** Long enough to send the request. */
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
-    private final ReplicatedStore store;
+    private final RecipeStore store;
     private volatile boolean isUnreachable;
 
-    GracePeriod(ReplicatedStore store) {
+    GracePeriod(RecipeStore store) {
       this.store = store;
     }
 

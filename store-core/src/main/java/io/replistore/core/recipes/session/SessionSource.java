@@ -1,11 +1,11 @@
 package io.replistore.core.recipes.session;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.time.Deadline;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /** Supplies a recipe with the session to use next. */
 public interface SessionSource {
   /** The scope of the store that contains the keys. */
-  ReplicatedStore part();
+  RecipeStore store();
 
   /** The sessions of the whole store. */
   SessionRegistry registry();
@@ -63,7 +63,7 @@ public interface SessionSource {
       CompletableFuture<BoundSession> next = next();
       boolean isKnown = next.isDone();
       try {
-        return BlockingWaits.result(next, deadline, part(), context().ticker());
+        return BlockingWaits.result(next, deadline, store(), context().ticker());
       } catch (UnavailableException e) {
         boolean isOver = isKnown || deadline.isOver() || Thread.currentThread().isInterrupted();
         if (isOver || !RequestFailures.hasNoResponse(e)) {

@@ -1,10 +1,10 @@
 package io.replistore.core.recipes.topic;
 
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.RangeResult;
+import io.replistore.core.recipes.request.RecipeStore;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -25,7 +25,7 @@ record OldestMessages(List<KeyValue> messages, long count) {
    * Reads the first {@code limit} keys, and returns the whole revisions that their stamps prove to
    * be the oldest. Empty if the topic has to be {@link #scan scanned} instead.
    */
-  static Optional<OldestMessages> read(ReplicatedStore store, TopicKeys keys, int limit) {
+  static Optional<OldestMessages> read(RecipeStore store, TopicKeys keys, int limit) {
     RangeResult page;
     try {
       page = store.kv().range(keys.messages(), o -> o.serializable().keysOnly().limit(limit));
@@ -44,7 +44,7 @@ record OldestMessages(List<KeyValue> messages, long count) {
   }
 
   /** Reads all keys, and returns the oldest {@code limit}. */
-  static OldestMessages scan(ReplicatedStore store, TopicKeys keys, int limit) {
+  static OldestMessages scan(RecipeStore store, TopicKeys keys, int limit) {
     // A max-heap: the newest is evicted when an older one is found.
     Queue<KeyValue> oldest = new PriorityQueue<>(BY_AGE.reversed());
     long count = 0;

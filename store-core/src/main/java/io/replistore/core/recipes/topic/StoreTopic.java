@@ -13,6 +13,7 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicOptions;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.topic.TopicSubscription;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RevisionStamps;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKind;
@@ -39,11 +40,14 @@ public final class StoreTopic<T> implements Topic<T> {
   /**
    * The topic with that name.
    *
+   * @param store the application's view, whose watchers may call its listeners
+   * @param recipeStore the same scope, for retention
    * @throws InvalidArgumentException if {@code name} is empty
    */
   public StoreTopic(
       String name,
       ReplicatedStore store,
+      RecipeStore recipeStore,
       Codec<T> codec,
       TopicOptions options,
       RecipeContext context) {
@@ -52,7 +56,7 @@ public final class StoreTopic<T> implements Topic<T> {
     this.keys = new TopicKeys(RecipeKind.TOPIC.keys(name).directory());
     this.codec = Objects.requireNonNull(codec, "codec");
     this.context = context;
-    this.retention = new TopicRetention(name, store, keys, options, context);
+    this.retention = new TopicRetention(name, recipeStore, keys, options, context);
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.replistore.core.recipes.topic;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.KeyValue;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.StoreException;
@@ -14,7 +13,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.api.topic.TopicOptions;
 import io.replistore.core.duty.Duty;
 import io.replistore.core.duty.DutyKind;
-import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.time.Ages;
 import io.replistore.core.time.Nanos;
@@ -49,7 +48,7 @@ final class TopicRetention {
   /** How many transactions one check may make, unless more messages come before the next one. */
   private static final int STEPS_MAX = 4;
 
-  private final ReplicatedStore store;
+  private final RecipeStore store;
   private final TopicKeys keys;
   private final TopicOptions options;
   private final int stepMax;
@@ -82,11 +81,7 @@ final class TopicRetention {
   private long nextByAgeNanos;
 
   TopicRetention(
-      String name,
-      ReplicatedStore store,
-      TopicKeys keys,
-      TopicOptions options,
-      RecipeContext context) {
+      String name, RecipeStore store, TopicKeys keys, TopicOptions options, RecipeContext context) {
     this.store = store;
     this.keys = keys;
     this.options = options;
@@ -181,7 +176,8 @@ final class TopicRetention {
     messages.forEach(message -> ops.add(Op.delete(message.key())));
     Revision last = messages.get(messages.size() - 1).createRevision();
     ops.add(Op.put(keys.trimmed(), Codec.int64().encode(last.value())));
-    return ReserveAccess.of(store)
+    return store
+        .withReserve()
         .txn()
         .when(Compare.modRevision(keys.trimmed()).isEqualTo(mark))
         .then(ops.toArray(Op[]::new))

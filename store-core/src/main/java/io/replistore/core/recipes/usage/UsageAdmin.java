@@ -3,7 +3,7 @@ package io.replistore.core.recipes.usage;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
-import io.replistore.api.internal.UsageSource;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.core.recipes.admin.AdminScope;
 
 /** Quota usage by prefix. */
@@ -12,6 +12,6 @@ public record UsageAdmin(AdminScope scope) {
   public Usage usage(Bytes prefix) {
     KeyRange keys = prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix);
     scope.checkRead("usage", keys);
-    return UsageSource.of(scope.store().async()).usage(keys, prefix.length());
+    return MemberExtensions.of(scope.store().async()).usage(keys, prefix.length());
   }
 }

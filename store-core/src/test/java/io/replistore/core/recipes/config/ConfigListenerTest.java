@@ -21,6 +21,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.SessionRegistry;
@@ -172,8 +173,10 @@ class ConfigListenerTest implements ConfigListener<Limits> {
             Bytes.utf8("/config/"),
             Limits::read,
             new Recipes.SharedSession(
-                store,
-                new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, ticker)))));
+                RecipeStores.of(store),
+                new Recipes(
+                    new SessionRegistry(
+                        RecipeStores.of(store), TestContexts.of(Runnable::run, ticker)))));
     CompletableFuture<Void> served = config.ready().thenRun(() -> reported.add("serves"));
 
     background.forEach(Runnable::run);

@@ -16,6 +16,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
@@ -196,7 +197,10 @@ class LastValidTest {
         Bytes.utf8("/config/"),
         Limits::read,
         new Recipes.SharedSession(
-            store, new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, clock)))));
+            RecipeStores.of(store),
+            new Recipes(
+                new SessionRegistry(
+                    RecipeStores.of(store), TestContexts.of(Runnable::run, clock)))));
   }
 
   @Test

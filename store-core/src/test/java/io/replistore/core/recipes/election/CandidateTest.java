@@ -11,6 +11,7 @@ import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
@@ -28,7 +29,8 @@ class CandidateTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final SessionRegistry context =
-      new SessionRegistry(store, TestContexts.of(waiting::add, Runnable::run, clock));
+      new SessionRegistry(
+          RecipeStores.of(store), TestContexts.of(waiting::add, Runnable::run, clock));
   private final RecordingCandidate listener = new RecordingCandidate();
 
   @AfterEach
@@ -39,7 +41,10 @@ class CandidateTest {
   }
 
   private Candidacy join(CandidateListener candidate) {
-    return new Recipes(context).over(store).election("e").join("a", candidate);
+    return new Recipes(context)
+        .over(store, RecipeStores.of(store))
+        .election("e")
+        .join("a", candidate);
   }
 
   private void callListeners() {
@@ -104,9 +109,10 @@ class CandidateTest {
   void joinAndClose_libraryThreadsAreBusy_sendTheirWritesInTheOrderOfTheCalls() {
     try (SessionRegistry busy =
         new SessionRegistry(
-            store, TestContexts.of(waiting::add, waiting::add, Runnable::run, clock))) {
+            RecipeStores.of(store),
+            TestContexts.of(waiting::add, waiting::add, Runnable::run, clock))) {
       busy.shared().join();
-      Election election = new Recipes(busy).over(store).election("e");
+      Election election = new Recipes(busy).over(store, RecipeStores.of(store)).election("e");
       KeyRange places = KeyRange.prefix("/coordination/election/");
 
       election.join("a", listener);

@@ -18,6 +18,7 @@ import io.replistore.core.recipes.FaultyStore.Fault;
 import io.replistore.core.recipes.Process;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.threads.StarvedExecutor;
@@ -230,8 +231,10 @@ class EphemeralKeyFaultTest {
   @Test
   void lostSession_noThreadAvailable_isReplaced() {
     StarvedExecutor executor = new StarvedExecutor();
-    try (SessionRegistry starved = new SessionRegistry(store, TestContexts.of(executor, clock))) {
-      EphemeralKey key = new Recipes(starved).over(store).ephemeralKey("k", "up");
+    try (SessionRegistry starved =
+        new SessionRegistry(RecipeStores.of(store), TestContexts.of(executor, clock))) {
+      EphemeralKey key =
+          new Recipes(starved).over(store, RecipeStores.of(store)).ephemeralKey("k", "up");
       LeaseId lost = store.kv().get("k").find().orElseThrow().lease();
 
       executor.failNext(Integer.MAX_VALUE);

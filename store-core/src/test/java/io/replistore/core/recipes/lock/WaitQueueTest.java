@@ -53,7 +53,7 @@ class WaitQueueTest {
 
   private static void release(Acquisition held) {
     assertThat(held.release()).isTrue();
-    held.session().part().kv().delete(held.key());
+    held.session().store().kv().delete(held.key());
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKind;
@@ -44,8 +45,9 @@ class AdditionsTest {
   private final SharedCounter other = store.coordination().counter("c");
   private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
   private final Recipes all =
-      new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, clock)));
-  private final Coordination recipes = all.over(delayed());
+      new Recipes(
+          new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, clock)));
+  private final Coordination recipes = all.over(delayed(), RecipeStores.of(delayed()));
 
   private record Write(TxnRequest request, CompletableFuture<TxnResult> response) {}
 
@@ -158,7 +160,9 @@ class AdditionsTest {
             areListeners ? Runnable::run : occupied,
             clock);
     Recipes.SharedSession source =
-        new Recipes.SharedSession(delayed(), new Recipes(new SessionRegistry(store, context)));
+        new Recipes.SharedSession(
+            RecipeStores.of(delayed()),
+            new Recipes(new SessionRegistry(RecipeStores.of(store), context)));
     Additions.Addition addition = new Additions.Addition(5);
     Additions.submit(source, new NumberCell(source, RecipeKind.COUNTER, "c"), addition);
     Write write = writes.remove();
@@ -186,7 +190,7 @@ class AdditionsTest {
 
   @Test
   void interrupt_withdrawsAWaitingAdditionAndSparesTheOthers() {
-    Recipes.SharedSession source = new Recipes.SharedSession(delayed(), all);
+    Recipes.SharedSession source = new Recipes.SharedSession(RecipeStores.of(delayed()), all);
     NumberCell cell = new NumberCell(source, RecipeKind.COUNTER, "c");
     List<Additions.Addition> additions =
         LongStream.of(1, 10, 100).mapToObj(Additions.Addition::new).toList();
@@ -232,7 +236,7 @@ class AdditionsTest {
                       ? self == args[0]
                       : Proxies.call(delayed, method, args);
                 });
-    SharedCounter counter = all.over(hashed).counter("c");
+    SharedCounter counter = all.over(hashed, RecipeStores.of(hashed)).counter("c");
     List<CompletableFuture<CounterValue>> results =
         new ArrayList<>(List.of(counter.addAndGetAsync(1)));
     onHash.add(() -> results.add(counter.addAndGetAsync(2)));

@@ -14,6 +14,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.core.recipes.LossyFixture;
 import io.replistore.core.recipes.LossyStore;
 import io.replistore.core.recipes.LossyStore.Fate;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -76,7 +77,7 @@ class LostOutcomesTest {
   void add_basedOnAStaleRead_isNotAttributedToTheCaller() {
     counter.addAndGet(1);
     LossyStore lossy = new LossyStore(fixture.store, () -> Fate.RESPONSE_LOST);
-    NumberCell cell = new NumberCell(lossy.view(), Bytes.utf8(KEY), fixture.clock);
+    NumberCell cell = new NumberCell(RecipeStores.of(lossy.view()), Bytes.utf8(KEY), fixture.clock);
     NumberCell.Seen seen = cell.read();
     assertThat(cell.replace(seen, 7).done()).isTrue();
     IntStream.range(0, 5).forEach(i -> other.incrementAndGet());
@@ -99,7 +100,7 @@ class LostOutcomesTest {
                   other.incrementAndGet();
                   other.incrementAndGet();
                 }));
-    NumberCell cell = new NumberCell(lossy.view(), Bytes.utf8(KEY), fixture.clock);
+    NumberCell cell = new NumberCell(RecipeStores.of(lossy.view()), Bytes.utf8(KEY), fixture.clock);
 
     NumberCell.Outcome outcome = cell.replace(cell.read(), 100);
 

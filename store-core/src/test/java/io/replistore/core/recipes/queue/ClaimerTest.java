@@ -17,6 +17,7 @@ import io.replistore.core.recipes.LossyStore;
 import io.replistore.core.recipes.LossyStore.Fate;
 import io.replistore.core.recipes.Process;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
@@ -43,8 +44,10 @@ class ClaimerTest {
   /** A claimer with a stale view, in which an item always appears claimable. */
   private final class Stale {
     final SessionRegistry context =
-        new SessionRegistry(fixture.store, TestContexts.of(Runnable::run, fixture.clock));
-    final SessionSource sessions = new SharedSession(fixture.store, new Recipes(context));
+        new SessionRegistry(
+            RecipeStores.of(fixture.store), TestContexts.of(Runnable::run, fixture.clock));
+    final SessionSource sessions =
+        new SharedSession(RecipeStores.of(fixture.store), new Recipes(context));
     final QueueStorage storage =
         new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
     final QueueFollower follower = QueueFollower.join(storage);

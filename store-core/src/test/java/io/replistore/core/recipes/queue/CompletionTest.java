@@ -26,6 +26,7 @@ import io.replistore.core.recipes.LossyStore.Fate;
 import io.replistore.core.recipes.PausableTicker;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
@@ -67,7 +68,10 @@ class CompletionTest {
           }
         };
     RecipeContext context = TestContexts.of(Runnable::run, own, ticker);
-    return new Recipes(new SessionRegistry(store, context)).over(view()).queue("q").consumer();
+    return new Recipes(new SessionRegistry(RecipeStores.of(store), context))
+        .over(view(), RecipeStores.of(view()))
+        .queue("q")
+        .consumer();
   }
 
   private ReplicatedStore view() {

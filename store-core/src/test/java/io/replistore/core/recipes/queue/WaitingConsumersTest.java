@@ -22,6 +22,7 @@ import io.replistore.core.recipes.LossyStore.Fate;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.RecipeContract;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.queue.QueueFixture.Taking;
@@ -199,8 +200,8 @@ class WaitingConsumersTest {
   @Test
   void assignedWaiterGivesUp_theNextOneGetsTheItem() {
     SessionRegistry context =
-        new SessionRegistry(store, TestContexts.of(Runnable::run, fixture.clock));
-    SessionSource sessions = new SharedSession(store, new Recipes(context));
+        new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, fixture.clock));
+    SessionSource sessions = new SharedSession(RecipeStores.of(store), new Recipes(context));
     QueueStorage storage = new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
     QueueFollower follower = QueueFollower.join(storage);
     QueueIndex index = storage.newIndex();

@@ -22,6 +22,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.ephemeral.AttemptQueue;
 import io.replistore.core.recipes.ephemeral.EphemeralContext;
 import io.replistore.core.time.ManualTicker;
@@ -95,12 +96,13 @@ class RegisterLaterTest {
   private ServiceRegistry registry(ReplicatedStore seen) {
     EphemeralContext context =
         new EphemeralContext(
+            options -> seen.coordination().openSession(defaults -> options),
             options -> openSession(seen, options.ttl()),
             lease -> false,
             new AttemptQueue(Runnable::run),
             TestContexts.of(Runnable::run, clock),
             SessionOptions.DEFAULT.ttl());
-    return new StoreServiceRegistry(seen, DIRECTORY, context);
+    return new StoreServiceRegistry(RecipeStores.of(seen), DIRECTORY, context);
   }
 
   private static CompletableFuture<Session> openSession(ReplicatedStore seen, Duration ttl) {

@@ -19,6 +19,7 @@ import io.replistore.api.registry.ServiceInstance;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.ephemeral.AttemptQueue;
 import io.replistore.core.recipes.session.SessionRegistry;
@@ -40,7 +41,8 @@ class RegistryOverloadTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final ReplicatedStore seen = Proxies.of(ReplicatedStore.class, store, this::onStore);
   private final Coordination coordination =
-      new Recipes(new SessionRegistry(seen, TestContexts.of(Runnable::run, clock))).over(seen);
+      new Recipes(new SessionRegistry(RecipeStores.of(seen), TestContexts.of(Runnable::run, clock)))
+          .over(seen, RecipeStores.of(seen));
 
   /** While true, grants are applied, other lease requests are not, and all of them time out. */
   private boolean isOverloaded;
@@ -50,7 +52,6 @@ class RegistryOverloadTest {
 
   private Object onStore(Method method, Object[] args) throws Throwable {
     return switch (method.getName()) {
-      case "coordination" -> coordination;
       case "leases" -> Proxies.of(Leases.class, store.leases(), this::onLeases);
       case "async" ->
           Proxies.of(

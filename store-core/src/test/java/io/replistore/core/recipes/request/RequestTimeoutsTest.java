@@ -3,13 +3,14 @@ package io.replistore.core.recipes.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.recipes.ScriptedFixture;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class RequestTimeoutsTest extends ScriptedFixture {
   @Test
   void sharing_laterRequestsGetWhatIsLeft() {
-    RequestTimeouts timing = RequestTimeouts.sharing(LONG, clock, script.view());
+    RequestTimeouts timing = RequestTimeouts.sharing(LONG, clock, RecipeStores.of(script.view()));
     clock.advance(LONG.dividedBy(2));
     assertThat(timing.next()).contains(LONG.dividedBy(2));
 
@@ -21,6 +22,7 @@ class RequestTimeoutsTest extends ScriptedFixture {
 
   @Test
   void sharing_neverExceedsAShortTimeout() {
-    assertThat(RequestTimeouts.sharing(BACKOFF, clock, store).next()).contains(BACKOFF);
+    assertThat(RequestTimeouts.sharing(BACKOFF, clock, RecipeStores.of(store)).next())
+        .contains(BACKOFF);
   }
 }

@@ -19,6 +19,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.FaultyStore;
 import io.replistore.core.recipes.ScriptedFixture;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.election.RecordingCandidate;
 import java.time.Duration;
@@ -41,10 +42,10 @@ class SafetyMarginTest extends ScriptedFixture {
   private final Coordination holder =
       new Recipes(
               new SessionRegistry(
-                  network.view(),
+                  RecipeStores.of(network.view()),
                   TestContexts.of(task -> own.execute(task), clock),
                   new SessionOptions(TTL, MARGIN)))
-          .over(network.view());
+          .over(network.view(), RecipeStores.of(network.view()));
 
   private Claim claim() {
     holder.queue("q").add("item");

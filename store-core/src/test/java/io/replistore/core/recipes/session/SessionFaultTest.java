@@ -18,6 +18,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.Attempt;
 import io.replistore.core.recipes.ScriptedFixture;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** Sessions whose grants, renewals and revocations fail or are late. */
 class SessionFaultTest extends ScriptedFixture {
   private final SessionSource sessions =
-      new Recipes.SharedSession(script.view(), new Recipes(registry));
+      new Recipes.SharedSession(RecipeStores.of(script.view()), new Recipes(registry));
 
   private List<LeaseId> leases() {
     return store.leases().list().leases();
@@ -84,9 +85,10 @@ class SessionFaultTest extends ScriptedFixture {
   @Test
   void openLater_afterALostResponse_reusesTheLease() {
     script.loseResponse("async.leases.grant");
-    assertThat(failureOf(registry.openLater(script.view(), registry.defaults())))
+    assertThat(failureOf(registry.openLater(RecipeStores.of(script.view()), registry.defaults())))
         .isExactlyInstanceOf(UnavailableException.class);
-    BoundSession session = resultOf(registry.openLater(script.view(), registry.defaults()));
+    BoundSession session =
+        resultOf(registry.openLater(RecipeStores.of(script.view()), registry.defaults()));
     assertThat(leases()).containsExactly(session.lease());
   }
 

@@ -19,6 +19,7 @@ import io.replistore.api.registry.ServiceInstance;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.PausableTicker;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -34,7 +35,9 @@ class SessionTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final PausableTicker process = new PausableTicker(clock);
   private final Coordination pausable =
-      new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, process))).over(store);
+      new Recipes(
+              new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, process)))
+          .over(store, RecipeStores.of(store));
   private final List<LossReason> losses = new ArrayList<>();
 
   @AfterEach
@@ -279,8 +282,12 @@ class SessionTest {
 
   @Test
   void namespace_leaseHasAKeyOutside_storeCloseReleasesEverythingInside() {
-    SessionRegistry sessions = new SessionRegistry(store, TestContexts.of(Runnable::run, process));
-    Session session = open(new Recipes(sessions).over(store.namespace("/p/")));
+    SessionRegistry sessions =
+        new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, process));
+    Session session =
+        open(
+            new Recipes(sessions)
+                .over(store.namespace("/p/"), RecipeStores.of(store.namespace("/p/"))));
     session.lock("l").lock(TTL);
     store.kv().put("outside", "1", o -> o.lease(session.lease()));
 
@@ -294,8 +301,10 @@ class SessionTest {
   void namespace_leaseHasAKeyOutside_lossReleasesEverythingInside() {
     Session session =
         open(
-            new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, process)))
-                .over(store.namespace("/p/")));
+            new Recipes(
+                    new SessionRegistry(
+                        RecipeStores.of(store), TestContexts.of(Runnable::run, process)))
+                .over(store.namespace("/p/"), RecipeStores.of(store.namespace("/p/"))));
     session.lock("l").lock(TTL);
     store.kv().put("outside", "1", o -> o.lease(session.lease()));
     process.pause();

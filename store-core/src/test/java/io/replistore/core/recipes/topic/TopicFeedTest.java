@@ -11,6 +11,7 @@ import io.replistore.api.topic.TopicOptions;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.threads.StarvedExecutor;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -32,7 +33,12 @@ class TopicFeedTest implements TopicListener<String> {
   private final StarvedExecutor executor = new StarvedExecutor();
   private final StoreTopic<String> topic =
       new StoreTopic<>(
-          "t", store, Codec.utf8(), TopicOptions.DEFAULT, TestContexts.of(executor, ticker));
+          "t",
+          store,
+          RecipeStores.of(store),
+          Codec.utf8(),
+          TopicOptions.DEFAULT,
+          TestContexts.of(executor, ticker));
   private final List<String> reported = new ArrayList<>();
 
   @AfterEach

@@ -16,7 +16,6 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.internal.UsageSource;
 import io.replistore.api.watch.Watches;
 import io.replistore.client.internal.request.KeyValueRequests;
 import io.replistore.client.internal.request.LeaseRequests;
@@ -34,13 +33,16 @@ import io.replistore.client.internal.watch.Watchers;
 import io.replistore.core.duty.Duties;
 import io.replistore.core.frontend.Callbacks;
 import io.replistore.core.frontend.LatencyRecorder;
+import io.replistore.core.frontend.RootRecipeStore;
 import io.replistore.core.frontend.StoreSettings;
+import io.replistore.core.frontend.TxnBuilder;
 import io.replistore.core.health.CertificateMonitor;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.view.OpenViews;
@@ -64,6 +66,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Wires the parts of a client together, and closes them. */
 public final class Client {
@@ -88,7 +91,7 @@ public final class Client {
   private final SessionRegistry sessions;
   private final CloseOnce closing;
   private final ClientStore store;
-  private final ClientStore reserve;
+  private final RecipeStore recipeStore;
 
   /** The validated options. */
   public record Settings(
@@ -168,26 +171,24 @@ public final class Client {
                 memory,
                 position::epoch,
                 blockedRecipes));
-    ClientStore inner = new ClientStore(this, keyValues, leases, ownWatches, ownCallbacks, null);
-    reserve =
-        new ClientStore(
-            this,
-            new RemoteKeyValues(keyValues.requests().withReserve(), waits, limits),
-            new RemoteLeases(leaseRequests.withReserve(), waits),
-            ownWatches,
-            ownCallbacks,
-            null);
     store =
         new ClientStore(
             this,
             keyValues,
             leases,
             new RemoteWatches(watchers, watchStart, pools.listeners(), this::views),
-            callbacks,
-            inner);
+            callbacks);
+    RecipeStore reserve =
+        newRecipeStore(
+            new RemoteKeyValues(keyValues.requests().withReserve(), waits, limits),
+            new RemoteLeases(leaseRequests.withReserve(), waits),
+            ownWatches,
+            ownCallbacks,
+            null);
+    recipeStore = newRecipeStore(keyValues, leases, ownWatches, ownCallbacks, reserve);
     sessions =
         new SessionRegistry(
-            inner,
+            recipeStore,
             new RecipeContext(
                 pools::callListener,
                 pools::dispatch,
@@ -218,6 +219,22 @@ public final class Client {
         .ifPresent(files -> certificates.monitor("client", files));
   }
 
+  private RecipeStore newRecipeStore(
+      RemoteKeyValues keyValues,
+      RemoteLeases leases,
+      Watches watches,
+      Callbacks callbacks,
+      @Nullable RecipeStore reserve) {
+    return new RootRecipeStore(
+        store,
+        keyValues,
+        () -> new TxnBuilder(keyValues::commit),
+        watches,
+        leases,
+        new ClientStore.Async(this, keyValues, leases, callbacks),
+        reserve);
+  }
+
   private OpenViews views() {
     return views;
   }
@@ -226,11 +243,11 @@ public final class Client {
     return cluster;
   }
 
-  ReplicatedStore reserve() {
-    return reserve;
+  RecipeStore recipeStore() {
+    return recipeStore;
   }
 
-  UsageSource usage() {
+  ServerUsage usage() {
     return new ServerUsage(calls, transport.loop(), settings.store().requestTimeout());
   }
 

@@ -11,7 +11,7 @@ import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.coordination.Coordination;
-import io.replistore.api.internal.UsageSource;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
@@ -24,40 +24,31 @@ import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.frontend.Callbacks;
 import io.replistore.core.frontend.TxnBuilder;
-import io.replistore.core.recipes.coordination.InternalAccess;
-import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.scope.ScopedStore;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
-/** A client as the application uses it, or as the library does; see {@link InternalAccess}. */
-final class ClientStore implements ReplicatedStore, InternalAccess, ReserveAccess {
+/** A client as the application uses it. */
+final class ClientStore implements ReplicatedStore {
   private final Client client;
   private final RemoteKeyValues keyValues;
   private final RemoteLeases leases;
   private final Watches watches;
   private final AsyncStore async;
-  private final @Nullable ClientStore inner;
 
-  /** {@code inner} is null for the library's own variant. */
   ClientStore(
       Client client,
       RemoteKeyValues keyValues,
       RemoteLeases leases,
       Watches watches,
-      Callbacks callbacks,
-      @Nullable ClientStore inner) {
+      Callbacks callbacks) {
     this.client = client;
     this.keyValues = keyValues;
     this.leases = leases;
     this.watches = watches;
-    this.async =
-        new Async(
-            client, keyValues, callbacks, keyValues.async(callbacks), leases.async(callbacks));
-    this.inner = inner;
+    this.async = new Async(client, keyValues, leases, callbacks);
   }
 
   @Override
@@ -92,7 +83,7 @@ final class ClientStore implements ReplicatedStore, InternalAccess, ReserveAcces
 
   @Override
   public Coordination coordination() {
-    return client.recipes().over(this);
+    return client.recipes().over(this, client.recipeStore());
   }
 
   @Override
@@ -103,18 +94,7 @@ final class ClientStore implements ReplicatedStore, InternalAccess, ReserveAcces
   @Override
   public AsyncStore async(Executor executor) {
     Callbacks callbacks = client.callbacksOn(Objects.requireNonNull(executor, "executor"));
-    return new Async(
-        client, keyValues, callbacks, keyValues.async(callbacks), leases.async(callbacks));
-  }
-
-  @Override
-  public ReplicatedStore inner() {
-    return inner == null ? this : inner;
-  }
-
-  @Override
-  public ReplicatedStore reserve() {
-    return client.reserve();
+    return new Async(client, keyValues, leases, callbacks);
   }
 
   @Override
@@ -134,12 +114,12 @@ final class ClientStore implements ReplicatedStore, InternalAccess, ReserveAcces
 
   @Override
   public ReplicatedStore namespace(Bytes prefix) {
-    return ScopedStore.namespace(this, prefix, client.recipes());
+    return ScopedStore.namespace(this, client.recipeStore(), prefix, client.recipes());
   }
 
   @Override
   public ReplicatedStore readOnly() {
-    return ScopedStore.readOnly(this, client.recipes());
+    return ScopedStore.readOnly(this, client.recipeStore(), client.recipes());
   }
 
   @Override
@@ -147,13 +127,17 @@ final class ClientStore implements ReplicatedStore, InternalAccess, ReserveAcces
     client.close();
   }
 
-  private record Async(
+  record Async(
       Client client,
       RemoteKeyValues keyValues,
       Callbacks callbacks,
       AsyncKeyValueStore kv,
       AsyncLeases leases)
-      implements UsageSource, AsyncStore {
+      implements MemberExtensions, AsyncStore {
+    Async(Client client, RemoteKeyValues keyValues, RemoteLeases leases, Callbacks callbacks) {
+      this(client, keyValues, callbacks, keyValues.async(callbacks), leases.async(callbacks));
+    }
+
     @Override
     public Usage usage(KeyRange keys, int prefixLength) {
       return client.usage().usage(keys, prefixLength);

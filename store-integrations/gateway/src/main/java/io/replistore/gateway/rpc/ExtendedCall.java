@@ -1,5 +1,6 @@
 package io.replistore.gateway.rpc;
 
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.gateway.service.Extensions;
 import io.replistore.gateway.shaded.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.replistore.gateway.shaded.grpc.Metadata;
@@ -26,7 +27,9 @@ final class ExtendedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
   static Metadata.Key<String> key(String name) {
     return KEYS.computeIfAbsent(
-        name, absent -> Metadata.Key.of("replistore-" + absent, Metadata.ASCII_STRING_MARSHALLER));
+        name,
+        absent ->
+            Metadata.Key.of(ExtensionNames.PREFIX + absent, Metadata.ASCII_STRING_MARSHALLER));
   }
 
   @Override

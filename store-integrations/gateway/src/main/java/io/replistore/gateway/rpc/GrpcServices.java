@@ -1,5 +1,6 @@
 package io.replistore.gateway.rpc;
 
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.CallLimiter;
 import io.replistore.gateway.service.Caller;
@@ -127,7 +128,7 @@ public final class GrpcServices {
           } else if (failure != null) {
             budget.warnings().onFailure(failure);
             LimitReply.of(failure)
-                .ifPresent(limit -> caller.extensions().reply(LimitReply.NAME, limit));
+                .ifPresent(limit -> caller.extensions().reply(ExtensionNames.LIMIT, limit));
             client.onError(ErrorMapping.status(failure).asRuntimeException(identity()));
           } else {
             budget.warnings().onBudgetUsedUp();

@@ -1,6 +1,7 @@
 package io.replistore.gateway.rpc;
 
 import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.flow.ClientMemory.Account.Reservation;
 import io.replistore.gateway.service.flow.ConnectionResources;
@@ -345,7 +346,7 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
     trailers.set("grpc-message", String.valueOf(status.getDescription()));
     Optional.ofNullable(status.getCause())
         .flatMap(LimitReply::of)
-        .ifPresent(limit -> trailers.set("replistore-" + LimitReply.NAME, limit));
+        .ifPresent(limit -> trailers.set(ExtensionNames.PREFIX + ExtensionNames.LIMIT, limit));
     grpc.encoder().writeHeaders(context, stream.id(), trailers, 0, true, context.newPromise());
   }
 

@@ -2,6 +2,7 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.gateway.service.flow.ConnectionResources;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -9,14 +10,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Gives each client its view of the store. */
 public final class CallerFactory {
+  private static final Logger log = LoggerFactory.getLogger(CallerFactory.class);
+
   private static final Pattern BEARER = Pattern.compile("^bearer +", Pattern.CASE_INSENSITIVE);
   private static final Duration TIMEOUT_MIN = Duration.ofMillis(1);
 
@@ -26,6 +32,7 @@ public final class CallerFactory {
   private final Function<List<X509Certificate>, ReplicatedStore> stores;
   private final Executor executor;
   private final Duration timeoutMax;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
   private volatile @Nullable Known last;
 
   /** A store and its async API on our threads; most clients share one. */
@@ -99,6 +106,12 @@ public final class CallerFactory {
     if (known == null || !known.store().equals(store)) {
       known = new Known(store, store.async(executor), store.async(Runnable::run));
       last = known;
+      if (!MemberExtensions.of(known.direct()).isMember() && !hasWarned.getAndSet(true)) {
+        log.warn(
+            "the gateway's store is a client or a wrapper, so clients cannot retry writes safely or drain a full store;"
+                + " serve a member, or let the wrapper return the member's async(executor) store={}",
+            store.getClass().getName());
+      }
     }
     return known;
   }

@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.internal.Deduplication;
+import io.replistore.api.internal.ExtensionNames;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.internal.WriteId;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.LeaseGrpc;
@@ -30,10 +31,6 @@ import org.jspecify.annotations.Nullable;
  * digits.
  */
 public final class ExactlyOnce {
-  private static final String TICKET = "ticket";
-  private static final String CLUSTER = "cluster";
-  private static final String WRITE_ID = "write-id";
-  private static final String OUTCOME = "outcome";
   private static final int DIGITS = 16;
   private static final HexFormat HEX = HexFormat.of();
   private static final UUID ANY = new UUID(0, 0);
@@ -70,7 +67,7 @@ public final class ExactlyOnce {
     return new Call.Single<>(
         call.method(),
         (request, caller) -> {
-          if (caller.extensions().get(TICKET) != null) {
+          if (caller.extensions().get(ExtensionNames.TICKET) != null) {
             issueTicket(caller, 0);
           }
           return call.action().respond(request, caller);
@@ -82,10 +79,12 @@ public final class ExactlyOnce {
    * valid in only one cluster, so it could not compare its endpoints otherwise.
    */
   static void identifyCluster(Caller caller, long clusterId) {
-    if (caller.extensions().get(TICKET) != null) {
+    if (caller.extensions().get(ExtensionNames.TICKET) != null) {
       long history =
-          Deduplication.of(caller.direct()).writeId(ANY).map(WriteId::history).orElse(0L);
-      caller.extensions().reply(CLUSTER, HEX.toHexDigits(clusterId) + HEX.toHexDigits(history));
+          MemberExtensions.of(caller.direct()).writeId(ANY).map(WriteId::history).orElse(0L);
+      caller
+          .extensions()
+          .reply(ExtensionNames.CLUSTER, HEX.toHexDigits(clusterId) + HEX.toHexDigits(history));
     }
   }
 
@@ -97,8 +96,8 @@ public final class ExactlyOnce {
 
   private static <Q extends Message, A extends Message> CompletableFuture<A> respond(
       Call.Single<Q, A> call, Q request, Caller caller) {
-    String text = caller.extensions().get(WRITE_ID);
-    if (text == null || Deduplication.of(caller.direct()).writeId(ANY).isEmpty()) {
+    String text = caller.extensions().get(ExtensionNames.WRITE_ID);
+    if (text == null || MemberExtensions.of(caller.direct()).writeId(ANY).isEmpty()) {
       throw Status.UNIMPLEMENTED
           .withDescription("the write has no ID, or this store takes none")
           .asRuntimeException();
@@ -154,18 +153,19 @@ public final class ExactlyOnce {
     Throwable cause = failure == null ? null : ErrorMapping.unwrapped(failure);
     issueTicket(caller, cause == null ? id.afterIndex() + TICKET_ENTRIES : 0);
     if (cause instanceof ConditionFailedException) {
-      caller.extensions().reply(OUTCOME, "void");
+      caller.extensions().reply(ExtensionNames.OUTCOME, "void");
     } else if (cause instanceof UnavailableException) {
-      caller.extensions().reply(OUTCOME, "skipped");
+      caller.extensions().reply(ExtensionNames.OUTCOME, "skipped");
     } else if (cause instanceof IndeterminateException unknown) {
       unknown
           .appliedAt()
-          .ifPresent(at -> caller.extensions().reply(OUTCOME, HEX.toHexDigits(at.value())));
+          .ifPresent(
+              at -> caller.extensions().reply(ExtensionNames.OUTCOME, HEX.toHexDigits(at.value())));
     }
   }
 
   private static void issueTicket(Caller caller, long indexMin) {
-    Deduplication.of(caller.direct())
+    MemberExtensions.of(caller.direct())
         .writeId(ANY)
         .filter(now -> now.afterIndex() >= indexMin)
         .ifPresent(
@@ -173,7 +173,7 @@ public final class ExactlyOnce {
                 caller
                     .extensions()
                     .reply(
-                        TICKET,
+                        ExtensionNames.TICKET,
                         HEX.toHexDigits(now.history())
                             + HEX.toHexDigits(now.afterIndex())
                             + HEX.toHexDigits((long) user(caller).hashCode())));

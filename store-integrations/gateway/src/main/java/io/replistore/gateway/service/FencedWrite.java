@@ -3,7 +3,7 @@ package io.replistore.gateway.service;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.LimitExceededException;
-import io.replistore.api.internal.Deduplication;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
@@ -38,7 +38,7 @@ public final class FencedWrite<T> {
   private FencedWrite(Caller caller, AsyncStore store, Write<T> write) {
     WriteId id = caller.writeId();
     this.hasId = id != null;
-    this.store = id == null ? store : Deduplication.of(store).once(id);
+    this.store = id == null ? store : MemberExtensions.of(store).once(id);
     this.write = write;
     this.permit = caller.permit();
     this.deadlineNanos = System.nanoTime() + caller.timeout().toNanos();

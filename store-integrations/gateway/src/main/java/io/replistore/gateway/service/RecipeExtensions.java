@@ -1,18 +1,15 @@
 package io.replistore.gateway.service;
 
 import io.replistore.api.AsyncStore;
-import io.replistore.api.internal.RecipeSupport;
+import io.replistore.api.internal.ExtensionNames;
+import io.replistore.api.internal.MemberExtensions;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.regex.Pattern;
 
 /** The {@link Extensions} with which recipes and TTLs work on a client as they do on a member. */
 public final class RecipeExtensions {
-  private static final String RESERVE = "reserve";
-  private static final String KEY_TTL = "key-ttl";
-  private static final String OLDER_THAN = "older-than";
   private static final Pattern MILLIS = Pattern.compile("\\d{1,15}");
-  private static final String AGES_AFTER = "ages-after";
   private static final Pattern REVISION = Pattern.compile("\\d{1,18}");
 
   /** About 4 KiB, half of gRPC's default limit for headers. */
@@ -24,36 +21,36 @@ public final class RecipeExtensions {
    * {@code store}, with its reserve if the caller asks for it. The store decides what may use that.
    */
   public static AsyncStore withReserve(Caller caller, AsyncStore store) {
-    return caller.extensions().get(RESERVE) != null && store instanceof RecipeSupport member
-        ? member.withReserve()
+    return caller.extensions().get(ExtensionNames.RESERVE) != null
+        ? MemberExtensions.of(store).withReserve().orElse(store)
         : store;
   }
 
   /** Whether the caller's puts may have a TTL. */
   public static boolean hasKeyTtls(Caller caller) {
-    return caller.extensions().get(KEY_TTL) != null;
+    return caller.extensions().get(ExtensionNames.KEY_TTL) != null;
   }
 
   /** Replies to the questions that a client attaches to a read-only transaction. */
   public static void reply(Caller caller) {
     Extensions extensions = caller.extensions();
     if (hasKeyTtls(caller)) {
-      extensions.reply(KEY_TTL, "1");
+      extensions.reply(ExtensionNames.KEY_TTL, "1");
     }
-    String after = extensions.get(AGES_AFTER);
-    if (after != null
-        && REVISION.matcher(after).matches()
-        && caller.async() instanceof RecipeSupport member) {
+    MemberExtensions member = MemberExtensions.of(caller.async());
+    if (!member.isMember()) {
+      return;
+    }
+    String after = extensions.get(ExtensionNames.AGES_AFTER);
+    if (after != null && REVISION.matcher(after).matches()) {
       extensions.reply(
-          AGES_AFTER,
+          ExtensionNames.AGES_AFTER,
           Base64.getEncoder().encodeToString(member.ages(Long.parseLong(after), AGES_MAX)));
     }
-    String millis = extensions.get(OLDER_THAN);
-    if (millis != null
-        && MILLIS.matcher(millis).matches()
-        && caller.async() instanceof RecipeSupport member) {
+    String millis = extensions.get(ExtensionNames.OLDER_THAN);
+    if (millis != null && MILLIS.matcher(millis).matches()) {
       extensions.reply(
-          OLDER_THAN,
+          ExtensionNames.OLDER_THAN,
           Long.toString(member.newestOlderThan(Duration.ofMillis(Long.parseLong(millis)))));
     }
   }

@@ -11,8 +11,6 @@ import java.util.Optional;
 
 /** The values that etcd's fixed error texts omit, as {@code KIND ACTUAL MAXIMUM TEXT}. */
 public final class LimitReply {
-  /** The name of the extension. */
-  public static final String NAME = "limit";
 
   private LimitReply() {}
 

@@ -3,6 +3,7 @@ package io.replistore.client.internal.request;
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.kv.CompactResult;
 import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.GetOptions;
@@ -34,7 +35,7 @@ import java.util.function.Function;
 /** The key-value requests. Invalid arguments are thrown, and everything else fails the future. */
 public final class KeyValueRequests {
   private static final Duration POLL = Duration.ofMillis(50);
-  private static final Map<String, String> KEY_TTL = Map.of(TtlWrites.EXTENSION, "1");
+  private static final Map<String, String> KEY_TTL = Map.of(ExtensionNames.KEY_TTL, "1");
 
   private final Calls calls;
   private final Position position;

@@ -8,6 +8,7 @@ import io.replistore.api.error.LeaseExistsException;
 import io.replistore.api.error.LeaseKeysOutsideException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseList;
@@ -44,7 +45,7 @@ import java.util.function.BiFunction;
 /** The lease requests. TTLs are whole seconds in etcd's protocol, so they are rounded up. */
 public final class LeaseRequests {
   /** Needs no confirmation: a server that ignores it applies its ordinary quota. */
-  static final Map<String, String> RESERVE = Map.of("reserve", "1");
+  static final Map<String, String> RESERVE = Map.of(ExtensionNames.RESERVE, "1");
 
   private final Calls calls;
   private final Position position;

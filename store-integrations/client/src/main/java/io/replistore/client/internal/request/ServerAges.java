@@ -1,5 +1,6 @@
 package io.replistore.client.internal.request;
 
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Position;
 import io.replistore.core.recipes.request.BlockingWaits;
@@ -35,7 +36,7 @@ public final class ServerAges implements Ages {
         new FetchedAges(
             (after, deadline) ->
                 BlockingWaits.result(
-                    Questions.ask(calls, "ages-after", after.toString(), deadline)),
+                    Questions.ask(calls, ExtensionNames.AGES_AFTER, after.toString(), deadline)),
             position,
             ticker);
   }
@@ -69,7 +70,7 @@ public final class ServerAges implements Ages {
     CompletableFuture<Long> revision =
         Questions.ask(
                 calls,
-                "older-than",
+                ExtensionNames.OLDER_THAN,
                 Long.toString(age.toMillis() + 1),
                 Deadline.after(timeout, ticker))
             .thenApply(reply -> reply.map(Long::parseLong).orElse(0L))

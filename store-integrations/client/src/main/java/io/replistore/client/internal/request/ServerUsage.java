@@ -4,7 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.error.NotPermittedException;
-import io.replistore.api.internal.UsageSource;
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.client.internal.route.Call;
@@ -24,14 +24,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a gateway for quota usage. The gateway's {@code UsageExtension} describes the protocol. */
-public record ServerUsage(Calls calls, Ticker ticker, Duration requestTimeout)
-    implements UsageSource {
-  private static final String NAME = "usage";
+public record ServerUsage(Calls calls, Ticker ticker, Duration requestTimeout) {
 
   /** What a measurement may add to a request. */
   private static final Duration MEASURING = Duration.ofSeconds(10);
 
-  @Override
+  /** Measures {@code keys}, grouped below their first {@code prefixLength} bytes. Blocks. */
   public Usage usage(KeyRange keys, int prefixLength) {
     KvPb.TxnRequest request =
         KvPb.TxnRequest.newBuilder()
@@ -43,20 +41,20 @@ public record ServerUsage(Calls calls, Ticker ticker, Duration requestTimeout)
     AtomicReference<@Nullable String> reply = new AtomicReference<>();
     Call<KvPb.TxnRequest, KvPb.TxnResponse> call =
         new Call<>(
-                NAME,
+                "usage",
                 Call.Kind.SERIALIZABLE,
                 KVGrpc.getTxnMethod(),
                 request,
                 KvPb.TxnResponse::getHeader)
             .with(
-                Map.of(NAME, Integer.toString(prefixLength)),
-                replies -> reply.set(replies.get(NAME)));
+                Map.of(ExtensionNames.USAGE, Integer.toString(prefixLength)),
+                replies -> reply.set(replies.get(ExtensionNames.USAGE)));
     KvPb.TxnResponse response =
         BlockingWaits.result(
             calls.send(call, Deadline.after(requestTimeout.plus(MEASURING), ticker)));
     if (reply.get() == null) {
       throw new NotPermittedException(
-          NAME,
+          "usage",
           "client of a server that cannot measure it; connect to a gateway of Replistore 0.5.0 or later");
     }
     List<Usage.Part> parts =

@@ -3,6 +3,7 @@ package io.replistore.client.internal.request;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.client.internal.route.Calls;
@@ -18,7 +19,6 @@ import java.util.function.Supplier;
 
 /** Sends puts with a TTL as they are to a gateway that confirms it, and otherwise with leases. */
 final class TtlWrites {
-  static final String EXTENSION = "key-ttl";
 
   /** After this time, the server may have been upgraded. */
   private static final long RECHECK_NANOS = Duration.ofSeconds(10).toNanos();
@@ -60,7 +60,7 @@ final class TtlWrites {
     if (isConfirmed || System.nanoTime() - checkAtNanos < 0) {
       return CompletableFuture.completedFuture(isConfirmed);
     }
-    return Questions.ask(calls, EXTENSION, "1", deadline)
+    return Questions.ask(calls, ExtensionNames.KEY_TTL, "1", deadline)
         .thenApply(
             reply -> {
               remember(reply.isPresent());

@@ -1,5 +1,6 @@
 package io.replistore.client.internal.route;
 
+import io.replistore.api.internal.ExtensionNames;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ record ClusterIdentity(long id, long history) {
 
   /** What a gateway attaches to its rejection of a probe. */
   static Optional<ClusterIdentity> in(Map<String, String> replies) {
-    return Optional.ofNullable(replies.get("cluster"))
+    return Optional.ofNullable(replies.get(ExtensionNames.CLUSTER))
         .filter(text -> text.matches("[0-9a-f]{32}"))
         .map(
             text ->

@@ -1,19 +1,19 @@
 package io.replistore.client.internal.route;
 
+import io.replistore.api.internal.ExtensionNames;
 import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A gateway's confirmation that it deduplicates writes. {@code text} begins each write's ID. */
 record Ticket(long history, String text) {
-  private static final String NAME = "ticket";
   private static final int HISTORY_DIGITS = 16;
 
   /** The extension that asks for one. */
-  static final Map<String, String> REQUEST = Map.of(NAME, "1");
+  static final Map<String, String> REQUEST = Map.of(ExtensionNames.TICKET, "1");
 
   static @Nullable Ticket in(Map<String, String> replies) {
-    String text = replies.get(NAME);
+    String text = replies.get(ExtensionNames.TICKET);
     return text == null
             || text.length() < HISTORY_DIGITS
             || !text.chars().limit(HISTORY_DIGITS).allMatch(HexFormat::isHexDigit)

@@ -2,6 +2,7 @@ package io.replistore.client.internal.route;
 
 import io.replistore.api.Revision;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.client.internal.transport.CallFailure;
 import io.replistore.gateway.shaded.grpc.MethodDescriptor;
 import java.security.SecureRandom;
@@ -58,7 +59,7 @@ final class WriteIds {
         return others;
       }
       Map<String, String> all = new HashMap<>(others);
-      all.put("write-id", id);
+      all.put(ExtensionNames.WRITE_ID, id);
       return all;
     }
 
@@ -83,7 +84,7 @@ final class WriteIds {
         isUnsupported = true;
         return true;
       }
-      String outcome = failure.replies().getOrDefault("outcome", "");
+      String outcome = failure.replies().getOrDefault(ExtensionNames.OUTCOME, "");
       if (outcome.equals("void")) {
         mayBeApplied = false;
         return true;

@@ -1,5 +1,6 @@
 package io.replistore.client.internal.transport;
 
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.gateway.shaded.grpc.Metadata;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Converts between extensions and gRPC metadata. */
 final class ExtensionMetadata {
-  private static final String PREFIX = "replistore-";
 
   /** Bounded, because the names that are sent are constants. */
   private static final Map<String, Metadata.Key<String>> SENT = new ConcurrentHashMap<>();
@@ -23,8 +23,8 @@ final class ExtensionMetadata {
   static Map<String, String> read(Metadata metadata) {
     Map<String, String> replies = new HashMap<>();
     for (String key : metadata.keys()) {
-      if (key.startsWith(PREFIX) && !key.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
-        String name = key.substring(PREFIX.length());
+      if (key.startsWith(ExtensionNames.PREFIX) && !key.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
+        String name = key.substring(ExtensionNames.PREFIX.length());
         replies.put(name, Objects.requireNonNull(metadata.get(key(name))));
       }
     }
@@ -32,6 +32,6 @@ final class ExtensionMetadata {
   }
 
   private static Metadata.Key<String> key(String name) {
-    return Metadata.Key.of(PREFIX + name, Metadata.ASCII_STRING_MARSHALLER);
+    return Metadata.Key.of(ExtensionNames.PREFIX + name, Metadata.ASCII_STRING_MARSHALLER);
   }
 }

@@ -6,6 +6,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.ExtensionNames;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,7 +20,7 @@ public final class ServerLimits {
 
   /** Null unless the replies name a limit, which also proves that this attempt was not applied. */
   public static @Nullable StoreException rejection(Map<String, String> replies) {
-    String[] parts = replies.getOrDefault("limit", "").split(" ", -1);
+    String[] parts = replies.getOrDefault(ExtensionNames.LIMIT, "").split(" ", -1);
     try {
       return parts.length < 4
           ? null

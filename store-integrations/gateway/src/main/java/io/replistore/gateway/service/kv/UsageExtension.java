@@ -2,7 +2,8 @@ package io.replistore.gateway.service.kv;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
-import io.replistore.api.internal.UsageSource;
+import io.replistore.api.internal.ExtensionNames;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.shaded.etcd.KvPb;
@@ -26,7 +27,6 @@ import java.util.regex.Pattern;
  * value is {@code keys(8) currentBytes(8) historyBytes(8)}.
  */
 final class UsageExtension {
-  private static final String NAME = "usage";
   private static final Pattern LENGTH = Pattern.compile("\\d{1,9}");
 
   private UsageExtension() {}
@@ -37,12 +37,12 @@ final class UsageExtension {
       TxnRequest request,
       Caller caller,
       GatewayContext context) {
-    String length = caller.extensions().get(NAME);
+    String length = caller.extensions().get(ExtensionNames.USAGE);
     if (length == null
         || !LENGTH.matcher(length).matches()
         || request.getFailureCount() != 1
         || !request.getFailure(0).hasRequestRange()
-        || !(caller.async() instanceof UsageSource source)) {
+        || !(caller.async() instanceof MemberExtensions source)) {
       return plain;
     }
     KeyRange keys = Reads.range(request.getFailure(0).getRequestRange());
@@ -59,7 +59,7 @@ final class UsageExtension {
   }
 
   private static TxnResponse respond(TxnResponse plain, Usage usage, Caller caller) {
-    caller.extensions().reply(NAME, usage.isExact() ? "exact" : "estimate");
+    caller.extensions().reply(ExtensionNames.USAGE, usage.isExact() ? "exact" : "estimate");
     RangeResponse.Builder parts = RangeResponse.newBuilder().addKvs(encode(usage.total()));
     usage.parts().forEach(part -> parts.addKvs(encode(part)));
     return plain.toBuilder()

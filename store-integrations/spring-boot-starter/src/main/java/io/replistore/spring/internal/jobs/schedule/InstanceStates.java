@@ -6,7 +6,6 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
-import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKind;
@@ -182,7 +181,7 @@ public final class InstanceStates {
   }
 
   private ReplicatedStore store() {
-    return InternalAccess.of(host.store());
+    return host.store();
   }
 
   private static Bytes keyOf(String name) {

@@ -10,7 +10,6 @@ import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
-import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.job.JobKeys;
 import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.job.RerunRequest;
@@ -61,9 +60,8 @@ public final class JobStore {
     host.after(FIRST_SWEEP, () -> host.offload(this::maintain));
   }
 
-  /** Its futures complete on threads that the application cannot block. */
   ReplicatedStore store() {
-    return InternalAccess.of(host.store());
+    return host.store();
   }
 
   public static String idOf(JobScope scope, String name) {
