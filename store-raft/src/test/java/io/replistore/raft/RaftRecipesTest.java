@@ -6,6 +6,7 @@ import io.replistore.core.recipes.SteppedDeleteContract;
 import io.replistore.core.recipes.admin.AdminContract;
 import io.replistore.core.recipes.election.ElectionContract;
 import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
+import io.replistore.core.recipes.job.JobContract;
 import io.replistore.core.recipes.lock.LockContract;
 import io.replistore.core.recipes.lock.ReadWriteLockContract;
 import io.replistore.core.recipes.lock.SemaphoreContract;
@@ -100,6 +101,16 @@ class RaftRecipesTest {
 
   @Nested
   class Elections extends ElectionContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class Jobs extends JobContract {
     private final ReplicatedStore part = newPart();
 
     @Override

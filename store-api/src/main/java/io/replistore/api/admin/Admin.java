@@ -58,7 +58,7 @@ public interface Admin {
   /** The partition groups that have participants. */
   Page<PartitionGroupStatus> partitionGroups(UnaryOperator<PageOptions> options);
 
-  /** The scheduled jobs of the Spring Boot starter. */
+  /** The scheduled jobs, in plain Java and of the Spring Boot starter. */
   Page<JobSummary> jobs(UnaryOperator<PageOptions> options);
 
   /**
@@ -69,6 +69,35 @@ public interface Admin {
    * @return false if the job has no such run, or it is already being repeated; nothing has changed
    */
   boolean rerun(String job, Instant due);
+
+  /**
+   * Makes the owner of a job repeat a series of {@linkplain JobSummary#failures failed runs}, one
+   * at a time and oldest first. A call covers the oldest {@link PageOptions#LIMIT_MAX} failed runs
+   * in the range. If the call fails, some of the runs may have been requested; repeat the call.
+   *
+   * @param first the first due time
+   * @param last the last due time, inclusive
+   * @return how many runs were requested; those that are already being repeated do not count
+   * @throws InvalidArgumentException if {@code last} is before {@code first}
+   * @since 0.6.0
+   */
+  default int rerun(String job, Instant first, Instant last) {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot rerun a series");
+  }
+
+  /**
+   * Accepts that a series of {@linkplain JobSummary#failures failed runs} is never repeated. Views
+   * and alerts then omit these runs, and they can no longer be rerun.
+   *
+   * @param first the first due time
+   * @param last the last due time, inclusive
+   * @return false if the job has no failed run in that range; nothing has changed
+   * @throws InvalidArgumentException if {@code last} is before {@code first}
+   * @since 0.6.0
+   */
+  default boolean dismiss(String job, Instant first, Instant last) {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss runs");
+  }
 
   /** The queues that have items, dead letters or waiting consumers. */
   Page<QueueStatus> queues(QueueKind kind, UnaryOperator<PageOptions> options);

@@ -94,10 +94,11 @@ public enum Alarm {
 
   /**
    * A long-lived recipe of this member or client cannot work, and keeps retrying: a candidate, a
-   * participant, an ephemeral key or registration, a live view or configuration, or a topic
-   * subscription. The usual causes are a missing permission and a full store; an outage does not
-   * raise it. {@link LocalHealth#reason} names the recipe and the cause. The alarm ends when the
-   * recipe works again or is closed.
+   * participant, an ephemeral key or registration, a live view or configuration, a topic
+   * subscription, a worker, or a scheduled job. The usual causes are a missing permission, a full
+   * store, and application code that keeps throwing; an outage does not raise it. {@link
+   * LocalHealth#reason} names the recipe and the cause. The alarm ends when the recipe works again
+   * or is closed.
    *
    * @since 0.5.0
    */

@@ -17,7 +17,9 @@ import io.replistore.api.error.StoreException;
  *   <li>Blocking: allowed, and so are calling the store and closing the candidacy. It delays the
  *       next call of this listener, and the candidate only campaigns again after {@code onRevoked}
  *       has returned.
- *   <li>Exceptions: logged and otherwise ignored.
+ *   <li>Exceptions: logged, and the candidate keeps its leadership. After an exception of {@code
+ *       onElected}, the store's health shows a warning until that leadership ends. A {@link
+ *       LeaderWorker} lets another candidate try instead.
  *   <li>Last call: if {@code onElected} was called last when the {@link Candidacy} is closed or the
  *       session ends, {@code onRevoked} is called once more; otherwise no further call is made. The
  *       future of {@link Candidacy#withdraw} completes after that.

@@ -75,6 +75,31 @@ public interface Election {
   }
 
   /**
+   * Starts a worker with a hand-over timeout of 30 seconds; see {@link #worker(LeaderHandler,
+   * UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default LeaderWorker worker(LeaderHandler handler) {
+    return worker(handler, options -> options);
+  }
+
+  /**
+   * Adds a candidate that runs {@code handler} while it leads; see {@link LeaderWorker}. The caller
+   * must close the worker. Does not block. The candidate's value is the name of this member or
+   * client, which the handler can change with {@link Leadership#proclaim}.
+   *
+   * @param options starts from a hand-over timeout of 30 seconds
+   * @throws NotPermittedException if the store is read-only
+   * @throws HoldLostException if the session has already ended
+   * @throws StoreClosedException if the store is closed
+   * @since 0.6.0
+   */
+  default LeaderWorker worker(LeaderHandler handler, UnaryOperator<ElectionOptions> options) {
+    throw new UnsupportedOperationException("this election has no workers");
+  }
+
+  /**
    * The leader, from a linearizable read; empty if there is none. Blocks for at most the store's
    * request timeout. The leader may already have changed when this returns.
    *

@@ -55,6 +55,33 @@ public interface SessionRecipes {
   }
 
   /**
+   * Schedules a job with the default options; see {@link #schedule(String, Schedule, JobHandler,
+   * UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default ScheduledJob schedule(String name, Schedule schedule, JobHandler handler) {
+    return schedule(name, schedule, handler, o -> o);
+  }
+
+  /**
+   * Runs {@code handler} on a schedule, on one of the instances that make this call with the same
+   * name; see {@link ScheduledJob}. The caller must close the job. Does not wait for the store.
+   *
+   * @param name identifies the job and its records
+   * @throws InvalidArgumentException if {@code name} is empty, or the function of {@link
+   *     Schedule#of} does not return fixed due times
+   * @throws io.replistore.api.error.NotPermittedException if the store is read-only
+   * @throws io.replistore.api.error.HoldLostException if the session has already ended
+   * @throws io.replistore.api.error.StoreClosedException if the store is closed
+   * @since 0.6.0
+   */
+  default ScheduledJob schedule(
+      String name, Schedule schedule, JobHandler handler, UnaryOperator<JobOptions> options) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no scheduled jobs");
+  }
+
+  /**
    * A new participant of the double barrier with that name, which counts as long as the session
    * exists; see {@link DoubleBarrier}.
    *

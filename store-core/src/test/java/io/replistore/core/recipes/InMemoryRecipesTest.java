@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.election.ElectionContract;
 import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
+import io.replistore.core.recipes.job.JobContract;
 import io.replistore.core.recipes.lock.LockContract;
 import io.replistore.core.recipes.lock.ReadWriteLockContract;
 import io.replistore.core.recipes.lock.SemaphoreContract;
@@ -112,6 +113,19 @@ class InMemoryRecipesTest {
 
   @Nested
   class Elections extends ElectionContract {
+    @Override
+    protected ReplicatedStore store() {
+      return store;
+    }
+
+    @Override
+    protected void letPass(Duration duration) {
+      ticker.advance(duration);
+    }
+  }
+
+  @Nested
+  class Jobs extends JobContract {
     @Override
     protected ReplicatedStore store() {
       return store;

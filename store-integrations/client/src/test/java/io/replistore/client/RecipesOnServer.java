@@ -10,6 +10,7 @@ import io.replistore.core.recipes.barrier.BarrierContract;
 import io.replistore.core.recipes.config.ConfigContract;
 import io.replistore.core.recipes.election.ElectionContract;
 import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
+import io.replistore.core.recipes.job.JobContract;
 import io.replistore.core.recipes.keyspace.KeySpaceContract;
 import io.replistore.core.recipes.lock.LockContract;
 import io.replistore.core.recipes.lock.ReadWriteLockContract;
@@ -245,6 +246,16 @@ abstract class RecipesOnServer {
 
   @Nested
   class Elections extends ElectionContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+  }
+
+  @Nested
+  class Jobs extends JobContract {
     private final ReplicatedStore part = newPart();
 
     @Override

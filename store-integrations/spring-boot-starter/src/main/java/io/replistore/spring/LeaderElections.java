@@ -5,10 +5,16 @@ import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.kv.Compare;
-import io.replistore.spring.internal.jobs.ownership.JobHost;
-import io.replistore.spring.internal.jobs.ownership.JobRegistry;
-import io.replistore.spring.internal.jobs.ownership.JobScope;
-import io.replistore.spring.internal.jobs.ownership.Ownership;
+import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.job.ownership.JobRegistry;
+import io.replistore.core.recipes.job.ownership.JobScope;
+import io.replistore.core.recipes.job.ownership.JobShutdown;
+import io.replistore.core.recipes.job.ownership.JobThreads;
+import io.replistore.core.recipes.job.ownership.Ownership;
+import io.replistore.core.recipes.job.schedule.InstanceStates;
+import io.replistore.spring.internal.jobs.JobLifecycle;
+import io.replistore.spring.internal.jobs.JobSites;
+import io.replistore.spring.internal.jobs.PublishedElections;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -37,15 +43,21 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
    */
   public LeaderElections(
       ReplicatedStore store, ApplicationEventPublisher events, Collection<String> names) {
-    this(store, events, names, SessionOptions.DEFAULT.ttl());
+    this(store, events, names, SessionOptions.DEFAULT.ttl(), JobThreads.system());
   }
 
   LeaderElections(
       ReplicatedStore store,
       ApplicationEventPublisher events,
       Collection<String> names,
-      Duration sessionTtl) {
-    JobHost host = new JobHost(store, events, JobHost.undecidedWaitFor(sessionTtl));
+      Duration sessionTtl,
+      JobThreads threads) {
+    JobHost host =
+        new JobHost(
+            JobSites.of(store),
+            threads,
+            new PublishedElections(events),
+            JobHost.undecidedWaitFor(sessionTtl));
     this.registry = new JobRegistry(() -> host);
     names.forEach(this::join);
   }
@@ -96,9 +108,9 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   /**
-   * Starts no new {@link OnLeader} runs, and resigns each leadership when its running ones have
-   * returned. Blocks until that has been published, for at most 30 s. A job or listener that calls
-   * this does not wait for its own election.
+   * Starts no new {@link OnLeader} runs, and resigns each leadership when its running ones and the
+   * listeners of {@link LeadershipRevoked} have returned. Blocks for at most 30 s. A job or
+   * listener that calls this does not wait for its own election.
    */
   @Override
   public void stop() {
@@ -118,7 +130,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   @Override
   public void destroy() {
     registry.destroy();
-    registry.host().close();
+    JobShutdown.await(registry.host().close(), InstanceStates.STOP_WAIT, () -> {});
   }
 
   @Override
@@ -128,6 +140,6 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
 
   @Override
   public int getPhase() {
-    return registry.getPhase();
+    return JobLifecycle.PHASE;
   }
 }

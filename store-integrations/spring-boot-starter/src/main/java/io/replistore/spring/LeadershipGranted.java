@@ -5,7 +5,8 @@ import io.replistore.api.coordination.Leadership;
 /**
  * Published when this instance has become the leader of an election. Do the leader's work on
  * another thread: until the listeners have returned, this instance is not notified of a lost
- * leadership.
+ * leadership. If a listener throws, this instance stays the leader, and the store's health shows a
+ * warning.
  *
  * <pre>{@code
  * @EventListener

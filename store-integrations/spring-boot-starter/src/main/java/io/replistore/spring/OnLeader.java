@@ -33,6 +33,8 @@ import java.lang.annotation.Target;
  *       interrupted.
  *   <li>If the election has scheduled methods and another candidate, the instance resigns while its
  *       liveness state is {@code BROKEN}.
+ *   <li>It also resigns when a scheduled method has thrown in three runs in a row, so that another
+ *       instance can try. If the method fails on all instances, further trials become rare.
  *   <li>If the leadership is lost, the thread is interrupted, and {@link LeaderElections#isLeader}
  *       returns false for the rest of the run.
  * </ul>
@@ -59,7 +61,8 @@ public @interface OnLeader {
   /**
    * How long after its due time a run may still start if a crash or an outage has prevented or
    * interrupted it, such as {@code "6h"} or {@code "PT6H"}. It may contain placeholders. Only the
-   * latest such run starts. By default none does, and it is logged and counted as missed.
+   * latest such run starts, and at most three times if it keeps ending in a crash. By default none
+   * does, and it is logged and counted as missed.
    *
    * <p>An interrupted run may have done some or all of its work, so make that idempotent with
    * {@link ScheduledRun#dueTime}.

@@ -16,8 +16,8 @@ import io.replistore.spring.internal.actuator.PartitionMeters;
 import io.replistore.spring.internal.actuator.ReactiveWrites;
 import io.replistore.spring.internal.actuator.StoreHealth;
 import io.replistore.spring.internal.actuator.WebOperations;
+import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.Jobs;
-import io.replistore.spring.internal.jobs.ownership.JobRegistry;
 import io.replistore.spring.internal.properties.PropertyConditions;
 import io.replistore.spring.internal.store.StoreFactory;
 import java.util.stream.Stream;
@@ -62,8 +62,8 @@ public class ReplistoreActuatorAutoConfiguration {
 
     @Bean
     PartitionMeters replistorePartitionMeters(
-        JobRegistry groups, ReplicatedStore store, StoreFactory factory) {
-      return new PartitionMeters(groups, tags(store, factory));
+        JobLifecycle groups, ReplicatedStore store, StoreFactory factory) {
+      return new PartitionMeters(groups.registry(), tags(store, factory));
     }
 
     @Bean

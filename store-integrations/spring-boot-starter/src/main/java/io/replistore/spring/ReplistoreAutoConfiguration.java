@@ -4,10 +4,13 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.registry.ServiceRegistry;
+import io.replistore.core.recipes.job.ownership.JobRegistry;
+import io.replistore.core.recipes.job.ownership.JobThreads;
+import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.JobPostProcessor;
 import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.jobs.OverdueRunInterrupter;
-import io.replistore.spring.internal.jobs.ownership.JobRegistry;
 import io.replistore.spring.internal.properties.PropertyConditions;
 import io.replistore.spring.internal.properties.PropertyReader;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
@@ -55,7 +58,7 @@ public class ReplistoreAutoConfiguration {
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static JobPostProcessor replistoreOnLeaderPostProcessor(
       ObjectProvider<LeaderElections> elections,
-      ObjectProvider<JobRegistry> groups,
+      ObjectProvider<JobLifecycle> groups,
       ConfigurableListableBeanFactory beans) {
     return new JobPostProcessor(new Jobs(elections, LeaderElections::registry, groups), beans);
   }
@@ -132,13 +135,33 @@ public class ReplistoreAutoConfiguration {
     @ConditionalOnMissingBean
     LeaderElections replistoreElections(
         ReplicatedStore store, ApplicationEventPublisher events, ReplistoreProperties properties) {
-      return new LeaderElections(store, events, properties.elections(), properties.sessionTtl());
+      JobThreads threads =
+          switch (properties.jobClock()) {
+            case SYSTEM -> JobThreads.system();
+            case MANUAL -> onManualClock(store);
+          };
+      return new LeaderElections(
+          store, events, properties.elections(), properties.sessionTtl(), threads);
+    }
+
+    private static JobThreads onManualClock(ReplicatedStore store) {
+      if (store.coordination() instanceof SessionSource.Provider own) {
+        JobThreads threads = JobThreads.of(own.sessions().context());
+        if (threads.isInline()) {
+          return threads;
+        }
+      }
+      throw new InvalidConfigException(
+          "replistore.job-clock",
+          "manual",
+          "needs a ReplicatedStore bean with a manual clock, such as"
+              + " InMemoryStore.create(o -> o.ticker(clock))");
     }
 
     /** Joins on the same store, and under the same name, as the first bean of elections. */
     @Bean
-    JobRegistry replistorePartitionGroups(List<LeaderElections> elections) {
-      return new JobRegistry(() -> elections.get(0).registry().host());
+    JobLifecycle replistorePartitionGroups(List<LeaderElections> elections) {
+      return new JobLifecycle(new JobRegistry(() -> elections.get(0).registry().host()));
     }
 
     @Bean

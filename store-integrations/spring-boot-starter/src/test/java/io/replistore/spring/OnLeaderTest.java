@@ -9,11 +9,14 @@ import io.replistore.api.coordination.Leader;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.OwnThread;
+import io.replistore.core.recipes.job.ownership.ElectionEvents;
+import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.job.ownership.JobRegistry;
+import io.replistore.core.recipes.job.ownership.JobScope;
+import io.replistore.core.recipes.job.ownership.JobThreads;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.spring.internal.jobs.JobSites;
 import io.replistore.spring.internal.jobs.OverdueRunInterrupter;
-import io.replistore.spring.internal.jobs.ownership.JobHost;
-import io.replistore.spring.internal.jobs.ownership.JobRegistry;
-import io.replistore.spring.internal.jobs.ownership.JobScope;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
@@ -376,7 +379,10 @@ class OnLeaderTest {
   void run_electionStaysUndecidedOrAnotherInstanceLeads_isSkipped(String leader, Duration waitMax)
       throws Throwable {
     leaveStaleLeader(leader);
-    JobRegistry registry = new JobRegistry(() -> new JobHost(part, event -> {}, waitMax));
+    JobRegistry registry =
+        new JobRegistry(
+            () ->
+                new JobHost(JobSites.of(part), JobThreads.system(), ElectionEvents.NONE, waitMax));
 
     registry
         .of(JobScope.election("eu-billing"))

@@ -17,7 +17,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.OwnThread;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.spring.internal.actuator.PartitionMeters;
-import io.replistore.spring.internal.jobs.ownership.JobRegistry;
+import io.replistore.spring.internal.jobs.JobLifecycle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -290,7 +290,7 @@ class OnPartitionsTest {
               var run = blockIn(1, context, context.getBean(Job.class)::run);
               AtomicBoolean stopped = new AtomicBoolean();
 
-              context.getBean(JobRegistry.class).stop(() -> stopped.set(true));
+              context.getBean(JobLifecycle.class).stop(() -> stopped.set(true));
 
               runAll(context);
               assertThat(owners()).containsOnlyKeys(1);

@@ -6,8 +6,12 @@ import io.replistore.api.coordination.Election;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.FencedReadWriteLock;
 import io.replistore.api.coordination.FencedSemaphore;
+import io.replistore.api.coordination.JobHandler;
+import io.replistore.api.coordination.JobOptions;
 import io.replistore.api.coordination.PartitionGroup;
 import io.replistore.api.coordination.QueueOptions;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
@@ -15,6 +19,7 @@ import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.core.recipes.barrier.StoreDoubleBarrier;
 import io.replistore.core.recipes.election.QueueElection;
+import io.replistore.core.recipes.job.plain.PlainJobs;
 import io.replistore.core.recipes.lock.Predecessors;
 import io.replistore.core.recipes.lock.QueueLock;
 import io.replistore.core.recipes.lock.QueueSemaphore;
@@ -28,11 +33,16 @@ import io.replistore.core.recipes.session.SessionSource;
 import java.util.function.UnaryOperator;
 
 /** Creates the recipes that need a session, using the one from {@code sessions}. */
-abstract class NamedRecipes implements SessionRecipes {
+abstract class NamedRecipes implements SessionRecipes, SessionSource.Provider {
   final SessionSource sessions;
 
   NamedRecipes(SessionSource sessions) {
     this.sessions = sessions;
+  }
+
+  @Override
+  public SessionSource sessions() {
+    return sessions;
   }
 
   @Override
@@ -76,6 +86,13 @@ abstract class NamedRecipes implements SessionRecipes {
   @Override
   public PartitionGroup partitions(String name, int count) {
     return new StorePartitionGroup(name, count, sessions);
+  }
+
+  @Override
+  public ScheduledJob schedule(
+      String name, Schedule schedule, JobHandler handler, UnaryOperator<JobOptions> options) {
+    return PlainJobs.of(sessions.registry())
+        .schedule(this, sessions, name, schedule, handler, options.apply(JobOptions.DEFAULT));
   }
 
   @Override

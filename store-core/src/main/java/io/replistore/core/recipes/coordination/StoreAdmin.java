@@ -63,6 +63,16 @@ record StoreAdmin(AdminScope scope) implements Admin {
   }
 
   @Override
+  public int rerun(String job, Instant first, Instant last) {
+    return new JobAdmin(scope).rerun(job, first, last);
+  }
+
+  @Override
+  public boolean dismiss(String job, Instant first, Instant last) {
+    return new JobAdmin(scope).dismiss(job, first, last);
+  }
+
+  @Override
   public Page<QueueStatus> queues(QueueKind kind, UnaryOperator<PageOptions> options) {
     return new QueueAdmin(scope, kind).queues(options.apply(PageOptions.DEFAULT));
   }

@@ -17,6 +17,7 @@ import io.replistore.core.recipes.lock.QueuedKey;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.BoundSession;
+import io.replistore.core.recipes.session.FailureStreak;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeLoop;
@@ -57,6 +58,10 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   private final Executor listeners;
   private final Duration handOverTimeout;
   private final BlockedRecipes.Status status;
+
+  /** Shows that {@code onElected} has thrown, until that leadership ends. */
+  private final BlockedRecipes.Status listenerStatus;
+
   private final RecipeLoop loop;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile boolean isClosed;
@@ -93,6 +98,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     listeners = task -> Tasks.executeOrRun(context.listeners(), task);
     handOverTimeout = options.handOverTimeout();
     status = context.blocked().add("a candidate of election", name);
+    listenerStatus = context.blocked().add("the leader of election", name);
     loop = new RecipeLoop(context, status, this);
   }
 
@@ -178,10 +184,19 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
           // A win just before close is not reported: the work would start only to be stopped.
           if (!isClosed) {
             isNotifiedElected = true;
-            listener.onElected(won);
+            notifyElected(won);
           }
         });
     won.onLost((LossListener & NeverBlocks) reason -> loop.post(() -> onLost(won, reason)));
+  }
+
+  private void notifyElected(QueueLeadership won) {
+    try {
+      listener.onElected(won);
+    } catch (RuntimeException | Error e) {
+      listenerStatus.onBlocked(FailureStreak.ofElectedListener(e));
+      throw e;
+    }
   }
 
   private void onLost(QueueLeadership lost, LossReason reason) {
@@ -197,6 +212,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
         () -> {
           if (isNotifiedElected) {
             isNotifiedElected = false;
+            listenerStatus.onWorking();
             listener.onRevoked(reason);
           }
         });

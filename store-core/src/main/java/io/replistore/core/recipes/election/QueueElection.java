@@ -9,7 +9,9 @@ import io.replistore.api.coordination.Election;
 import io.replistore.api.coordination.ElectionOptions;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.Leader;
+import io.replistore.api.coordination.LeaderHandler;
 import io.replistore.api.coordination.LeaderListener;
+import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Sort;
 import io.replistore.api.view.LiveView;
@@ -46,6 +48,15 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
     Candidate candidate = new Candidate(name, sessions, keys, value, listener, chosen);
     candidate.start();
     return candidate;
+  }
+
+  @Override
+  public LeaderWorker worker(LeaderHandler handler, UnaryOperator<ElectionOptions> options) {
+    Objects.requireNonNull(handler, "handler");
+    ElectionOptions chosen =
+        Objects.requireNonNull(options.apply(StoreLeaderWorker.DEFAULT), "options");
+    sessions.checkPermitted("worker");
+    return StoreLeaderWorker.start(this, handler, chosen.handOverTimeout());
   }
 
   @Override

@@ -45,19 +45,42 @@ record FailureSeries(long first, long step, LastRun latest) {
     return continues ? Optional.of(new FailureSeries(first, distance, run)) : Optional.empty();
   }
 
+  /** Its due times from {@code from} through {@code to}; empty if there are none. */
+  Optional<DueTimes> within(long from, long to) {
+    long start = firstFrom(from);
+    long end = firstFrom(Math.min(to, last()) + 1) - step;
+    return start > end
+        ? Optional.empty()
+        : Optional.of(new DueTimes(start, start == end ? 1 : step, end, latest.outcome()));
+  }
+
+  /** The first due time that is not before {@code time}, if this series went on forever. */
+  private long firstFrom(long time) {
+    return time <= first ? first : time + Math.floorMod(first - time, step);
+  }
+
   List<FailureSeries> without(long due) {
-    if (!contains(due)) {
+    return without(due, due);
+  }
+
+  List<FailureSeries> without(Dismissal dismissal) {
+    return without(dismissal.from(), dismissal.to());
+  }
+
+  private List<FailureSeries> without(long from, long to) {
+    long firstCut = firstFrom(from);
+    if (firstCut > Math.min(to, last())) {
       return List.of(this);
     }
     List<FailureSeries> rest = new ArrayList<>();
-    if (first < due) {
-      Instant before = Instant.ofEpochMilli(due - step);
+    if (first < firstCut) {
+      Instant before = Instant.ofEpochMilli(firstCut - step);
       rest.add(
           new FailureSeries(
               first, step, new LastRun(before, null, null, latest.outcome(), latest.instance())));
     }
-    if (due < last()) {
-      rest.add(new FailureSeries(due + step, step, latest));
+    if (to < last()) {
+      rest.add(new FailureSeries(firstFrom(to + 1), step, latest));
     }
     return rest;
   }

@@ -11,14 +11,16 @@ import java.util.stream.Stream;
 
 /**
  * The runs of one partition that have not succeeded, and the progress of their repair. Stored as
- * {@code RERUN;running|idle[;SERIES]...}.
+ * {@code RERUN;running|idle[,CRASHES][;SERIES]...}. Release 0.5.0 reads any second field but {@code
+ * running} as idle.
  *
  * @param series ordered by their latest due time; the oldest beyond {@link #SERIES_MAX} are dropped
  * @param rerun the revision of the latest {@link RerunRequest} that was started
  * @param isRerunning whether that run has yet to end
+ * @param crashes how many attempts at the last due time never recorded their end
  */
-public record Failures(List<FailureSeries> series, long rerun, boolean isRerunning) {
-  public static final Failures NONE = new Failures(List.of(), 0, false);
+public record Failures(List<FailureSeries> series, long rerun, boolean isRerunning, int crashes) {
+  public static final Failures NONE = new Failures(List.of(), 0, false, 0);
 
   /** Each takes about 80 bytes of a record that is written twice per run. */
   static final int SERIES_MAX = 8;
@@ -29,19 +31,6 @@ public record Failures(List<FailureSeries> series, long rerun, boolean isRerunni
             .sorted(Comparator.comparingLong(FailureSeries::last))
             .skip(Math.max(0, series.size() - SERIES_MAX))
             .toList();
-  }
-
-  Optional<LastRun> latest() {
-    return series.isEmpty()
-        ? Optional.empty()
-        : Optional.of(series.get(series.size() - 1).latest());
-  }
-
-  Optional<LastRun> latestMissed() {
-    return series.stream()
-        .map(FailureSeries::latest)
-        .filter(run -> run.outcome() == Outcome.MISSED)
-        .reduce((earlier, later) -> later);
   }
 
   boolean contains(Instant due) {
@@ -58,7 +47,20 @@ public record Failures(List<FailureSeries> series, long rerun, boolean isRerunni
   }
 
   public Failures withRerun(long revision, boolean running) {
-    return new Failures(series, revision, running);
+    return new Failures(series, revision, running, crashes);
+  }
+
+  Failures withCrashes(int count) {
+    return new Failures(series, rerun, isRerunning, count);
+  }
+
+  /** The failures that no dismissal covers. Only for views, because cuts can exceed the limit. */
+  Stream<FailureSeries> except(List<Dismissal> dismissals) {
+    List<FailureSeries> rest = series;
+    for (Dismissal dismissal : dismissals) {
+      rest = rest.stream().flatMap(part -> part.without(dismissal).stream()).toList();
+    }
+    return rest.stream();
   }
 
   /** Replaces what is known about the due time of a run that has ended. */
@@ -68,7 +70,7 @@ public record Failures(List<FailureSeries> series, long rerun, boolean isRerunni
     if (run.outcome() != Outcome.SUCCEEDED) {
       append(rest, run);
     }
-    return new Failures(rest, rerun, isRerunning);
+    return new Failures(rest, rerun, isRerunning, crashes);
   }
 
   /** Adds due times, in ascending order. An interrupted run among them keeps its details. */
@@ -79,27 +81,38 @@ public record Failures(List<FailureSeries> series, long rerun, boolean isRerunni
         append(all, new LastRun(due, null, null, Outcome.MISSED, instance));
       }
     }
-    return new Failures(all, rerun, isRerunning);
+    return new Failures(all, rerun, isRerunning, crashes);
   }
 
+  /** Extends the series before {@code run} if possible, so that failed reruns stay one series. */
   private static void append(List<FailureSeries> all, LastRun run) {
-    int last = all.size() - 1;
-    Optional<FailureSeries> longer = last < 0 ? Optional.empty() : all.get(last).extended(run);
-    longer.ifPresentOrElse(one -> all.set(last, one), () -> all.add(FailureSeries.of(run)));
+    int before = all.size() - 1;
+    while (before >= 0 && all.get(before).last() > run.due().toEpochMilli()) {
+      before--;
+    }
+    Optional<FailureSeries> longer = before < 0 ? Optional.empty() : all.get(before).extended(run);
+    if (longer.isPresent()) {
+      all.set(before, longer.get());
+    } else {
+      all.add(before + 1, FailureSeries.of(run));
+    }
   }
 
   String encode() {
     StringJoiner text = new StringJoiner(";");
-    text.add(Long.toString(rerun)).add(isRerunning ? "running" : "idle");
+    text.add(Long.toString(rerun));
+    text.add(isRerunning ? "running" : crashes == 0 ? "idle" : "idle," + crashes);
     series.forEach(one -> text.add(one.encode()));
     return text.toString();
   }
 
   static Failures decode(String text) {
     String[] field = text.split(";", -1);
+    String state = field.length > 1 ? field[1] : "";
     return new Failures(
         Stream.of(field).skip(2).map(FailureSeries::decode).toList(),
         Long.parseLong(field[0]),
-        field.length > 1 && field[1].equals("running"));
+        state.equals("running"),
+        state.startsWith("idle,") ? Integer.parseInt(state.substring("idle,".length())) : 0);
   }
 }

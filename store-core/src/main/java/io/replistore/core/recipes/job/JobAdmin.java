@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
@@ -11,9 +12,13 @@ import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Lists the scheduled jobs, and requests reruns from their owners. */
+/** Lists the scheduled jobs, requests reruns from their owners, and dismisses failures. */
 public record JobAdmin(AdminScope scope) {
   public Page<JobSummary> jobs(PageOptions page) {
     return scope.page(RecipeKind.JOB, page, this::describe);
@@ -28,29 +33,78 @@ public record JobAdmin(AdminScope scope) {
     return scope.logged(
         "rerun",
         "job=" + MessageText.quoted(job) + " due=" + due,
-        () -> request(RecipeKind.JOB.keys(job), due));
+        () -> request(RecipeKind.JOB.keys(job), due, due) > 0);
   }
 
-  private boolean request(RecipeKeys keys, Instant due) {
-    scope.checkWrite("rerun", keys.all());
-    StoredJob job = StoredJob.of(scope.store().kv().stream(keys.all()));
-    if (!job.hasFailed(due)) {
-      return false;
+  public int rerun(String job, Instant first, Instant last) {
+    checkOrder(first, last);
+    return scope.logged(
+        "rerun", subject(job, first, last), () -> request(RecipeKind.JOB.keys(job), first, last));
+  }
+
+  public boolean dismiss(String job, Instant first, Instant last) {
+    checkOrder(first, last);
+    return scope.logged(
+        "dismiss", subject(job, first, last), () -> dismiss(RecipeKind.JOB.keys(job), first, last));
+  }
+
+  private static void checkOrder(Instant first, Instant last) {
+    if (last.isBefore(first)) {
+      throw new InvalidArgumentException(
+          "last", last.toString(), "must not be before the first due time, " + first);
     }
-    Bytes key = JobKeys.request(keys, due);
-    Optional<RerunRequest> earlier =
-        job.requests().stream().filter(request -> request.key().equals(key)).findAny();
-    if (earlier.filter(job::isPending).isPresent()) {
-      return false;
+  }
+
+  private static String subject(String job, Instant first, Instant last) {
+    return "job=" + MessageText.quoted(job) + " first=" + first + " last=" + last;
+  }
+
+  private StoredJob read(String operation, RecipeKeys keys) {
+    scope.checkWrite(operation, keys.all());
+    return StoredJob.of(scope.store().kv().stream(keys.all()));
+  }
+
+  /** Owners start requests in the order of their revisions, so each one is a write of its own. */
+  private int request(RecipeKeys keys, Instant first, Instant last) {
+    StoredJob job = read("rerun", keys);
+    Map<Bytes, RerunRequest> earlier = new HashMap<>();
+    job.requests().forEach(request -> earlier.put(request.key(), request));
+    int requested = 0;
+    for (long due : job.failedBetween(millis(first), millis(last), PageOptions.LIMIT_MAX)) {
+      Bytes key = JobKeys.request(keys, Instant.ofEpochMilli(due));
+      RerunRequest before = earlier.get(key);
+      if ((before == null || !job.isPending(before)) && put(key, before)) {
+        requested++;
+      }
     }
-    // An owner may delete the finished request meanwhile; only a newer one is a conflict.
-    long newer = earlier.map(RerunRequest::revision).orElse(0L) + 1;
+    return requested;
+  }
+
+  /** An owner may delete the finished request meanwhile; only a newer one is a conflict. */
+  private boolean put(Bytes key, @Nullable RerunRequest finished) {
     return scope
         .store()
         .txn()
-        .when(Compare.modRevision(key).isLessThan(newer))
+        .when(Compare.modRevision(key).isLessThan(finished == null ? 1 : finished.revision() + 1))
         .then(Op.put(key, Bytes.empty()))
         .commit()
         .succeeded();
+  }
+
+  private boolean dismiss(RecipeKeys keys, Instant first, Instant last) {
+    List<JobSummary.FailedRuns> open = read("dismiss", keys).failures(millis(first), millis(last));
+    if (open.isEmpty()) {
+      return false;
+    }
+    // Only up to the latest known failure, or a time in the future would hide later ones.
+    long to = open.stream().mapToLong(runs -> runs.last().toEpochMilli()).max().orElseThrow();
+    Bytes key = JobKeys.dismissal(keys, open.get(0).first().toEpochMilli(), to);
+    scope.store().kv().put(key, Bytes.empty());
+    return true;
+  }
+
+  /** No run is due outside these bounds, and the milliseconds of other times may overflow. */
+  private static long millis(Instant time) {
+    return Times.min(Times.max(time, Instant.ofEpochMilli(-1)), Times.NEVER).toEpochMilli();
   }
 }

@@ -12,13 +12,16 @@ import java.util.regex.Pattern;
  * <pre>
  * /coordination/job/election:NAME:Class.method/00000       a {@link JobRecord}; also group:NAME:...
  * /coordination/job/election:NAME:Class.method/rerun/DUE   a {@link RerunRequest}; no value
+ * /coordination/job/election:NAME:Class.method/dismissed/FROM-TO   a {@link Dismissal}; no value
  * </pre>
  */
 public final class JobKeys {
   static final Pattern ID =
       Pattern.compile("(?:election|(?<group>group)):(?<scope>.+):(?<name>[^:]+)", Pattern.DOTALL);
   static final Pattern KEY =
-      Pattern.compile("/coordination/job/[^/]+/(?:(?<partition>\\d{5})|rerun/(?<due>\\d{1,18}))");
+      Pattern.compile(
+          "/coordination/job/[^/]+/(?:(?<partition>\\d{5})|rerun/(?<due>\\d{1,18})"
+              + "|dismissed/(?<from>\\d{1,18})-(?<to>\\d{1,18}))");
 
   private JobKeys() {}
 
@@ -36,5 +39,9 @@ public final class JobKeys {
 
   static Bytes request(RecipeKeys job, Instant due) {
     return requests(job).key(Times.text(due));
+  }
+
+  static Bytes dismissal(RecipeKeys job, long from, long to) {
+    return job.inner("dismissed").key(from + "-" + to);
   }
 }

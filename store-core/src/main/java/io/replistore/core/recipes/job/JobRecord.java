@@ -39,6 +39,9 @@ public record JobRecord(
     int partitions,
     Failures failures,
     @Nullable LastRun last) {
+  /** A run that has not ended this often may be what kills its instances. */
+  public static final int ATTEMPTS_MAX = 3;
+
   private static final String LAYOUT = "1";
 
   public static JobRecord first(Instant now) {
@@ -52,6 +55,14 @@ public record JobRecord(
             || (last.outcome() == Outcome.INTERRUPTED && !next.isAfter(last.due())));
   }
 
+  /**
+   * Whether the unfinished run must be left to an operator. For a record that a new owner finds.
+   */
+  public boolean isOutOfAttempts() {
+    boolean hasCrashed = last != null && last.outcome() == Outcome.RUNNING;
+    return isUnfinished() && failures.crashes() + (hasCrashed ? 1 : 0) >= ATTEMPTS_MAX;
+  }
+
   public boolean isLastDueAt(Instant due) {
     return last != null && last.due().equals(due);
   }
@@ -61,7 +72,7 @@ public record JobRecord(
     Failures open = failures.withRerun(failures.rerun(), false);
     if (run != null && run.outcome() == Outcome.RUNNING) {
       run = run.ended(null, Outcome.INTERRUPTED);
-      open = open.after(run);
+      open = open.after(run).withCrashes(open.crashes() + 1);
     }
     return new JobRecord(
         sequence + 1, newToken, false, now, next, created, lastSuccess, count, open, run);
@@ -110,7 +121,7 @@ public record JobRecord(
         created,
         lastSuccess,
         partitions,
-        failures,
+        isLastDueAt(run.due()) ? failures : failures.withCrashes(0),
         run);
   }
 

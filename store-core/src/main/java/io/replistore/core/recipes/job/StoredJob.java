@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
@@ -23,7 +24,11 @@ import java.util.stream.Stream;
  * @param records by partition; those left from a larger count are omitted
  * @param requests oldest first
  */
-public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRequest> requests) {
+public record StoredJob(
+    int count,
+    Map<Integer, JobRecord> records,
+    List<RerunRequest> requests,
+    List<Dismissal> dismissals) {
   private static final Comparator<JobSummary.Run> BY_OUTCOME =
       Comparator.comparing(JobSummary.Run::outcome);
   private static final Comparator<JobSummary.Run> BY_DUE =
@@ -37,6 +42,7 @@ public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRe
   public static StoredJob of(Stream<KeyValue> keys) {
     Map<Integer, JobRecord> records = new TreeMap<>();
     List<RerunRequest> requests = new ArrayList<>();
+    List<Dismissal> dismissals = new ArrayList<>();
     for (KeyValue stored : keys.toList()) {
       Matcher key = JobKeys.KEY.matcher(stored.key().utf8());
       if (!key.matches()) {
@@ -46,6 +52,13 @@ public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRe
         requests.add(
             new RerunRequest(
                 stored.key(), Times.time(key.group("due")), stored.modRevision().value()));
+      } else if (key.group("from") != null) {
+        dismissals.add(
+            new Dismissal(
+                stored.key(),
+                Long.parseLong(key.group("from")),
+                Long.parseLong(key.group("to")),
+                stored.modRevision().value()));
       } else {
         JobRecord.decode(stored.value())
             .ifPresent(record -> records.put(Integer.parseInt(key.group("partition")), record));
@@ -57,20 +70,62 @@ public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRe
             .max(Comparator.comparingLong(JobRecord::token))
             .map(JobRecord::partitions)
             .orElse(0);
-    return new StoredJob(count, records, requests);
+    return new StoredJob(count, records, requests, dismissals);
   }
 
   /** Whether a partition has yet to start or to finish its run for {@code request}. */
   public boolean isPending(RerunRequest request) {
+    long due = request.due().toEpochMilli();
+    boolean isOpen = openSeries().anyMatch(series -> series.contains(due));
     return records.values().stream()
         .map(JobRecord::failures)
-        .anyMatch(failures -> failures.awaits(request) || failures.isRunning(request));
+        .anyMatch(failures -> (isOpen && failures.awaits(request)) || failures.isRunning(request));
   }
 
-  boolean hasFailed(Instant due) {
-    return !due.isBefore(Instant.EPOCH)
-        && due.isBefore(Times.NEVER)
-        && records.values().stream().anyMatch(record -> record.failures().contains(due));
+  /** The failures of all partitions that are neither repaired nor dismissed. */
+  private Stream<FailureSeries> openSeries() {
+    return records.values().stream().flatMap(record -> record.failures().except(dismissals));
+  }
+
+  /** The open failures from {@code from} through {@code to}. Partitions usually fail together. */
+  private Stream<DueTimes> spans(long from, long to) {
+    return openSeries().flatMap(series -> series.within(from, to).stream()).distinct();
+  }
+
+  /**
+   * The first {@code limit} due times from {@code from} through {@code to} with an open failure.
+   */
+  List<Long> failedBetween(long from, long to, int limit) {
+    TreeSet<Long> oldest = new TreeSet<>();
+    for (DueTimes span : spans(from, to).toList()) {
+      span.dueTimes().limit(limit).forEach(oldest::add);
+      while (oldest.size() > limit) {
+        oldest.pollLast();
+      }
+    }
+    return List.copyOf(oldest);
+  }
+
+  /** The open failures from {@code from} through {@code to}, oldest first. */
+  List<JobSummary.FailedRuns> failures(long from, long to) {
+    List<DueTimes> merged = new ArrayList<>();
+    for (DueTimes span : spans(from, to).sorted(DueTimes.ORDER).toList()) {
+      int last = merged.size() - 1;
+      Optional<DueTimes> both = last < 0 ? Optional.empty() : merged.get(last).with(span);
+      both.ifPresentOrElse(longer -> merged.set(last, longer), () -> merged.add(span));
+    }
+    return merged.stream().map(DueTimes::summary).toList();
+  }
+
+  /** Those that cover no failure any more. */
+  public List<Dismissal> obsoleteDismissals() {
+    return dismissals.stream()
+        .filter(
+            dismissal ->
+                records.values().stream()
+                    .flatMap(record -> record.failures().series().stream())
+                    .allMatch(series -> series.within(dismissal.from(), dismissal.to()).isEmpty()))
+        .toList();
   }
 
   /** Empty if {@code id} is not that of a job. */
@@ -92,18 +147,19 @@ public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRe
             records.values().stream()
                 .map(JobRecord::next)
                 .filter(Times.NEVER::isAfter)
-                .reduce(Times::min)));
+                .reduce(Times::min),
+            failures(0, Times.NEVER.toEpochMilli())));
   }
 
   /** A failure that a success has followed raises no alert, so it must not hide a missed tick. */
   private Optional<JobSummary.Run> lastFailure() {
-    Optional<JobSummary.Run> latest =
-        runs(record -> record.failures().latest()).min(BY_DUE.reversed().thenComparing(BY_OUTCOME));
+    Optional<JobSummary.Run> latest = failedRuns().min(BY_DUE.reversed().thenComparing(BY_OUTCOME));
     Instant success = lastSuccess().orElse(Instant.EPOCH);
     if (latest.filter(run -> run.due().isBefore(success)).isEmpty()) {
       return latest;
     }
-    return runs(record -> record.failures().latestMissed())
+    return failedRuns()
+        .filter(run -> run.outcome() == JobSummary.Outcome.MISSED)
         .filter(run -> JobFailures.isRecent(run, success))
         .max(BY_DUE)
         .or(() -> latest);
@@ -111,14 +167,17 @@ public record StoredJob(int count, Map<Integer, JobRecord> records, List<RerunRe
 
   /** The last run of each partition that has had one. */
   public Stream<JobSummary.Run> lastRuns() {
-    return runs(record -> Optional.ofNullable(record.last()));
+    return runs(record -> Stream.ofNullable(record.last()));
   }
 
-  private Stream<JobSummary.Run> runs(Function<JobRecord, Optional<LastRun>> select) {
+  /** The latest run of each open series. */
+  private Stream<JobSummary.Run> failedRuns() {
+    return runs(record -> record.failures().except(dismissals).map(FailureSeries::latest));
+  }
+
+  private Stream<JobSummary.Run> runs(Function<JobRecord, Stream<LastRun>> select) {
     return records.entrySet().stream()
-        .flatMap(
-            entry ->
-                select.apply(entry.getValue()).map(run -> run.summary(entry.getKey())).stream());
+        .flatMap(entry -> select.apply(entry.getValue()).map(run -> run.summary(entry.getKey())));
   }
 
   private Optional<Instant> lastSuccess() {

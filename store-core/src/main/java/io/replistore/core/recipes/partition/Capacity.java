@@ -1,7 +1,7 @@
 package io.replistore.core.recipes.partition;
 
-import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.session.FailureStreak;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -16,23 +16,20 @@ import org.jspecify.annotations.Nullable;
  * trial, and it ends when one more partition has started. Confined to the participant's loop.
  */
 final class Capacity {
-  /** A partition is retried here at first, because moving it interrupts others later. */
-  private static final int FAILURES_MAX = 3;
-
   private final Ownership.Context context;
   private final Ticker ticker;
   private final BlockedRecipes.Status status;
   private final Map<Integer, Failures> failures = new HashMap<>();
 
   /** A trial may take a partition from a healthy participant, so trials become rare. */
-  private final Backoff trials = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(1));
+  private final Backoff trials = FailureStreak.trials();
 
   private @Nullable Limit limit;
 
   /** The consecutive failures of one partition. */
   private static final class Failures {
     final Backoff backoff = new Backoff();
-    int count;
+    final FailureStreak streak = new FailureStreak();
     @Nullable Pause pause;
   }
 
@@ -91,14 +88,12 @@ final class Capacity {
   void onFailed(int partition, Throwable cause, int working) {
     Failures failed = failures.computeIfAbsent(partition, any -> new Failures());
     failed.pause = new Pause(failed.backoff.next());
-    if (++failed.count >= FAILURES_MAX) {
+    failed.streak.onFailure(cause);
+    if (failed.streak.keepsFailing()) {
       Pause untilTrial =
           limit == null || limit.untilTrial.isOver ? new Pause(trials.next()) : limit.untilTrial;
       String reason =
-          "onAssigned keeps failing for partition "
-              + partition
-              + ": "
-              + StoreException.describe(cause);
+          "onAssigned keeps failing for partition " + partition + ": " + failed.streak.cause();
       limit = new Limit(working, untilTrial, reason);
     }
   }

@@ -20,6 +20,7 @@ import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeLoop;
+import io.replistore.core.recipes.session.RecoveryListener;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.threads.Tasks;

@@ -11,6 +11,7 @@ import io.replistore.core.util.Futures;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,10 +55,15 @@ public final class RecipeLoop {
   private @Nullable Class<?> rejection;
 
   public RecipeLoop(RecipeContext context, BlockedRecipes.Status status, Recipe recipe) {
+    this(context.own(), context.ticker(), status, recipe);
+  }
+
+  /** A loop whose turns run on {@code threads}. */
+  public RecipeLoop(Executor threads, Ticker ticker, BlockedRecipes.Status status, Recipe recipe) {
     this.recipe = recipe;
-    this.ticker = context.ticker();
+    this.ticker = ticker;
     this.status = status;
-    turn = new CoalescingTask(context.own(), this::takeTurn);
+    turn = new CoalescingTask(threads, this::takeTurn);
   }
 
   /** Requests a turn. The caller must not hold a lock. */

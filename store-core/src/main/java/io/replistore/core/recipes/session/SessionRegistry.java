@@ -50,6 +50,7 @@ public final class SessionRegistry implements AutoCloseable {
   private final Pauses pauses;
   private final Set<SessionLease> kept = ConcurrentHashMap.newKeySet();
   private final Map<Class<?>, Object> common = new ConcurrentHashMap<>();
+  private final CompletableFuture<Void> whenClosed = new CompletableFuture<>();
   private volatile boolean closed;
 
   /** The shared session, possibly still being opened; null before the first use. */
@@ -110,6 +111,11 @@ public final class SessionRegistry implements AutoCloseable {
   /** Whether a session of this store renews {@code lease}. Visits all of them. */
   public boolean keeps(LeaseId lease) {
     return kept.stream().anyMatch(session -> session.id().equals(lease));
+  }
+
+  /** Calls {@code task}, which must not block, when the store closes. It cannot be removed. */
+  public void onClose(Runnable task) {
+    CompletableFuture<?> unused = whenClosed.thenRun(task);
   }
 
   public void checkOpen() {
@@ -224,6 +230,7 @@ public final class SessionRegistry implements AutoCloseable {
             .filter(lease -> lease.end(LossReason.STORE_CLOSED))
             .map(SessionLease::revoke)
             .toList();
+    whenClosed.complete(null);
     context.events().flush();
     var all = CompletableFuture.allOf(revoked.toArray(CompletableFuture<?>[]::new));
     if (!revoked.isEmpty() && !GracePeriod.await(all, gracePeriod.next())) {

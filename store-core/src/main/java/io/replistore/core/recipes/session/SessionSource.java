@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.session;
 
+import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
@@ -12,6 +13,11 @@ import java.util.concurrent.CompletableFuture;
 
 /** Supplies a recipe with the session to use next. */
 public interface SessionSource {
+  /** The library's own implementation of {@link SessionRecipes}, as opposed to a decorator. */
+  interface Provider {
+    SessionSource sessions();
+  }
+
   /** The scope of the store that contains the keys. */
   RecipeStore store();
 

@@ -8,6 +8,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.JobSummary.Outcome;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.session.RecipeKeys;
@@ -72,7 +73,8 @@ class JobAdminTest {
                 Optional.empty(),
                 Optional.of(failure),
                 Optional.of(at(0)),
-                Optional.of(at(99))));
+                Optional.of(at(99)),
+                List.of(new JobSummary.FailedRuns(at(10), at(20), 2, Outcome.MISSED))));
   }
 
   @Test
@@ -108,6 +110,79 @@ class JobAdminTest {
     assertThat(admin.rerun(ID, at(10))).isTrue();
   }
 
+  private List<String> series() {
+    return admin.jobs(o -> o).items().get(0).failures().stream()
+        .map(
+            runs ->
+                runs.first().getEpochSecond()
+                    + "-"
+                    + runs.last().getEpochSecond()
+                    + "x"
+                    + runs.count())
+        .toList();
+  }
+
+  @Test
+  void jobs_partitionsHaveFailedDifferently_showsEachSeriesOnceOldestFirst() {
+    put(0, 1, 3, missed(10, 20, 30, 40));
+    put(1, 1, 3, missed(30, 40, 50, 95));
+    put(2, 1, 3, missed(20));
+
+    assertThat(series()).containsExactly("10-50x5", "95-95x1");
+  }
+
+  @Test
+  void rerun_series_requestsItsRunsOldestFirstAndOnce() {
+    put(0, 1, 2, missed(10, 30, 50));
+    put(1, 1, 2, missed(20, 30, 40));
+
+    assertThat(admin.rerun(ID, at(15), Instant.MAX)).isEqualTo(4);
+    assertThat(admin.rerun(ID, Instant.MIN, Instant.MAX)).isOne();
+
+    assertThat(StoredJob.of(store.kv().stream(KEYS.all())).requests())
+        .extracting(RerunRequest::due)
+        .containsExactly(at(20), at(30), at(40), at(50), at(10));
+    assertThatThrownBy(() -> admin.rerun(ID, at(20), at(10)))
+        .isInstanceOf(InvalidArgumentException.class);
+  }
+
+  @Test
+  void dismiss_hidesOnlyTheKnownFailuresOfItsRange() {
+    put(0, 1, 1, missed(10, 20, 30, 40));
+
+    assertThat(admin.dismiss(ID, at(15), at(30))).isTrue();
+    assertThat(admin.dismiss(ID, at(15), at(30))).isFalse();
+    assertThat(series()).containsExactly("10-40x2");
+    assertThat(admin.rerun(ID, at(20))).isFalse();
+
+    assertThat(admin.dismiss(ID, Instant.MIN, Instant.MAX)).isTrue();
+    assertThat(admin.jobs(o -> o).items().get(0).lastFailure()).isEmpty();
+    put(0, 1, 1, missed(10, 20, 30, 40, 50));
+    assertThat(series()).containsExactly("50-50x1");
+    assertThatThrownBy(() -> store.readOnly().coordination().admin().dismiss(ID, at(50), at(50)))
+        .isInstanceOf(NotPermittedException.class);
+  }
+
+  @Test
+  void failures_rerunOfALongSeriesFailsAgain_forgetsNoRun() {
+    Failures failures = missed(LongStream.rangeClosed(1, 30).toArray());
+    for (long second = 1; second <= 30; second++) {
+      failures = failures.after(new LastRun(at(second), null, null, Outcome.FAILED, "b"));
+    }
+    put(0, 1, 1, failures);
+
+    assertThat(series()).containsExactly("1-30x30");
+  }
+
+  /** Release 0.5.0 splits at semicolons, and compares the second field only with "running". */
+  @Test
+  void failures_withCrashes_keepTheLayoutOfEarlierReleases() {
+    Failures crashed = Failures.NONE.withCrashes(2);
+
+    assertThat(crashed.encode()).isEqualTo("0;idle,2");
+    assertThat(Failures.decode(crashed.encode())).isEqualTo(crashed);
+  }
+
   @Test
   void withoutAccess_hidesTheJobAndRejectsARerun() {
     put(0, 1, 1, missed(10));
@@ -134,6 +209,6 @@ class JobAdminTest {
     Failures many = missed(LongStream.rangeClosed(1, 100).map(i -> i * i).toArray());
 
     assertThat(many.series()).hasSize(Failures.SERIES_MAX);
-    assertThat(many.latest().orElseThrow().due()).isEqualTo(at(10_000));
+    assertThat(many.series().get(Failures.SERIES_MAX - 1).latest().due()).isEqualTo(at(10_000));
   }
 }

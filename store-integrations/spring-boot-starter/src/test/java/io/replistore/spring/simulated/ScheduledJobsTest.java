@@ -120,7 +120,7 @@ class ScheduledJobsTest {
     @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
     @OnLeader(value = "billing", catchUp = "6h", runTimeout = "1h")
     void settle() {
-      String key = "/settled/" + ScheduledRun.dueTime().orElseThrow();
+      String key = "/settled/" + ScheduledRun.dueTime().orElseGet(Instant::now);
       store
           .txn()
           .when(elections.guard("billing"), Compare.notExists(key))

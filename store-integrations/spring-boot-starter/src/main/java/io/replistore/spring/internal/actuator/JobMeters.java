@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.replistore.core.recipes.job.schedule.JobEvents;
 import io.replistore.spring.internal.jobs.Jobs;
-import io.replistore.spring.internal.jobs.schedule.JobEvents;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 

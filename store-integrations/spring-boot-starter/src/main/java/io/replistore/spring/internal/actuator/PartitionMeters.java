@@ -4,8 +4,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.replistore.spring.internal.jobs.ownership.GroupStatus;
-import io.replistore.spring.internal.jobs.ownership.JobRegistry;
+import io.replistore.core.recipes.job.ownership.GroupStatus;
+import io.replistore.core.recipes.job.ownership.JobRegistry;
 import java.util.function.ToIntFunction;
 
 /** The gauges of each partition group. */

@@ -1,9 +1,9 @@
 package io.replistore.spring.internal.jobs;
 
 import io.replistore.api.internal.MessageText;
-import io.replistore.spring.internal.jobs.ownership.JobKind;
-import io.replistore.spring.internal.jobs.ownership.JobScope;
-import io.replistore.spring.internal.jobs.ownership.Ownership;
+import io.replistore.core.recipes.job.ownership.JobKind;
+import io.replistore.core.recipes.job.ownership.JobScope;
+import io.replistore.core.recipes.job.ownership.Ownership;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +137,7 @@ final class JobCatalog {
             "a job is disabled here, but this instance has joined its {}; no instance runs it for what"
                 + " this one owns. If it is enabled elsewhere, give it its own name in {} {} method=\"{}\"",
             scope.kind().noun(),
-            scope.kind().annotation(),
+            JobMethods.label(scope.kind()),
             scope,
             method);
       }

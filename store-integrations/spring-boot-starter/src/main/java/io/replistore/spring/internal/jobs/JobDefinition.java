@@ -1,9 +1,9 @@
 package io.replistore.spring.internal.jobs;
 
+import io.replistore.core.recipes.job.ownership.JobKind;
+import io.replistore.core.recipes.job.ownership.JobScope;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
-import io.replistore.spring.internal.jobs.ownership.JobKind;
-import io.replistore.spring.internal.jobs.ownership.JobScope;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,7 +42,7 @@ record JobDefinition(JobScope scope, Duration catchUp, Duration runTimeout) {
       if (name.isEmpty() || name.contains("${")) {
         throw new IllegalStateException(
             "%s(\"%s\") resolves to \"%s\", which is not %s name; set the property"
-                .formatted(kind.annotation(), value, name, what));
+                .formatted(JobMethods.label(kind), value, name, what));
       }
       return name;
     }
@@ -58,7 +58,7 @@ record JobDefinition(JobScope scope, Duration catchUp, Duration runTimeout) {
               () ->
                   new IllegalStateException(
                       "%s has %s = \"%s\", which is not a positive whole number with a unit; write it like \"30m\" or \"PT6H\", or leave it empty"
-                          .formatted(kind.annotation(), attribute, text)));
+                          .formatted(JobMethods.label(kind), attribute, text)));
     }
 
     /** Spring would read a bare number as milliseconds. */

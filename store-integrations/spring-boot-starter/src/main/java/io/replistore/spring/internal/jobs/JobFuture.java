@@ -1,6 +1,6 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.spring.internal.jobs.schedule.ScheduledJob;
+import io.replistore.core.recipes.job.schedule.JobRunner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Spring's handle of a job. As with any periodic task, it completes only by being cancelled. */
 final class JobFuture extends CompletableFuture<Object> implements ScheduledFuture<Object> {
-  private final ScheduledJob job;
+  private final JobRunner job;
   private final Runnable onCancel;
 
-  JobFuture(ScheduledJob job, Runnable onCancel) {
+  JobFuture(JobRunner job, Runnable onCancel) {
     this.job = job;
     this.onCancel = onCancel;
   }

@@ -1,10 +1,9 @@
 package io.replistore.spring.internal.jobs;
 
 import io.replistore.api.coordination.HeldPartition;
-import io.replistore.spring.internal.jobs.ownership.JobBody;
-import io.replistore.spring.internal.jobs.ownership.JobKind;
-import io.replistore.spring.internal.jobs.ownership.Ownership;
-import io.replistore.spring.internal.jobs.schedule.DueRun;
+import io.replistore.core.recipes.job.ownership.JobBody;
+import io.replistore.core.recipes.job.ownership.JobKind;
+import io.replistore.core.recipes.job.ownership.Ownership;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
@@ -45,7 +44,7 @@ record JobInterceptor(JobCatalog catalog) implements MethodInterceptor {
             ? run -> invocation.proceed()
             : run -> invocation.invocableClone(run.hold().fenced()).proceed();
     HeldPartition partition = isLeader ? null : (HeldPartition) invocation.getArguments()[0];
-    DueRun due = RunCarrier.runOf(invocation);
+    RunCarrier.Carried due = RunCarrier.runOf(invocation);
     if (due != null) {
       due.execute(timeout, body);
     } else if (!catalog.isDisabled(method) || ownership.isPermanent()) {

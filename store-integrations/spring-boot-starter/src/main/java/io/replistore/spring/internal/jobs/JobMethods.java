@@ -2,9 +2,9 @@ package io.replistore.spring.internal.jobs;
 
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.PartitionGroup;
+import io.replistore.core.recipes.job.ownership.JobKind;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
-import io.replistore.spring.internal.jobs.ownership.JobKind;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -85,7 +85,11 @@ final class JobMethods {
 
   /** The method's annotation, for messages. */
   static String label(Method method) {
-    return kindOf(method).annotation();
+    return label(kindOf(method));
+  }
+
+  static String label(JobKind kind) {
+    return kind == JobKind.LEADER ? "@OnLeader" : "@OnPartitions";
   }
 
   /** Whether Spring's own processor of {@code @Scheduled} would reject a bean of that type. */

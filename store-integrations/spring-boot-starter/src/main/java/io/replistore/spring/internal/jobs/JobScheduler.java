@@ -1,16 +1,19 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.spring.internal.jobs.ownership.Ownership;
-import io.replistore.spring.internal.jobs.schedule.JobSetup;
-import io.replistore.spring.internal.jobs.schedule.JobTask;
-import io.replistore.spring.internal.jobs.schedule.ScheduledJob;
+import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.job.ownership.Ownership;
+import io.replistore.core.recipes.job.schedule.JobRunner;
+import io.replistore.core.recipes.job.schedule.JobSetup;
+import io.replistore.core.recipes.job.schedule.Ticks;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
@@ -20,11 +23,12 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.scheduling.support.SimpleTriggerContext;
 import org.springframework.util.ClassUtils;
 
 /**
  * Stands between {@code @Scheduled} and the application's scheduler. It turns the task of an
- * annotated method into a {@link ScheduledJob}, and passes all other tasks on.
+ * annotated method into a {@link JobRunner}, and passes all other tasks on.
  */
 record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskScheduler {
   @Override
@@ -36,9 +40,29 @@ record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskSch
   public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
     ScheduledFuture<?> job =
         trigger.getClass() == CronTrigger.class
-            ? start(task, setup -> ScheduledJob.cron(setup, trigger)).orElse(null)
+            ? start(task, (call, setup) -> cron(call, setup, trigger)).orElse(null)
             : null;
     return job != null ? job : target.schedule(task, trigger);
+  }
+
+  /** Ticks follow the scheduler's clock, unless the application has chosen that of the store. */
+  private static JobRunner cron(SpringTask task, JobSetup setup, Trigger trigger) {
+    Clock clock = task.clock();
+    JobHost host = setup.ownership().host();
+    InstantSource time = host.threads().isInline() ? host::now : clock;
+    return JobRunner.ticking(setup, new CronTicks(trigger, clock.getZone()), time);
+  }
+
+  private record CronTicks(Trigger trigger, ZoneId defaultZone) implements Ticks {
+    @Override
+    public @Nullable Instant after(Instant time) {
+      return trigger.nextExecution(new SimpleTriggerContext(Clock.fixed(time, defaultZone)));
+    }
+
+    @Override
+    public String toString() {
+      return "cron " + trigger;
+    }
   }
 
   /** A task that runs once belongs to this instance's start, so it has no record. */
@@ -47,7 +71,7 @@ record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskSch
     return target.schedule(jobOf(task).map(this::onlyIfOwned).orElse(task), startTime);
   }
 
-  private Runnable onlyIfOwned(JobTask job) {
+  private Runnable onlyIfOwned(SpringTask job) {
     return job.inPlaceOfTask(
         () -> {
           if (catalog.ownershipOf(job.method()).filter(Ownership::awaitHold).isPresent()) {
@@ -91,16 +115,17 @@ record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskSch
     return period.isZero()
         ? Optional.empty()
         : start(
-            task, setup -> ScheduledJob.interval(setup, period, isFixedDelay, initialDelay.get()));
+            task,
+            (job, setup) -> JobRunner.interval(setup, period, isFixedDelay, initialDelay.get()));
   }
 
   private Optional<ScheduledFuture<?>> start(
-      Runnable task, Function<JobSetup, ScheduledJob> create) {
+      Runnable task, BiFunction<SpringTask, JobSetup, JobRunner> create) {
     return jobOf(task)
         .flatMap(job -> catalog.jobs().schedule(job, catalog.definitionOf(job.method()), create));
   }
 
-  private Optional<JobTask> jobOf(Runnable task) {
+  private Optional<SpringTask> jobOf(Runnable task) {
     ScheduledMethodRunnable call = SpringInternals.methodOf(task);
     if (call == null || !(call.getTarget() instanceof Advised proxy)) {
       return Optional.empty();
@@ -114,6 +139,6 @@ record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskSch
       return Optional.empty();
     }
     RunCarrier.addTo(proxy);
-    return Optional.of(new JobTask(target, task, ClassUtils.getUserClass(type), method));
+    return Optional.of(new SpringTask(target, task, ClassUtils.getUserClass(type), method));
   }
 }

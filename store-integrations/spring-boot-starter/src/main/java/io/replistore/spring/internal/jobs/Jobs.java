@@ -1,17 +1,18 @@
 package io.replistore.spring.internal.jobs;
 
+import io.replistore.core.recipes.job.ownership.GroupStatus;
+import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.job.ownership.JobRegistry;
+import io.replistore.core.recipes.job.ownership.JobScope;
+import io.replistore.core.recipes.job.ownership.Ownership;
+import io.replistore.core.recipes.job.schedule.InstanceStates;
+import io.replistore.core.recipes.job.schedule.JobExecutor;
+import io.replistore.core.recipes.job.schedule.JobRunner;
+import io.replistore.core.recipes.job.schedule.JobSetup;
+import io.replistore.core.recipes.job.schedule.JobStatus;
+import io.replistore.core.recipes.job.schedule.JobStore;
+import io.replistore.core.recipes.job.schedule.LoggingExecutor;
 import io.replistore.spring.LeaderElections;
-import io.replistore.spring.internal.jobs.ownership.GroupStatus;
-import io.replistore.spring.internal.jobs.ownership.JobHost;
-import io.replistore.spring.internal.jobs.ownership.JobRegistry;
-import io.replistore.spring.internal.jobs.ownership.JobScope;
-import io.replistore.spring.internal.jobs.ownership.Ownership;
-import io.replistore.spring.internal.jobs.schedule.InstanceStates;
-import io.replistore.spring.internal.jobs.schedule.JobSetup;
-import io.replistore.spring.internal.jobs.schedule.JobStatus;
-import io.replistore.spring.internal.jobs.schedule.JobStore;
-import io.replistore.spring.internal.jobs.schedule.JobTask;
-import io.replistore.spring.internal.jobs.schedule.ScheduledJob;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,10 +50,10 @@ public final class Jobs
     implements ApplicationContextAware, ApplicationListener<AvailabilityChangeEvent<?>> {
   private final ObjectProvider<LeaderElections> elections;
   private final Function<LeaderElections, @Nullable JobRegistry> registryOf;
-  private final ObjectProvider<JobRegistry> groups;
+  private final ObjectProvider<JobLifecycle> groups;
   private final Map<JobScope, Ownership> ownerships = new ConcurrentHashMap<>();
   private final Map<JobHost, JobStore> stores = new ConcurrentHashMap<>();
-  private final Map<String, ScheduledJob> scheduled = new ConcurrentSkipListMap<>();
+  private final Map<String, JobRunner> scheduled = new ConcurrentSkipListMap<>();
   private final Set<String> names = ConcurrentHashMap.newKeySet();
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
@@ -65,7 +68,7 @@ public final class Jobs
   public Jobs(
       ObjectProvider<LeaderElections> elections,
       Function<LeaderElections, @Nullable JobRegistry> registryOf,
-      ObjectProvider<JobRegistry> groups) {
+      ObjectProvider<JobLifecycle> groups) {
     this.elections = elections;
     this.registryOf = registryOf;
     this.groups = groups;
@@ -80,7 +83,8 @@ public final class Jobs
     Optional<JobRegistry> registry =
         switch (scope.kind()) {
           case LEADER -> Optional.ofNullable(elections.getIfAvailable()).map(registryOf);
-          case PARTITIONS -> Optional.ofNullable(groups.getIfAvailable());
+          case PARTITIONS ->
+              Optional.ofNullable(groups.getIfAvailable()).map(JobLifecycle::registry);
         };
     return registry.map(found -> ownerships.computeIfAbsent(scope, found::of));
   }
@@ -107,14 +111,16 @@ public final class Jobs
 
   void interruptRuns() {
     electionRegistries().forEach(JobRegistry::interruptRuns);
-    groups.forEach(JobRegistry::interruptRuns);
+    groups.forEach(all -> all.registry().interruptRuns());
   }
 
   /**
    * Starts a job, named {@code Class.method}. Further ones of that name get {@code #2} and so on.
    */
   Optional<ScheduledFuture<?>> schedule(
-      JobTask task, JobDefinition definition, Function<JobSetup, ScheduledJob> create) {
+      SpringTask task,
+      JobDefinition definition,
+      BiFunction<SpringTask, JobSetup, JobRunner> create) {
     Ownership ownership = ownership(definition.scope()).orElse(null);
     if (ownership == null) {
       return Optional.empty();
@@ -124,8 +130,16 @@ public final class Jobs
     String name = claim(base, names::add);
     // Counted per election or group, so that the jobs of others cannot change a stored key.
     String id = claim(JobStore.idOf(definition.scope(), base), ids::add);
-    ScheduledJob job =
-        create.apply(new JobSetup(name, id, task, ownership, store, definition.catchUp()));
+    JobHost host = ownership.host();
+    JobExecutor executor =
+        host.threads().isInline()
+            ? LoggingExecutor.inline(name, host)
+            : task.executor(host::offload);
+    JobSetup setup =
+        new JobSetup(
+            name, id, task, executor, ownership, store, definition.catchUp(), /* isShared= */ true);
+    JobRunner job = create.apply(task, setup);
+    Optional<Future<?>> keepAlive = Optional.ofNullable(task.keepSchedulerAlive());
     scheduled.put(name, job);
     store.instances().onScheduled(id);
     job.start();
@@ -134,8 +148,9 @@ public final class Jobs
         new JobFuture(
             job,
             () -> {
+              keepAlive.ifPresent(idle -> idle.cancel(false));
               if (scheduled.remove(name, job)) {
-                if (!isClosing.getAsBoolean() && !ownership.host().isClosed()) {
+                if (!isClosing.getAsBoolean() && !host.isClosed()) {
                   paused.add(id);
                   store.instances().onSwitchedOff(id);
                 }
@@ -168,11 +183,11 @@ public final class Jobs
 
   /** The scheduled jobs, sorted by name. */
   public List<JobStatus> statuses() {
-    return scheduled.values().stream().map(ScheduledJob::status).toList();
+    return scheduled.values().stream().map(JobRunner::status).toList();
   }
 
   public Optional<JobStatus> status(String name) {
-    return Optional.ofNullable(scheduled.get(name)).map(ScheduledJob::status);
+    return Optional.ofNullable(scheduled.get(name)).map(JobRunner::status);
   }
 
   /** Calls {@code listener} at least once for each present and future scheduled job. */
@@ -194,7 +209,7 @@ public final class Jobs
   public List<String> electionNames() {
     return electionRegistries().stream()
         .flatMap(all -> all.joined().stream())
-        .map(one -> one.scope().name())
+        .map(election -> election.scope().name())
         .toList();
   }
 
@@ -202,7 +217,10 @@ public final class Jobs
   public Map<String, GroupStatus> groupStatuses() {
     Map<String, GroupStatus> statuses = new TreeMap<>();
     groups.forEach(
-        all -> all.joined().forEach(one -> statuses.put(one.scope().name(), one.groupStatus())));
+        all ->
+            all.registry()
+                .joined()
+                .forEach(group -> statuses.put(group.scope().name(), group.groupStatus())));
     return statuses;
   }
 

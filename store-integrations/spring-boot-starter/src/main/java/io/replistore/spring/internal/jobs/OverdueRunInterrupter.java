@@ -2,7 +2,6 @@ package io.replistore.spring.internal.jobs;
 
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
-import io.replistore.spring.internal.jobs.ownership.JobShutdown;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -36,6 +35,6 @@ public final class OverdueRunInterrupter implements SmartLifecycle {
 
   @Override
   public int getPhase() {
-    return JobShutdown.PHASE - 1;
+    return JobLifecycle.PHASE - 1;
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Connects the methods with {@code @OnLeader} and {@code @OnPartitions} to Spring's proxies and its
- * scheduler. {@code ownership} decides where they run, and {@code schedule} when.
+ * scheduler. The job runner of {@code store-core} decides where and when they run.
  */
 @NullMarked
 package io.replistore.spring.internal.jobs;

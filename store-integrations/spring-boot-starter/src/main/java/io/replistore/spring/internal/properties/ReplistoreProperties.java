@@ -77,6 +77,8 @@ import org.springframework.util.unit.DataSize;
  * @param rocksDbMemoryBytes Native memory for RocksDB. By default a share of the memory budget.
  * @param cacheBytes Size of the cache on the heap. By default a share of the memory budget.
  * @param elections Elections that this instance joins, besides those of methods with OnLeader.
+ * @param jobClock The clock of scheduled jobs. With "manual", a test runs them by advancing the
+ *     ManualTicker of its in-memory store.
  * @param gateway The etcd API and the web console, if store-gateway is on the class path.
  * @param client The servers that this instance connects to in client mode.
  * @param tls Encryption between the members.
@@ -125,6 +127,7 @@ public record ReplistoreProperties(
     @Nullable DataSize rocksDbMemoryBytes,
     @Nullable DataSize cacheBytes,
     @DefaultValue List<String> elections,
+    @DefaultValue("system") JobClock jobClock,
     @DefaultValue Gateway gateway,
     @DefaultValue Client client,
     @DefaultValue Tls tls,
@@ -133,6 +136,12 @@ public record ReplistoreProperties(
     @DefaultValue Config config) {
 
   private static final Duration HISTORY_DEFAULT = Duration.ofHours(1);
+
+  /** The clock by which scheduled jobs fall due. */
+  public enum JobClock {
+    SYSTEM,
+    MANUAL
+  }
 
   public String clusterOr(String applicationName) {
     return cluster == null ? applicationName : cluster;

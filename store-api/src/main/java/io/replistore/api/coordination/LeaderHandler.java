@@ -1,0 +1,16 @@
+package io.replistore.api.coordination;
+
+/**
+ * The work of a {@link LeaderWorker}.
+ *
+ * @since 0.6.0
+ */
+@FunctionalInterface
+public interface LeaderHandler {
+  /**
+   * Does the leader's work until the thread is interrupted. The leadership is held until this
+   * method returns or throws, unless it is lost earlier, so guard each write with {@link
+   * Leadership#guard}.
+   */
+  void lead(Leadership leadership) throws Exception;
+}

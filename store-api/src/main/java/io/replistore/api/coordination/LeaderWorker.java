@@ -1,0 +1,38 @@
+package io.replistore.api.coordination;
+
+/**
+ * A candidate that runs a {@link LeaderHandler} while it leads, on a daemon thread of its own.
+ *
+ * <pre>{@code
+ * LeaderWorker worker = election.worker(leadership -> {
+ *   while (true) {
+ *     store.txn().when(leadership.guard()).then(Op.put("/plan", plan())).commit();
+ *     Thread.sleep(1_000);
+ *   }
+ * });
+ * }</pre>
+ *
+ * <p><b>Interrupts.</b> The handler is interrupted when the leadership is lost, and when the worker
+ * is closed. The worker campaigns again only after the handler has returned, so it never runs two
+ * handlers at once. The store's health shows a handler that ignores its interrupt for 10 seconds.
+ *
+ * <p><b>Returning and failing.</b> When the handler returns or throws, the next candidate takes
+ * over, and this worker joins the end of the queue after a pause of 1 to 2 seconds. The pause
+ * doubles with each exception, up to a minute. After three exceptions in a row the store's health
+ * shows the cause, until the worker has had none for a minute since it joined again.
+ *
+ * <p><b>Lifetime.</b> The worker campaigns until it is closed, its store is closed, or the {@link
+ * Session} from which the election was obtained ends; the default session is replaced.
+ *
+ * @since 0.6.0
+ */
+public interface LeaderWorker extends AutoCloseable {
+  /**
+   * Interrupts the handler, and passes the leadership on when the handler has returned. Waits for
+   * that at most for the {@linkplain ElectionOptions#handOverTimeout hand-over timeout}, and then
+   * releases the leadership anyway. Call this method before closing the store. A call from the
+   * handler does not wait. Closing twice does nothing.
+   */
+  @Override
+  void close();
+}

@@ -1,0 +1,278 @@
+package io.replistore.core.recipes.election;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.coordination.Candidacy;
+import io.replistore.api.coordination.CandidateListener;
+import io.replistore.api.coordination.ElectionOptions;
+import io.replistore.api.coordination.LeaderHandler;
+import io.replistore.api.coordination.LeaderWorker;
+import io.replistore.api.coordination.Leadership;
+import io.replistore.api.coordination.LossReason;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MessageText;
+import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.session.FailureStreak;
+import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.threads.DaemonPool;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A worker of an election. Each {@link Term} is a candidacy of its own, which ends when its handler
+ * has returned. So the leadership is handed over only after the work has stopped, and a worker that
+ * pauses is not in the queue.
+ */
+final class StoreLeaderWorker implements LeaderWorker {
+  static final ElectionOptions DEFAULT = new ElectionOptions(Duration.ofSeconds(30));
+
+  private static final Logger log = LoggerFactory.getLogger(StoreLeaderWorker.class);
+
+  /** How long an interrupted handler has to return, before health shows it. */
+  private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(10);
+
+  private final QueueElection election;
+  private final LeaderHandler handler;
+  private final Duration handOverTimeout;
+  private final String self;
+  private final Ticker ticker;
+  private final DaemonPool thread;
+  private final BlockedRecipes.Status failing;
+  private final BlockedRecipes.Status hung;
+
+  @GuardedBy("this")
+  private final FailureStreak streak = new FailureStreak();
+
+  @GuardedBy("this")
+  private final Backoff pauses = FailureStreak.trials();
+
+  /** The pause before the next term, or the time after which the failures are forgotten. */
+  @GuardedBy("this")
+  private Ticker.Timer timer = () -> {};
+
+  @GuardedBy("this")
+  private @Nullable Term current;
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  private StoreLeaderWorker(
+      QueueElection election, LeaderHandler handler, Duration handOverTimeout) {
+    RecipeContext context = election.sessions().context();
+    this.election = election;
+    this.handler = handler;
+    this.handOverTimeout = handOverTimeout;
+    this.self = election.sessions().store().cluster().self().name();
+    this.ticker = context.ticker();
+    this.thread =
+        new DaemonPool("replistore-leader-" + MessageText.line(election.name()), 1, 1, () -> {});
+    this.failing = context.blocked().add("a worker of election", election.name());
+    this.hung = context.blocked().add("a worker of election", election.name());
+  }
+
+  static LeaderWorker start(
+      QueueElection election, LeaderHandler handler, Duration handOverTimeout) {
+    election.sessions().checkUsable();
+    StoreLeaderWorker worker = new StoreLeaderWorker(election, handler, handOverTimeout);
+    worker.join();
+    return worker;
+  }
+
+  private void join() {
+    Term term = new Term();
+    synchronized (this) {
+      if (isClosed) {
+        return;
+      }
+      current = term;
+      timer.cancel();
+      timer = ticker.schedule(FailureStreak.PAUSE_MAX, this::forgetFailures);
+    }
+    try {
+      term.candidacy.complete(election.join(self, term));
+    } catch (StoreException e) {
+      term.candidacy.completeExceptionally(e);
+      stop(); // The store is closed, or the caller's own session has ended.
+    }
+  }
+
+  /** Either this worker has led for a while, or another candidate does the work. */
+  private synchronized void forgetFailures() {
+    streak.reset();
+    pauses.reset();
+    failing.onWorking();
+  }
+
+  private void afterTerm(boolean wasInterrupted, @Nullable Throwable failure) {
+    synchronized (this) {
+      if (isClosed) {
+        return;
+      }
+      if (!wasInterrupted) {
+        onReturned(failure);
+        timer.cancel();
+        timer = ticker.schedule(pauses.next(), this::join);
+        return;
+      }
+    }
+    join(); // A loss says nothing about this instance's work.
+  }
+
+  @GuardedBy("this")
+  private void onReturned(@Nullable Throwable failure) {
+    if (failure == null) {
+      forgetFailures();
+      return;
+    }
+    streak.onFailure(failure);
+    if (streak.keepsFailing()) {
+      failing.onBlocked("its handler keeps failing: " + streak.cause());
+    }
+  }
+
+  /** Campaigns no more. Returns the last term, or null if it was already closed. */
+  private synchronized @Nullable Term stop() {
+    Term last = isClosed ? null : current;
+    isClosed = true;
+    timer.cancel();
+    failing.close();
+    hung.close();
+    return last;
+  }
+
+  @Override
+  public void close() {
+    Term last = stop();
+    if (last == null) {
+      return;
+    }
+    boolean isRunning = last.interrupt();
+    if (thread.isInside()) {
+      return; // The term withdraws when the handler returns.
+    }
+    if (isRunning && !awaitReturn(last)) {
+      log.warn(
+          "a leader's handler has not returned, and may overlap with the next leader election={}",
+          MessageText.quoted(election.name()));
+    }
+    last.withdraw();
+    thread.shutdown();
+  }
+
+  /** In real time, because the store's clock may be manual or closed. */
+  private boolean awaitReturn(Term term) {
+    try {
+      return term.over.await(handOverTimeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** One candidacy, with at most one call of the handler. */
+  private final class Term implements CandidateListener {
+    final CompletableFuture<Candidacy> candidacy = new CompletableFuture<>();
+    final CountDownLatch over = new CountDownLatch(1);
+
+    @GuardedBy("this")
+    private boolean isElected;
+
+    @GuardedBy("this")
+    private boolean isInterrupted;
+
+    /** The thread while it is in the handler. No interrupt may reach it afterwards. */
+    @GuardedBy("this")
+    private @Nullable Thread running;
+
+    @GuardedBy("this")
+    private Ticker.Timer grace = () -> {};
+
+    @Override
+    public void onElected(Leadership leadership) {
+      synchronized (this) {
+        if (isElected || isInterrupted) {
+          return; // It is about to withdraw.
+        }
+        isElected = true;
+      }
+      Tasks.executeOrRetry(thread, ticker, () -> run(leadership), over::countDown);
+    }
+
+    @Override
+    public void onRevoked(LossReason reason) {
+      interrupt();
+      withdraw(); // Otherwise it would be elected again while its handler is still running.
+    }
+
+    /** Returns whether the handler was started. */
+    synchronized boolean interrupt() {
+      if (!isInterrupted && running != null) {
+        running.interrupt();
+        grace = ticker.schedule(INTERRUPT_TIMEOUT, this::onHung);
+      }
+      isInterrupted = true;
+      return isElected;
+    }
+
+    private synchronized void onHung() {
+      if (running != null) {
+        hung.onBlocked("its handler ignores its interrupt, so it does not campaign");
+      }
+    }
+
+    /** Blocks for one write. */
+    void withdraw() {
+      CompletableFuture<?> unused = candidacy.thenAccept(Candidacy::close);
+    }
+
+    private void run(Leadership leadership) {
+      Throwable failure = null;
+      try {
+        if (begin()) {
+          handler.lead(leadership);
+        }
+      } catch (Throwable e) { // an Error of the application stops nothing
+        failure = e;
+      }
+      // A handler that resigns has given up by itself, so the worker pauses as after a return.
+      boolean hasResigned = leadership instanceof QueueLeadership won && won.hasResigned();
+      boolean wasInterrupted = (end() || !leadership.isHeld()) && !hasResigned;
+      if (hasResigned && failure instanceof InterruptedException) {
+        failure = null;
+      }
+      try {
+        if (failure != null && !wasInterrupted) {
+          log.warn(
+              "a leader's handler has failed; passing the leadership on election={}",
+              MessageText.quoted(election.name()),
+              failure);
+        }
+        withdraw();
+      } finally {
+        afterTerm(wasInterrupted, failure);
+        over.countDown();
+      }
+    }
+
+    private synchronized boolean begin() {
+      running = isInterrupted ? null : Thread.currentThread();
+      return running != null;
+    }
+
+    /** Returns whether the handler was interrupted. */
+    private synchronized boolean end() {
+      running = null;
+      grace.cancel();
+      hung.onWorking();
+      Thread.interrupted();
+      return isInterrupted;
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package io.replistore.core.recipes.job.ownership;
+
+import io.replistore.api.cluster.Subscription;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.request.RecipeStore;
+import io.replistore.core.recipes.session.RecipeLoop;
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The instance on which jobs run: its store, its name, whether it can work, and the loop that
+ * manages the jobs. The jobs themselves run on other threads. Thread-safe.
+ */
+public final class JobHost {
+  private static final Logger log = LoggerFactory.getLogger(JobHost.class);
+
+  /** How long calls wait for an undecided owner, unless the session TTL needs more. */
+  private static final Duration UNDECIDED_WAIT = Duration.ofSeconds(30);
+
+  private final JobSite site;
+  private final JobThreads threads;
+  private final CandidateName self;
+  private final ElectionEvents events;
+  private final Duration undecidedWait;
+  private final RecipeLoop loop;
+  private final Fitness fitness;
+  private final Set<Delayed> timers = ConcurrentHashMap.newKeySet();
+  private final Queue<Supplier<CompletableFuture<?>>> closers = new ConcurrentLinkedQueue<>();
+  private volatile boolean isClosed;
+
+  public JobHost(JobSite site, JobThreads threads, ElectionEvents events, Duration undecidedWait) {
+    this.site = site;
+    this.threads = threads;
+    this.self = new CandidateName(site);
+    this.events = events;
+    this.undecidedWait = undecidedWait;
+    this.fitness = new Fitness(newStatus("the runner of", "scheduled jobs"));
+    this.loop =
+        new RecipeLoop(
+            threads.loop(),
+            threads.ticker(),
+            newStatus("the loop of", "scheduled jobs"),
+            new PostedTasks());
+  }
+
+  /** Each job posts its own steps, and sends its own requests. */
+  private static final class PostedTasks implements RecipeLoop.Recipe {
+    @Override
+    public void step() {}
+
+    @Override
+    public void onStopped(StoreException cause) {}
+  }
+
+  /** At least twice the session TTL, so that the key of a killed process expires within it. */
+  public static Duration undecidedWaitFor(Duration sessionTtl) {
+    Duration twice = sessionTtl.multipliedBy(2);
+    return twice.compareTo(UNDECIDED_WAIT) > 0 ? twice : UNDECIDED_WAIT;
+  }
+
+  /** Its futures complete on threads that the application cannot block. */
+  public RecipeStore store() {
+    return site.store();
+  }
+
+  SessionRecipes recipes() {
+    return site.recipes();
+  }
+
+  /** A new entry for the store's health. */
+  public BlockedRecipes.Status newStatus(String kind, String name) {
+    return site.blocked().add(kind, name);
+  }
+
+  public String name() {
+    return self.value();
+  }
+
+  ElectionEvents events() {
+    return events;
+  }
+
+  /** How long a run waits while no instance is known to own it. */
+  public Duration undecidedWait() {
+    return undecidedWait;
+  }
+
+  public Fitness fitness() {
+    return fitness;
+  }
+
+  public JobThreads threads() {
+    return threads;
+  }
+
+  /** The monotonic clock. */
+  public long nanos() {
+    return threads.ticker().nanos();
+  }
+
+  /** The wall clock. */
+  public Instant now() {
+    Instant now = Instant.ofEpochMilli(threads.ticker().epochMillis());
+    // Otherwise a timer could end just after the due time to which a test advances its clock.
+    return threads.isInline() ? now.plusNanos(Math.floorMod(nanos(), 1_000_000L)) : now;
+  }
+
+  /** Runs {@code task} on the loop, after the tasks that were posted before. It must not block. */
+  public void post(Runnable task) {
+    loop.post(() -> runLogged(task));
+  }
+
+  /** As {@link #post}, after a delay. Returns what cancels it. */
+  public Subscription after(Duration delay, Runnable task) {
+    Delayed delayed = new Delayed(task);
+    timers.add(delayed);
+    delayed.timer = threads.ticker().schedule(delay, () -> post(delayed));
+    if (isClosed) {
+      delayed.close();
+    }
+    return delayed;
+  }
+
+  /** Does not run once it is closed, even if its timer has already posted it. */
+  private final class Delayed implements Runnable, Subscription {
+    private final Runnable task;
+    volatile Ticker.Timer timer = () -> {};
+
+    Delayed(Runnable task) {
+      this.task = task;
+    }
+
+    @Override
+    public void run() {
+      if (timers.remove(this)) {
+        task.run();
+      }
+    }
+
+    @Override
+    public void close() {
+      timers.remove(this);
+      timer.cancel();
+    }
+  }
+
+  /** Runs a task that may wait for the store. */
+  public void offload(Runnable task) {
+    threads.blocking().execute(() -> runLogged(task));
+  }
+
+  private static void runLogged(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException | Error e) {
+      log.error("unexpected failure while managing jobs", e);
+    }
+  }
+
+  public boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Calls {@code closer} when this instance has left all elections and groups. */
+  public Subscription onClose(Runnable closer) {
+    return onCloseAwait(
+        () -> {
+          closer.run();
+          return CompletableFuture.completedFuture(null);
+        });
+  }
+
+  /** As {@link #onClose}, for a last request to the store. */
+  public Subscription onCloseAwait(Supplier<CompletableFuture<?>> closer) {
+    closers.add(closer);
+    return () -> closers.remove(closer);
+  }
+
+  /** Discards the timers. Idempotent. The result completes with the last request to the store. */
+  public CompletableFuture<Void> close() {
+    isClosed = true;
+    timers.forEach(Delayed::close);
+    loop.post(loop::end);
+    threads.onClose().run();
+    fitness.close();
+    List<CompletableFuture<?>> requests = new ArrayList<>();
+    for (var closer = closers.poll(); closer != null; closer = closers.poll()) {
+      requests.add(closer.get());
+    }
+    self.release();
+    return CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new));
+  }
+}

@@ -1,0 +1,30 @@
+package io.replistore.core.recipes.job.ownership;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.internal.MessageText;
+import io.replistore.core.recipes.session.RecipeKind;
+
+/** An election or a partition group. The jobs of one scope have the same owners. */
+public record JobScope(JobKind kind, String name, int count) {
+  public static JobScope election(String name) {
+    return new JobScope(JobKind.LEADER, name, 1);
+  }
+
+  public static JobScope group(String name, int count) {
+    return new JobScope(JobKind.PARTITIONS, name, count);
+  }
+
+  /** Contains one key for each instance that has joined. */
+  KeyRange candidates() {
+    return switch (kind) {
+      case LEADER -> RecipeKind.ELECTION.keys(name).all();
+      case PARTITIONS -> RecipeKind.PARTITIONS.keys(name).inner("members").all();
+    };
+  }
+
+  /** As a field of a log line. */
+  @Override
+  public String toString() {
+    return kind.noun() + "=" + MessageText.line(name, 300);
+  }
+}

@@ -1,0 +1,22 @@
+package io.replistore.core.recipes.job.ownership;
+
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.request.RecipeStore;
+import io.replistore.core.recipes.session.SessionSource;
+
+/**
+ * The store in which jobs are owned and recorded.
+ *
+ * @param recipes provides the elections and partition groups
+ * @param blocked where jobs report to the store's health
+ * @param identity the same object for all sites whose instances need distinct names
+ */
+public record JobSite(
+    SessionRecipes recipes, RecipeStore store, BlockedRecipes blocked, Object identity) {
+
+  public static JobSite of(SessionRecipes recipes, SessionSource sessions) {
+    return new JobSite(
+        recipes, sessions.store(), sessions.registry().blocked(), sessions.registry());
+  }
+}

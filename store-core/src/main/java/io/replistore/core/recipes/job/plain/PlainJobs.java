@@ -1,0 +1,128 @@
+package io.replistore.core.recipes.job.plain;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.api.coordination.JobHandler;
+import io.replistore.api.coordination.JobOptions;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.core.recipes.job.ownership.ElectionEvents;
+import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.job.ownership.JobSite;
+import io.replistore.core.recipes.job.ownership.JobThreads;
+import io.replistore.core.recipes.job.schedule.JobStatus;
+import io.replistore.core.recipes.job.schedule.JobStore;
+import io.replistore.core.recipes.session.SessionRegistry;
+import io.replistore.core.recipes.session.SessionSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The jobs that the application has scheduled on one store. The jobs of one session share a {@link
+ * JobHost}, and so a name. A job that is scheduled twice needs a second host, because the two then
+ * compete like instances. Thread-safe.
+ */
+public final class PlainJobs {
+  @GuardedBy("this")
+  private final List<Instance> instances = new ArrayList<>();
+
+  private final Set<PlainJob> open = ConcurrentHashMap.newKeySet();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+  /** A host, and the names of its jobs. It is closed with the last one. */
+  record Instance(SessionSource sessions, JobHost host, JobStore store, Set<String> names) {}
+
+  private PlainJobs() {}
+
+  public static PlainJobs of(SessionRegistry registry) {
+    return registry.common(
+        PlainJobs.class,
+        () -> {
+          PlainJobs jobs = new PlainJobs();
+          registry.onClose(() -> jobs.open.forEach(PlainJob::abort));
+          return jobs;
+        });
+  }
+
+  /** Schedules a job with the sessions of {@code recipes}. */
+  public ScheduledJob schedule(
+      SessionRecipes recipes,
+      SessionSource sessions,
+      String name,
+      Schedule schedule,
+      JobHandler handler,
+      JobOptions options) {
+    if (name.isEmpty()) {
+      throw new InvalidArgumentException("name", name, "must not be empty");
+    }
+    Objects.requireNonNull(handler, "handler");
+    Objects.requireNonNull(options, "options");
+    sessions.checkPermitted("schedule");
+    sessions.checkUsable();
+    Instance instance = acquire(recipes, sessions, name);
+    PlainJob job;
+    try {
+      job = new PlainJob(instance, name, schedule, handler, options, this::onEnded);
+    } catch (RuntimeException | Error e) {
+      CompletableFuture<?> unused = release(instance, name);
+      throw e;
+    }
+    open.add(job);
+    job.start();
+    listeners.forEach(Runnable::run);
+    return job;
+  }
+
+  private synchronized Instance acquire(
+      SessionRecipes recipes, SessionSource sessions, String name) {
+    for (Instance instance : instances) {
+      if (instance.sessions().equals(sessions) && instance.names().add(name)) {
+        return instance;
+      }
+    }
+    JobHost host =
+        new JobHost(
+            JobSite.of(recipes, sessions),
+            JobThreads.of(sessions.context()),
+            ElectionEvents.NONE,
+            JobHost.undecidedWaitFor(sessions.registry().defaults().ttl()));
+    Instance added = new Instance(sessions, host, new JobStore(host), new HashSet<>(Set.of(name)));
+    instances.add(added);
+    return added;
+  }
+
+  private CompletableFuture<?> onEnded(PlainJob job) {
+    open.remove(job);
+    return release(job.instance(), job.name());
+  }
+
+  private CompletableFuture<?> release(Instance instance, String name) {
+    synchronized (this) {
+      instance.names().remove(name);
+      if (!instance.names().isEmpty()) {
+        return CompletableFuture.completedFuture(null);
+      }
+      instances.removeIf(other -> other.host() == instance.host());
+    }
+    return instance.host().close();
+  }
+
+  /** The jobs that are open, for their meters. */
+  public List<JobStatus> statuses() {
+    return open.stream().map(PlainJob::status).toList();
+  }
+
+  /** Calls {@code listener} after each further job has been scheduled. */
+  public Subscription onScheduled(Runnable listener) {
+    listeners.add(listener);
+    return () -> listeners.remove(listener);
+  }
+}

@@ -1,0 +1,40 @@
+package io.replistore.core.recipes.job.plain;
+
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.core.recipes.job.Times;
+import io.replistore.core.recipes.job.schedule.Ticks;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The due times of a {@link Schedule} without an interval. */
+record ScheduleTicks(Schedule schedule) implements Ticks {
+  /**
+   * Rejects a function such as {@code time -> time.plusSeconds(60)}, with which instances would
+   * disagree about the due times, and each hand-over would postpone the job.
+   */
+  static Ticks of(Schedule schedule, Instant now) {
+    Instant due = schedule.next(now).orElse(null);
+    if (due != null && due.isBefore(Times.NEVER)) {
+      Instant justBefore = due.minusMillis(1);
+      if (!schedule.next(justBefore).equals(Optional.of(due))) {
+        throw new InvalidArgumentException(
+            "schedule",
+            "%s after %s, but not after %s".formatted(due, now, justBefore),
+            "must return fixed due times; for a distance between runs, use Schedule.every");
+      }
+    }
+    return new ScheduleTicks(schedule);
+  }
+
+  @Override
+  public @Nullable Instant after(Instant time) {
+    return schedule.next(time).orElse(null);
+  }
+
+  @Override
+  public String toString() {
+    return schedule.toString();
+  }
+}

@@ -1,0 +1,90 @@
+package io.replistore.core.recipes.job.schedule;
+
+import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.job.Failures;
+import io.replistore.core.recipes.job.RerunRequest;
+import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.session.RecipeKeys;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the reruns that operators have requested for one job. It polls, which needs no recovery
+ * after an outage, and only once the job has had a failure. The state belongs to the host's loop.
+ */
+final class RerunRequests {
+  private static final Logger log = LoggerFactory.getLogger(RerunRequests.class);
+  private static final Duration POLL_MIN = Duration.ofSeconds(2);
+
+  private final JobHost host;
+  private final JobStore store;
+  private final RecipeKeys keys;
+  private final Runnable onFound;
+  private List<RerunRequest> pending = List.of();
+  private boolean isReading;
+  private long pollNanos;
+
+  RerunRequests(JobHost host, JobStore store, RecipeKeys keys, Runnable onFound) {
+    this.host = host;
+    this.pollNanos = host.nanos();
+    this.store = store;
+    this.keys = keys;
+    this.onFound = onFound;
+  }
+
+  void poll(List<PartitionSchedule> active) {
+    if (!isReading
+        && host.nanos() - pollNanos >= 0
+        && active.stream()
+            .anyMatch(partition -> !partition.record.failures().equals(Failures.NONE))) {
+      isReading = true;
+      host.offload(this::read);
+    }
+  }
+
+  private void read() {
+    List<RerunRequest> found = new ArrayList<>();
+    try {
+      found.addAll(store.pendingReruns(keys));
+    } catch (StoreException e) {
+      log.debug("cannot read the rerun requests of a job", e);
+    } finally {
+      host.post(() -> onRead(found));
+    }
+  }
+
+  private void onRead(List<RerunRequest> found) {
+    isReading = false;
+    pollNanos = host.nanos() + POLL_MIN.toNanos();
+    pending = found;
+    if (!found.isEmpty()) {
+      onFound.run();
+    }
+  }
+
+  /** Offers no request until the next poll. */
+  void postpone() {
+    pending = List.of();
+  }
+
+  /** The oldest request of each partition, if it can start now. */
+  Map<PartitionSchedule, RerunRequest> ready(List<PartitionSchedule> active) {
+    Map<PartitionSchedule, RerunRequest> ready = new LinkedHashMap<>();
+    for (PartitionSchedule partition : active) {
+      if (!pending.isEmpty() && partition.openRuns == 0 && !partition.isRerunning) {
+        pending.stream()
+            .filter(partition.record.failures()::awaits)
+            .findFirst()
+            // A catch-up for the same due time comes first, and may make it unnecessary.
+            .filter(request -> request.due().toEpochMilli() != partition.plan.due().toEpochMilli())
+            .ifPresent(request -> ready.put(partition, request));
+      }
+    }
+    return ready;
+  }
+}
