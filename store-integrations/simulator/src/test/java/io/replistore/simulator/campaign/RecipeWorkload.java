@@ -108,6 +108,7 @@ abstract class RecipeWorkload {
             QueueWorkload::new,
             ElectionWorkload::new,
             PartitionWorkload::new,
+            JobWorkload::new,
             EphemeralWorkload::new,
             NumberWorkload::new,
             TopicWorkload::new);

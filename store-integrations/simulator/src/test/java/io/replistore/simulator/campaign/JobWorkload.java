@@ -1,0 +1,227 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.JobSummary;
+import io.replistore.api.admin.LockKind;
+import io.replistore.api.coordination.JobOptions;
+import io.replistore.api.coordination.JobRun;
+import io.replistore.api.coordination.Leadership;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.error.HoldLostException;
+import io.replistore.simulator.Fault;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scheduled job and a leader worker run on one instance at a time, although one instance may keep
+ * failing. A tick whose success is recorded never runs again, and no tick kills more than three
+ * instances. After the faults, healthy instances do all the work.
+ */
+final class JobWorkload extends RecipeWorkload {
+  private static final String NAME = "job";
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+
+  /** A healthy instance that has failed with all others stays away for a while. */
+  private static final Duration RECOVERY = Duration.ofMinutes(6);
+
+  private final int partitions = oneIn(2) ? 0 : 3;
+  private final boolean hasTicks = !oneIn(3);
+  private final boolean catchesUp = !oneIn(3);
+  private final boolean reschedules = oneIn(2);
+
+  /** Only then does the store record each run, by a clock that all instances share. */
+  private final boolean isExact = hasTicks && catchesUp && partitions == 0;
+
+  private final Map<Integer, Holders> owners = new TreeMap<>();
+  private final Map<String, Holders.Holder> tenures = new TreeMap<>();
+  private final Holders leaders = newHolders("the worker's election", 1);
+  private final Set<Instant> recordedSuccesses = new TreeSet<>();
+  private final Set<Instant> reruns = new TreeSet<>();
+  private final Map<Instant, Integer> unfinished = new TreeMap<>();
+  private final Set<Integer> succeeded = new TreeSet<>();
+  private boolean hasLed;
+
+  /** The name of the instance whose handlers always throw; empty until one has started. */
+  private @Nullable String sick = oneIn(2) ? "" : null;
+
+  JobWorkload(Simulation simulation) {
+    super(simulation);
+  }
+
+  @Override
+  Set<Fault> excludedFaults() {
+    return isExact ? Set.of(Fault.CLOCK_SKEW) : Set.of();
+  }
+
+  @Override
+  boolean hasCriticalSteps() {
+    return true;
+  }
+
+  private final class Instance {
+    final ReplicatedStore store;
+    final List<AutoCloseable> work = new ArrayList<>();
+    @Nullable SessionRecipes session;
+
+    Instance(ReplicatedStore store) {
+      this.store = store;
+    }
+
+    void act(SessionRecipes current) {
+      if (current.equals(session) && !(reschedules && !areFaultsOver && oneIn(15))) {
+        return;
+      }
+      session = null;
+      work.forEach(JobWorkload::close);
+      work.clear();
+      try {
+        work.add(
+            own(store, current.schedule(NAME, schedule(), run -> run(store, run), this::options)));
+        work.add(own(store, current.election(NAME).worker(leadership -> lead(store, leadership))));
+        session = current;
+      } catch (HoldLostException e) {
+        // The next step has a new session.
+      }
+    }
+
+    private JobOptions options(JobOptions defaults) {
+      return defaults
+          .partitions(partitions)
+          .catchUp(catchesUp ? Duration.ofHours(1) : Duration.ZERO)
+          .runTimeout(Duration.ofSeconds(8))
+          .drainTimeout(Duration.ofSeconds(2));
+    }
+  }
+
+  private static void close(AutoCloseable work) {
+    try {
+      work.close();
+    } catch (Exception e) {
+      throw new AssertionError("closing has failed", e);
+    }
+  }
+
+  private Schedule schedule() {
+    return hasTicks
+        ? Schedule.of(time -> time.truncatedTo(ChronoUnit.SECONDS).plus(PERIOD))
+        : Schedule.every(PERIOD);
+  }
+
+  @Override
+  void start(ReplicatedStore store) {
+    if ("".equals(sick)) {
+      sick = store.cluster().self().name();
+    }
+    Instance instance = new Instance(store);
+    Supplier<SessionRecipes> sessions = sessions(store);
+    repeat(1_000, () -> instance.act(sessions.get()));
+    if (isExact) {
+      repeat(2_000, () -> noteSuccess(store));
+    }
+  }
+
+  private void noteSuccess(ReplicatedStore store) {
+    store.coordination().admin().jobs(o -> o).items().stream()
+        .flatMap(job -> job.lastRun().stream())
+        .filter(run -> run.outcome() == JobSummary.Outcome.SUCCEEDED)
+        .forEach(run -> recordedSuccesses.add(run.due()));
+  }
+
+  private void misbehave(ReplicatedStore store) {
+    if (store.cluster().self().name().equals(sick)) {
+      throw new IllegalStateException("this instance is sick");
+    }
+    defect.accept(store);
+  }
+
+  private void run(ReplicatedStore store, JobRun run) throws InterruptedException {
+    Holders.Holder owner =
+        tenures.computeIfAbsent(
+            run.partition() + "/" + run.token(),
+            first ->
+                owners
+                    .computeIfAbsent(
+                        run.partition(), number -> newHolders("partition " + number, 1))
+                    .add(run, 1));
+    Instant due = run.dueTime();
+    boolean isChecked =
+        isExact && owner.observe() && !reruns.contains(due) && !clocks.allowOverlap();
+    if (isChecked) {
+      check(!recordedSuccesses.contains(due), "the tick " + due + " runs after its success");
+      check(unfinished.merge(due, 1, Integer::sum) <= 3, "the tick " + due + " kills a 4th time");
+    }
+    try {
+      misbehave(store);
+    } finally {
+      unfinished.remove(due); // not in a killed process
+    }
+    criticalStep(store);
+    Thread.sleep(random.nextInt(areFaultsOver ? 20 : oneIn(12) ? 3_000 : 100));
+    owner.observe();
+    if (owner.write(store)) {
+      succeeded.add(run.partition());
+    }
+  }
+
+  private void lead(ReplicatedStore store, Leadership leadership) throws InterruptedException {
+    Holders.Holder leader = leaders.add(leadership, 1);
+    do {
+      misbehave(store);
+      leader.observe();
+      hasLed |= leader.write(store);
+      Thread.sleep(random.nextInt(2_000));
+    } while (!oneIn(8));
+  }
+
+  @Override
+  void operate(ReplicatedStore part) {
+    Admin admin = part.coordination().admin();
+    if (oneIn(3)) {
+      leaders.release(part, LockKind.ELECTION, NAME);
+    }
+    for (JobSummary job : admin.jobs(o -> o).items()) {
+      for (JobSummary.FailedRuns series : job.failures().stream().limit(1).toList()) {
+        Instant last = Collections.min(List.of(series.last(), series.first().plusSeconds(2)));
+        if (oneIn(3)) {
+          admin.dismiss(job.id(), series.first(), series.last());
+        } else {
+          Stream.iterate(series.first(), due -> !due.isAfter(last), due -> due.plus(PERIOD))
+              .forEach(reruns::add);
+          admin.rerun(job.id(), series.first(), last);
+        }
+      }
+    }
+  }
+
+  @Override
+  void verify(SimulatedCluster cluster) {
+    if (instances().size() < 2) {
+      sick = null;
+    }
+    succeeded.clear();
+    hasLed = false;
+    Duration deadline = simulation.elapsed().plus(RECOVERY);
+    while (succeeded.size() < Math.max(1, partitions) || !hasLed) {
+      check(
+          simulation.elapsed().compareTo(deadline) < 0,
+          "the job has succeeded only for " + succeeded + "; a worker has led: " + hasLed);
+      simulation.sleep(PERIOD);
+    }
+    stop();
+  }
+}
