@@ -53,12 +53,13 @@ enum Depth {
     if (name.startsWith("org/rocksdb/") || name.equals(CLEANS_UP)) {
       return ADVICE;
     }
+    if (name.startsWith(SHADED) || name.startsWith(SHADED_GRPC)) {
+      return name.startsWith(JRAFT) && !startsWithAny(name, REGISTRIES) ? PREEMPTIBLE : LIBRARY;
+    }
     boolean isTested =
-        name.startsWith(SHADED) || name.startsWith(SHADED_GRPC)
-            ? name.startsWith(JRAFT) && !startsWithAny(name, REGISTRIES)
-            : name.startsWith("io/replistore/")
-                || location.endsWith("/")
-                || location.contains("-SNAPSHOT");
+        name.startsWith("io/replistore/")
+            || location.endsWith("/")
+            || location.contains("-SNAPSHOT");
     return isTested ? PREEMPTIBLE : LIBRARY;
   }
 
