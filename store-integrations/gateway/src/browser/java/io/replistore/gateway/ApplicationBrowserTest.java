@@ -151,7 +151,8 @@ class ApplicationBrowserTest {
     go("elections/", "Leader");
     operate("tbody", "Release", "Released");
     go("jobs/", "Failed");
-    operate("tbody", "Rerun", "Requested a rerun");
+    operate("tbody", "Rerun last", "Requested a rerun");
+    operate("tbody", "Dismiss", "Dismissed 1 failed run");
     go("partitions/", "0–11");
     go("configurations/", "Accepted");
     click("tbody", IMAGE);
@@ -163,6 +164,19 @@ class ApplicationBrowserTest {
 
     assertThat(browser.driver().executeScript("return window.ran")).isNull();
     assertThat(browser.driver().manage().logs().get(LogType.BROWSER).getAll()).isEmpty();
+  }
+
+  @Test
+  void missedRuns_areRerunOrDismissedAsASeries() {
+    open(InMemoryStore.create(), GatewayConfig.Builder::consoleOperations);
+    shop.missedRuns("Billing.settle", 9);
+
+    go("", "has 9 missed runs");
+    click("main", "9 missed runs");
+    awaitText("main", "from 9 h ago to ");
+    operate("tbody", "Rerun these 9", "Requested 9 reruns");
+    operate("tbody", "Dismiss", "Dismissed 9 missed runs");
+    await().until(() -> !browser.text("main").contains("Missed and failed runs"));
   }
 
   @Test
@@ -240,6 +254,7 @@ class ApplicationBrowserTest {
     assertThat(payments.consumer().poll()).isPresent();
     served.store().coordination().queue("emails").add("welcome");
     shop.job("Billing.settle", Outcome.FAILED, Duration.ofMinutes(12));
+    shop.missedRuns("Reports.send", 9);
     shop.job("Carts.expire", Outcome.SUCCEEDED, Duration.ofMinutes(3));
     shop.config("flags/").change(edit -> edit.put("limti", "50"));
   }

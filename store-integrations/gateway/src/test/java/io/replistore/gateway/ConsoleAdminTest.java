@@ -7,6 +7,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.config.ConfigView;
 import io.replistore.gateway.shaded.etcd.PermissionPb.Permission;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -58,7 +59,7 @@ class ConsoleAdminTest {
   @Test
   void operations_byDefault_areOff() throws Exception {
     open(GatewayConfig.Builder::console);
-    for (String name : List.of("release", "rerun", "redrive", "discard", "revert")) {
+    for (String name : List.of("release", "rerun", "dismiss", "redrive", "discard", "revert")) {
       assertResponse(served.post("/console/" + name, "", OWN_PAGE), 403, "--console-operations");
     }
     assertThat(view("jobs")).contains("\"hasOperations\":false");
@@ -80,6 +81,33 @@ class ConsoleAdminTest {
 
     assertResponse(served.post(release, "", OWN_PAGE), 200, "\"result\":true");
     assertResponse(served.post(release, "", OWN_PAGE), 200, "\"result\":false");
+  }
+
+  @Test
+  void missedRuns_areRerunOrDismissedAsASeries() throws Exception {
+    open(GatewayConfig.Builder::consoleOperations);
+    List<Instant> due = shop.missedRuns("settle", 9);
+    String job = "?job=election:scheduler:settle";
+    String series = job + "&first=" + due.get(0) + "&last=" + due.get(8);
+    assertThat(view("jobs"))
+        .contains("\"first\":\"" + due.get(0), "\"last\":\"" + due.get(8), "\"count\":9");
+
+    assertResponse(
+        served.post("/console/rerun" + job + "&due=" + due.get(8), "", OWN_PAGE),
+        200,
+        "\"result\":true");
+    assertResponse(served.post("/console/rerun" + series, "", OWN_PAGE), 200, "\"result\":8");
+
+    String dismiss = "/console/dismiss" + series;
+    assertResponse(served.get(dismiss, OWN_PAGE), 405, "POST");
+    assertResponse(served.post(dismiss, ""), 403, "Replistore-Console");
+    Login root = Login.enable(served.channel());
+    root.permit(Permission.Type.READ, "/coordination/", "/coordination0");
+    assertResponse(
+        served.post(dismiss, "", as(Login.of(served.channel(), "u", "p"))), 403, "may not write");
+    assertResponse(served.post(dismiss, "", as(root)), 200, "\"result\":true");
+    assertResponse(served.post(dismiss, "", as(root)), 200, "\"result\":false");
+    assertThat(view("jobs", as(root))).contains("\"failures\":[]", "HEALTHY");
   }
 
   @Test
@@ -182,6 +210,9 @@ class ConsoleAdminTest {
     "usage?prefix=%25, Base64",
     "release?kind=LOCK&name=a&token=x, token",
     "rerun?job=a&due=today, due",
+    "rerun?job=a&first=2026-01-31T03:00:00Z, last",
+    "dismiss?job=a&last=2026-01-31T03:00:00Z, first",
+    "dismiss?job=a&first=2026-01-31T03:00:00Z&last=2026-01-30T03:00:00Z, must not be before",
     "discard?kind=FIFO&name=q, id",
     "revert?prefix=YS8=&revision=-1, revision"
   })

@@ -22,8 +22,11 @@ import io.replistore.core.recipes.job.LastRun;
 import io.replistore.core.recipes.session.RecipeKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 
 /** Plants what the console shows and repairs. Everything ends with the store. */
 record TroubledShop(ReplicatedStore store) {
@@ -65,6 +68,22 @@ record TroubledShop(ReplicatedStore store) {
             .withFailures(Failures.NONE.after(run));
     Bytes key = JobKeys.record(RecipeKind.JOB.keys(JobKeys.id(false, "scheduler", name)), 0);
     store.kv().put(key, (outcome == Outcome.SUCCEEDED ? job.withSuccess(due) : job).encode());
+  }
+
+  /** Stores an hourly job that has missed its last runs, and returns their due times. */
+  List<Instant> missedRuns(String name, int count) {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    List<Instant> missed =
+        IntStream.range(0, count).mapToObj(i -> now.minus(Duration.ofHours(count - i))).toList();
+    JobRecord job =
+        JobRecord.first(missed.get(0))
+            .withNext(now.plus(Duration.ofHours(1)), now)
+            .withLast(new LastRun(now, now, now, Outcome.SUCCEEDED, "a"))
+            .withSuccess(now)
+            .withFailures(Failures.NONE.withMissed(missed, "a"));
+    Bytes key = JobKeys.record(RecipeKind.JOB.keys(JobKeys.id(false, "scheduler", name)), 0);
+    store.kv().put(key, job.encode());
+    return missed;
   }
 
   Candidacy campaign(String election, String instance) {

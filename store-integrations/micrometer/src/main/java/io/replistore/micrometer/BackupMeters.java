@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.micrometer.MetricsCache.Reading;
+import io.replistore.micrometer.internal.Meters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.replistore.micrometer.MetricsCache.Reading;
+import io.replistore.micrometer.internal.Meters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MembershipListener;
 import io.replistore.micrometer.MetricsCache.Reading;
+import io.replistore.micrometer.internal.Meters;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.micrometer.MetricsCache.Reading;
+import io.replistore.micrometer.internal.Meters;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 

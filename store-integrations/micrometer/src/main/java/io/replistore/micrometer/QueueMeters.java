@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
+import io.replistore.micrometer.internal.Meters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

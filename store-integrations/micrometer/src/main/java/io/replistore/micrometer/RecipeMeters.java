@@ -8,6 +8,7 @@ import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.micrometer.internal.Meters;
 import java.util.concurrent.CancellationException;
 
 /** The gauges that are read from {@link Admin}. */

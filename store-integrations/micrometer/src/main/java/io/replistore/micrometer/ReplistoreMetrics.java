@@ -8,6 +8,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.job.LocalJobs;
+import io.replistore.micrometer.internal.JobMeters;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -67,7 +69,13 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
     RecipeMeters recipes = new RecipeMeters(store, metrics);
     recipes.bindTo(registry, tags);
     subscriptions.add(recipes);
+    LocalJobs.of(store).ifPresent(jobs -> bind(new JobMeters(jobs, tags), registry));
     subscriptions.add(store.monitoring().addTimingListener(new TimingMeters(registry, tags)));
+  }
+
+  private void bind(JobMeters jobs, MeterRegistry registry) {
+    jobs.bindTo(registry);
+    subscriptions.add(jobs::close);
   }
 
   private boolean isClient() {
@@ -78,7 +86,10 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
     }
   }
 
-  /** Stops measuring requests and reading recipes. The meters stay in their registries. */
+  /**
+   * Stops measuring requests and reading recipes. The meters stay in their registries, except for
+   * those that exist only while this instance schedules a job.
+   */
   @Override
   public void close() {
     subscriptions.forEach(Subscription::close);

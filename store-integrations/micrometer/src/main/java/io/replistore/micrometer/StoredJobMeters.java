@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.internal.job.JobFailures;
+import io.replistore.micrometer.internal.Meters;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

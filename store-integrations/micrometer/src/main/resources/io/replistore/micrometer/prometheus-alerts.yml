@@ -140,7 +140,7 @@ groups:
 
   - name: replistore-application
     rules:
-      # Ends with a successful rerun, after a day, or when no instance schedules the job.
+      # Ends with a successful rerun or a dismissal, after a day, or when no instance schedules the job.
       - alert: ReplistoreJobMissed
         expr: |
           max by (cluster, name) (replistore_job_unrepaired{outcome="missed"}) == 1

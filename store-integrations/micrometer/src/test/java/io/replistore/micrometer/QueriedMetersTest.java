@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The dashboard and the alert rules use only metrics, labels and label values that are exported.
  */
 class QueriedMetersTest {
-  /** The starter has a test of the same name for its meters. */
+  /** The starter's test of the same name covers the meters of scheduled jobs. */
   private static final Pattern SELECTOR =
       Pattern.compile("(replistore_(?!job_runs|job_success|partitions)\\w+)(\\{[^}]*}|)");
 

@@ -6,13 +6,13 @@ import io.micrometer.observation.ObservationRegistry;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.micrometer.ReplistoreMetrics;
 import io.replistore.micrometer.ReplistoreObservations;
+import io.replistore.micrometer.internal.JobMeters;
 import io.replistore.spring.internal.actuator.AdminAccess;
+import io.replistore.spring.internal.actuator.AnnotatedJobs;
 import io.replistore.spring.internal.actuator.ApplicationState;
 import io.replistore.spring.internal.actuator.ClientEndpoint;
 import io.replistore.spring.internal.actuator.ClientExtension;
-import io.replistore.spring.internal.actuator.JobMeters;
 import io.replistore.spring.internal.actuator.MembershipOperations;
-import io.replistore.spring.internal.actuator.PartitionMeters;
 import io.replistore.spring.internal.actuator.ReactiveWrites;
 import io.replistore.spring.internal.actuator.StoreHealth;
 import io.replistore.spring.internal.actuator.WebOperations;
@@ -60,19 +60,13 @@ public class ReplistoreActuatorAutoConfiguration {
       return new ReplistoreMetrics(store, Tags.of("cluster", factory.cluster()));
     }
 
+    /** For the annotations; {@link ReplistoreMetrics} binds the plain jobs. */
     @Bean
-    PartitionMeters replistorePartitionMeters(
-        JobLifecycle groups, ReplicatedStore store, StoreFactory factory) {
-      return new PartitionMeters(groups.registry(), tags(store, factory));
-    }
-
-    @Bean
-    JobMeters replistoreJobMeters(Jobs jobs, ReplicatedStore store, StoreFactory factory) {
-      return new JobMeters(jobs, tags(store, factory));
-    }
-
-    private static Tags tags(ReplicatedStore store, StoreFactory factory) {
-      return Tags.of("cluster", factory.cluster(), "member", store.cluster().self().name());
+    JobMeters replistoreJobMeters(
+        Jobs jobs, JobLifecycle groups, ReplicatedStore store, StoreFactory factory) {
+      return new JobMeters(
+          new AnnotatedJobs(jobs, groups.registry()),
+          Tags.of("cluster", factory.cluster(), "member", store.cluster().self().name()));
     }
   }
 

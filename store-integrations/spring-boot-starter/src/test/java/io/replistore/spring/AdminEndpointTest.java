@@ -14,15 +14,24 @@ import io.replistore.api.admin.Admin;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.core.recipes.job.Failures;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.session.RecipeKind;
 import java.security.Principal;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +129,7 @@ class AdminEndpointTest {
                       "locks/release",
                       "elections/release",
                       "jobs/rerun",
+                      "jobs/dismiss",
                       "dead-letters/redrive",
                       "dead-letters/discard",
                       "configurations/revert")) {
@@ -176,6 +186,67 @@ class AdminEndpointTest {
               .contains("local with token " + token);
           post(context, 200, "locks/release", Map.of("name", NAME, "token", token));
           post(context, 409, "locks/release", Map.of("name", NAME, "token", token));
+        });
+  }
+
+  @Test
+  void missedRuns_areRerunOrDismissedAsASeries() {
+    ENABLED.run(
+        context -> {
+          Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+          List<Instant> due =
+              IntStream.range(-9, 0).mapToObj(i -> now.plusSeconds(60L * i)).toList();
+          String id = JobKeys.id(false, "billing", "settle");
+          JobRecord missed =
+              JobRecord.first(now)
+                  .withNext(now.plusSeconds(3_600), now)
+                  .withFailures(Failures.NONE.withMissed(due, "a"));
+          context
+              .getBean(ReplicatedStore.class)
+              .kv()
+              .put(JobKeys.record(RecipeKind.JOB.keys(id), 0), missed.encode());
+
+          assertThat(attention(context))
+              .contains("MISSED; 9 missed runs, from " + due.get(0) + " to " + due.get(8));
+          JsonNode shown = get(context, 200, "jobs", Map.of()).at("/items/0/failures/0");
+          assertThat(shown.get("count").asInt()).isEqualTo(9);
+          String first = shown.get("first").asText();
+          String last = shown.get("last").asText();
+          Map<String, String> series = Map.of("id", id, "first", first, "last", last);
+
+          post(context, 400, "jobs/rerun", Map.of("id", id, "first", first));
+          post(
+              context,
+              400,
+              "jobs/rerun",
+              Map.of("id", id, "due", last, "first", first, "last", last));
+          post(context, 400, "jobs/dismiss", Map.of("id", id, "first", last, "last", first));
+          post(context, 200, "jobs/rerun", Map.of("id", id, "due", last));
+          assertThat(post(context, 200, "jobs/rerun", series).get("runs").asInt()).isEqualTo(8);
+          post(context, 409, "jobs/rerun", series);
+          post(context, 200, "jobs/dismiss", series);
+          post(context, 409, "jobs/dismiss", series);
+          assertThat(attention(context)).doesNotContain("settle");
+        });
+  }
+
+  @Test
+  void plainJob_isInTheOverview_andHasMeters() {
+    EXPOSED.run(
+        context -> {
+          MeterRegistry meters = new SimpleMeterRegistry();
+          context.getBeansOfType(MeterBinder.class).values().forEach(all -> all.bindTo(meters));
+          Schedule hourly = Schedule.every(Duration.ofHours(1));
+          try (ScheduledJob job =
+              context
+                  .getBean(Coordination.class)
+                  .schedule("drain", hourly, run -> {}, o -> o.partitions(2))) {
+            Map<String, Object> overview = context.getBean(ReplistoreEndpoint.class).health();
+            assertThat(overview.get("jobs").toString()).startsWith("{drain=");
+            assertThat(overview.get("partitions").toString()).startsWith("{job:drain=");
+            assertThat(meters.get("replistore.job.success.age").tag("name", "drain").meters())
+                .hasSize(1);
+          }
         });
   }
 

@@ -6,8 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
@@ -70,6 +74,23 @@ class ClientModeTest {
             context.getBean("replistore" + indicator + "HealthIndicator"), "health");
     Object status = ReflectionTestUtils.invokeMethod(health, "getStatus");
     return status.toString();
+  }
+
+  @Test
+  void plainJob_hasMetersUntilItIsClosed() {
+    client()
+        .run(
+            context -> {
+              MeterRegistry meters = new SimpleMeterRegistry();
+              context.getBean(ReplistoreMetrics.class).bindTo(meters);
+              Search ran = meters.find("replistore.job.runs").tag("outcome", "ran");
+              Schedule hourly = Schedule.every(Duration.ofHours(1));
+              try (ScheduledJob job =
+                  context.getBean(Coordination.class).schedule("settle", hourly, run -> {})) {
+                await().until(() -> ran.functionCounter().count() == 1);
+              }
+              await().until(() -> ran.meters().isEmpty());
+            });
   }
 
   @Test

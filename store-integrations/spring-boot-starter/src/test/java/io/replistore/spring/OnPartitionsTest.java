@@ -16,7 +16,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.OwnThread;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.spring.internal.actuator.PartitionMeters;
+import io.replistore.micrometer.internal.JobMeters;
 import io.replistore.spring.internal.jobs.JobLifecycle;
 import java.time.Duration;
 import java.util.List;
@@ -390,7 +390,7 @@ class OnPartitionsTest {
 
   private static List<Integer> gauges(ApplicationContext context) {
     MeterRegistry meters = new SimpleMeterRegistry();
-    context.getBean(PartitionMeters.class).bindTo(meters);
+    context.getBean(JobMeters.class).bindTo(meters);
     return Stream.of("owned", "unowned", "rejected")
         .map(
             name ->

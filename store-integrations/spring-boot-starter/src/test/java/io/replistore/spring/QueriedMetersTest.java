@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.micrometer.ReplistoreMetrics;
+import io.replistore.micrometer.internal.JobMeters;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** The dashboard and the alert rules use only job and partition meters that the starter has. */
 class QueriedMetersTest {
@@ -57,6 +59,24 @@ class QueriedMetersTest {
                               .containsAll(names("replistore.job.success.age")));
               queries("prometheus-alerts.yml", "- alert:").forEach(this::check);
               queries("grafana-dashboard.json", "\"expr\"").forEach(this::check);
+            });
+  }
+
+  @Test
+  void cancelledJob_hasNoMeterThatKeepsItsAlertsAlive() {
+    ReplistoreAutoConfigurationTest.MEMORY
+        .withBean(Outbox.class)
+        .run(
+            context -> {
+              context.getBean(JobMeters.class).bindTo(registry);
+              assertThat(registry.find("replistore.job.success.age").meters()).hasSize(2);
+
+              context
+                  .getBean(ScheduledTaskHolder.class)
+                  .getScheduledTasks()
+                  .forEach(task -> task.cancel(false));
+
+              assertThat(registry.find("replistore.job.success.age").meters()).isEmpty();
             });
   }
 

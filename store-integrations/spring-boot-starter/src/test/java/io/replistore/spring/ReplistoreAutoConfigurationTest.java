@@ -22,8 +22,8 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.jackson.JsonCodecs;
 import io.replistore.micrometer.ReplistoreMetrics;
+import io.replistore.micrometer.internal.JobMeters;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.spring.internal.actuator.PartitionMeters;
 import io.replistore.spring.internal.actuator.StoreHealth;
 import io.replistore.spring.internal.store.StoreFailureAnalyzer;
 import java.io.IOException;
@@ -69,7 +69,7 @@ class ReplistoreAutoConfigurationTest {
               .hasSingleBean(LeaderElections.class)
               .hasSingleBean(LiveConfigurations.class)
               .hasSingleBean(ReplistoreMetrics.class)
-              .hasSingleBean(PartitionMeters.class)
+              .hasSingleBean(JobMeters.class)
               .hasBean("replistoreHealthIndicator")
               .hasBean("replistoreLivenessHealthIndicator")
               .hasBean("replistoreReadinessHealthIndicator");

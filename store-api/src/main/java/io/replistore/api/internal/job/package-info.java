@@ -1,4 +1,4 @@
-/** How the meters, the actuator and the console judge a job. Not part of the API. */
+/** How the meters, the actuator and the console find and judge jobs. Not part of the API. */
 @NullMarked
 package io.replistore.api.internal.job;
 

@@ -19,6 +19,7 @@ import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.coordination.SharedBarrier;
 import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.coordination.SharedLatch;
+import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.api.keyspace.KeySpace;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.registry.RegistrationOptions;
@@ -33,6 +34,7 @@ import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.ephemeral.AttemptQueue;
 import io.replistore.core.recipes.ephemeral.EphemeralContext;
 import io.replistore.core.recipes.ephemeral.EphemeralKeys;
+import io.replistore.core.recipes.job.plain.PlainJobs;
 import io.replistore.core.recipes.keyspace.StoreKeySpace;
 import io.replistore.core.recipes.number.StoreCounter;
 import io.replistore.core.recipes.number.StoreLatch;
@@ -51,7 +53,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The recipes of a store or scope. */
-final class StoreCoordination extends NamedRecipes implements Coordination {
+final class StoreCoordination extends NamedRecipes implements Coordination, LocalJobs.Provider {
   /** The application's view of the scope, for recipes that call its code from their watchers. */
   private final ReplicatedStore application;
 
@@ -140,6 +142,11 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
   public Admin admin(UnaryOperator<AdminOptions> options) {
     AdminOptions chosen = Objects.requireNonNull(options.apply(AdminOptions.DEFAULT), "options");
     return new StoreAdmin(new AdminScope(sessions, chosen));
+  }
+
+  @Override
+  public LocalJobs localJobs() {
+    return PlainJobs.of(sessions.registry()).in(sessions.store().prefix());
   }
 
   /** A session that the application has opened, with its recipes. */

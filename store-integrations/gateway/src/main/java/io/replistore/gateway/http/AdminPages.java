@@ -51,7 +51,10 @@ public final class AdminPages {
               "release",
               (admin, q) ->
                   admin.release(q.lockKind(), q.text("name"), new FencingToken(q.number("token")))),
-          entry("rerun", (admin, q) -> admin.rerun(q.text("job"), q.time("due"))),
+          entry("rerun", AdminPages::rerun),
+          entry(
+              "dismiss",
+              (admin, q) -> admin.dismiss(q.text("job"), q.time("first"), q.time("last"))),
           entry(
               "redrive", (admin, q) -> admin.redrive(q.queueKind(), q.text("name"), q.texts("id"))),
           entry(
@@ -70,6 +73,15 @@ public final class AdminPages {
   public AdminPages(AdminAccess access, boolean hasOperations) {
     this.access = access;
     this.hasOperations = hasOperations;
+  }
+
+  /** Returns whether one run was requested, or how many runs of a series were. */
+  private static Object rerun(Admin admin, ConsoleQuery query) {
+    String job = query.text("job");
+    if (query.optional("first").isEmpty() || !query.optional("due").isEmpty()) {
+      return admin.rerun(job, query.time("due"));
+    }
+    return admin.rerun(job, query.time("first"), query.time("last"));
   }
 
   /** Responds, or returns false if there is no endpoint with that name. */

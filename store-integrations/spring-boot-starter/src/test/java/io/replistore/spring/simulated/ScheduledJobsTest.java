@@ -20,6 +20,8 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsProcesses;
+import io.replistore.core.recipes.job.ownership.JobRegistry;
+import io.replistore.micrometer.internal.JobMeters;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import io.replistore.spring.LeaderElections;
@@ -27,7 +29,8 @@ import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
 import io.replistore.spring.ReplistoreAutoConfiguration;
 import io.replistore.spring.ScheduledRun;
-import io.replistore.spring.internal.actuator.JobMeters;
+import io.replistore.spring.internal.actuator.AnnotatedJobs;
+import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.Jobs;
 import java.time.Duration;
 import java.time.Instant;
@@ -197,7 +200,9 @@ class ScheduledJobsTest {
 
   private static MeterRegistry meters(ApplicationContext context) {
     MeterRegistry meters = new SimpleMeterRegistry();
-    new JobMeters(context.getBean(Jobs.class), Tags.empty()).bindTo(meters);
+    JobRegistry groups = context.getBean(JobLifecycle.class).registry();
+    new JobMeters(new AnnotatedJobs(context.getBean(Jobs.class), groups), Tags.empty())
+        .bindTo(meters);
     return meters;
   }
 

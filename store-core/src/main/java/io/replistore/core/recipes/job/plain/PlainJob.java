@@ -9,12 +9,14 @@ import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.internal.MessageText;
+import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.api.kv.Compare;
 import io.replistore.core.recipes.job.ownership.FencedRun;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.job.ownership.JobRegistry;
 import io.replistore.core.recipes.job.ownership.JobScope;
 import io.replistore.core.recipes.job.ownership.JobShutdown;
+import io.replistore.core.recipes.job.ownership.LocalGroup;
 import io.replistore.core.recipes.job.ownership.Ownership;
 import io.replistore.core.recipes.job.schedule.DueRun;
 import io.replistore.core.recipes.job.schedule.InstanceStates;
@@ -30,6 +32,7 @@ import io.replistore.core.threads.DaemonPool;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -113,6 +116,10 @@ final class PlainJob implements ScheduledJob {
 
   JobStatus status() {
     return runner.status();
+  }
+
+  List<LocalJobs.Group> groups() {
+    return LocalGroup.of(registry);
   }
 
   void start() {

@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.job.plain;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.Bytes;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.JobOptions;
@@ -8,11 +9,11 @@ import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.core.recipes.job.ownership.ElectionEvents;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.job.ownership.JobSite;
 import io.replistore.core.recipes.job.ownership.JobThreads;
-import io.replistore.core.recipes.job.schedule.JobStatus;
 import io.replistore.core.recipes.job.schedule.JobStore;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * The jobs that the application has scheduled on one store. The jobs of one session share a {@link
@@ -101,6 +103,7 @@ public final class PlainJobs {
 
   private CompletableFuture<?> onEnded(PlainJob job) {
     open.remove(job);
+    listeners.forEach(Runnable::run);
     return release(job.instance(), job.name());
   }
 
@@ -115,14 +118,29 @@ public final class PlainJobs {
     return instance.host().close();
   }
 
-  /** The jobs that are open, for their meters. */
-  public List<JobStatus> statuses() {
-    return open.stream().map(PlainJob::status).toList();
-  }
+  /** The open jobs of the namespace with that prefix, without those of namespaces inside it. */
+  public LocalJobs in(Bytes prefix) {
+    return new LocalJobs() {
+      private Stream<PlainJob> all() {
+        return open.stream()
+            .filter(job -> job.instance().sessions().store().prefix().equals(prefix));
+      }
 
-  /** Calls {@code listener} after each further job has been scheduled. */
-  public Subscription onScheduled(Runnable listener) {
-    listeners.add(listener);
-    return () -> listeners.remove(listener);
+      @Override
+      public List<Job> jobs() {
+        return all().<Job>map(PlainJob::status).toList();
+      }
+
+      @Override
+      public List<Group> groups() {
+        return all().flatMap(job -> job.groups().stream()).toList();
+      }
+
+      @Override
+      public Subscription onChange(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+      }
+    };
   }
 }

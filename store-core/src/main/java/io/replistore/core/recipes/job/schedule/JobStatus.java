@@ -2,6 +2,7 @@ package io.replistore.core.recipes.job.schedule;
 
 import io.replistore.api.KeyValue;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.job.StoredJob;
@@ -15,6 +16,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A job as any instance sees it. It reads this member's data, or that of a client's endpoint, so it
  * works without a quorum, and may then be stale. Thread-safe.
  */
-public final class JobStatus {
+public final class JobStatus implements LocalJobs.Job {
 
   private final JobSetup setup;
   private final Cadence cadence;
@@ -50,6 +52,7 @@ public final class JobStatus {
     this.started = clock.instant();
   }
 
+  @Override
   public String name() {
     return setup.name();
   }
@@ -58,7 +61,17 @@ public final class JobStatus {
     return events;
   }
 
+  @Override
+  public Map<String, Long> runs() {
+    Map<String, Long> runs = new LinkedHashMap<>();
+    for (JobEvents.Count count : JobEvents.Count.values()) {
+      runs.put(count.name().toLowerCase(Locale.ROOT), events.count(count));
+    }
+    return runs;
+  }
+
   /** The age of the oldest partition's last success, or of its record if it has had none. */
+  @Override
   public Duration successAge() {
     Map<Integer, JobRecord> records = read(() -> {}).records();
     Instant now = clock.instant();
@@ -70,6 +83,7 @@ public final class JobStatus {
   }
 
   /** For the endpoint. Of several partitions, it shows the run that most needs attention. */
+  @Override
   public Map<String, Object> describe() {
     Map<String, Object> job = new LinkedHashMap<>();
     job.put("id", setup.id());

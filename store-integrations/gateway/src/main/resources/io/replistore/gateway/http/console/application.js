@@ -1,18 +1,14 @@
 // The application's part of the overview: its problems, and a tile for each kind of recipe.
 
 import { admin } from "./api.js";
+import { failedRuns } from "./jobs.js";
 import { unowned } from "./partitions.js";
 import { el, line, link, number, plural } from "./text.js";
 import { label, recipeUrl, withQuery } from "./widgets.js";
 
 const EVERY_MILLIS = 15_000;
 
-function trouble({ condition, lastFailure, lastRun }) {
-  if (condition === "OVERDUE") {
-    return "is overdue";
-  }
-  return (lastFailure ?? lastRun)?.outcome === "MISSED" ? "has missed a run" : "has a failed run";
-}
+const trouble = job => (job.condition === "OVERDUE" ? "is overdue" : `has ${failedRuns(job)}`);
 
 /** `problem` returns the sentence and the URL for a recipe that needs attention. */
 const TILES = [

@@ -70,6 +70,8 @@ public abstract class AdminExtension {
       @Nullable String token,
       @Nullable String id,
       @Nullable String due,
+      @Nullable String first,
+      @Nullable String last,
       @Nullable String ids,
       @Nullable String revision,
       @Nullable String prefix,
@@ -85,6 +87,8 @@ public abstract class AdminExtension {
                   .with("token", token)
                   .with("id", id)
                   .with("due", due)
+                  .with("first", first)
+                  .with("last", last)
                   .with("ids", ids)
                   .with("revision", revision)
                   .with("prefix", prefix)

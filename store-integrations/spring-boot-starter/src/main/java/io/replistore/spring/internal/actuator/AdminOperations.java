@@ -22,6 +22,8 @@ final class AdminOperations {
   private static final String HOLDER = "name, token, kind";
   private static final String HOLDER_EXAMPLE = "{\"name\": \"invoices\", \"token\": 42}";
   private static final String IDS_EXAMPLE = "{\"name\": \"mail\", \"ids\": \"ID1,ID2\"}";
+  private static final String SERIES_EXAMPLE =
+      "{\"id\": \"ID\", \"first\": \"2026-01-23T03:00:00Z\", \"last\": \"2026-01-31T03:00:00Z\"}";
 
   static final List<Route> ROUTES =
       List.of(
@@ -37,9 +39,11 @@ final class AdminOperations {
               (caller, request) -> release(caller.admin(), request, AdminViews.ELECTIONS)),
           new Route(
               "jobs/rerun",
-              "id, due",
-              "{\"id\": \"ID\", \"due\": \"2026-01-31T03:00:00Z\"}",
+              "id, due, first, last",
+              "{\"id\": \"ID\", \"due\": \"2026-01-31T03:00:00Z\"}, or for a series "
+                  + SERIES_EXAMPLE,
               AdminOperations::rerun),
+          new Route("jobs/dismiss", "id, first, last", SERIES_EXAMPLE, AdminOperations::dismiss),
           new Route(
               "dead-letters/redrive",
               "name, kind, ids, limit, prefix, after",
@@ -79,6 +83,9 @@ final class AdminOperations {
 
   private static Map<String, Object> rerun(Caller caller, Parameters request) {
     String id = request.text("id");
+    if (request.optional("first").isPresent() || request.optional("last").isPresent()) {
+      return rerunSeries(caller.admin(), id, request);
+    }
     Instant due = request.time("due");
     if (!caller.admin().rerun(id, due)) {
       throw unchanged(
@@ -89,6 +96,34 @@ final class AdminOperations {
               + ", or is already repeating it; send the id and lastFailure.due of GET jobs");
     }
     return Map.of("requested", true);
+  }
+
+  private static Map<String, Object> rerunSeries(Admin admin, String id, Parameters request) {
+    if (request.optional("due").isPresent()) {
+      throw request.invalid("due cannot be combined with first or last");
+    }
+    Instant first = request.time("first");
+    Instant last = request.time("last");
+    int runs = admin.rerun(id, first, last);
+    if (runs == 0) {
+      throw unchanged(
+          noFailures(id, first, last) + ", or is already repeating them; see failures of GET jobs");
+    }
+    return new Fields().put("requested", true).put("runs", runs).toMap();
+  }
+
+  private static Map<String, Object> dismiss(Caller caller, Parameters request) {
+    String id = request.text("id");
+    Instant first = request.time("first");
+    Instant last = request.time("last");
+    if (!caller.admin().dismiss(id, first, last)) {
+      throw unchanged(noFailures(id, first, last) + "; see failures of GET jobs");
+    }
+    return Map.of("dismissed", true);
+  }
+
+  private static String noFailures(String id, Instant first, Instant last) {
+    return "the job '" + id + "' has no missed or failed runs due from " + first + " to " + last;
   }
 
   private static Map<String, Object> redrive(Caller caller, Parameters request) {

@@ -2,10 +2,12 @@ package io.replistore.spring.internal.actuator;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.core.recipes.config.RejectionText;
 import io.replistore.spring.internal.jobs.Jobs;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -16,10 +18,13 @@ import java.util.TreeMap;
 public record ApplicationState(ReplicatedStore store, Jobs jobs) {
   public Map<String, Object> describe() {
     Map<String, Object> state = new LinkedHashMap<>();
+    Optional<LocalJobs> plain = LocalJobs.of(store);
     Map<String, Object> partitions = new TreeMap<>();
+    plain.ifPresent(all -> all.groups().forEach(one -> partitions.put(one.name(), one.describe())));
     jobs.groupStatuses().forEach((name, group) -> partitions.put(name, group.describe()));
     state.put("partitions", partitions);
     Map<String, Object> scheduled = new TreeMap<>();
+    plain.ifPresent(all -> all.jobs().forEach(job -> scheduled.put(job.name(), job.describe())));
     jobs.statuses().forEach(job -> scheduled.put(job.name(), job.describe()));
     state.put("jobs", scheduled);
     try {

@@ -2,6 +2,8 @@ package io.replistore.spring.internal.actuator;
 
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.admin.JobSummary.FailedRuns;
+import io.replistore.api.admin.JobSummary.Outcome;
 import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueStatus;
@@ -12,6 +14,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,10 +71,25 @@ final class Attention {
     String query = query("prefix", job.id());
     Instant now = Instant.now();
     JobFailures.toShow(job, now)
-        .ifPresent(
-            run -> add(subject + " due at " + run.due() + ": " + run.outcome(), "jobs", query));
+        .map(run -> subject + " due at " + run.due() + ": " + run.outcome())
+        .ifPresent(problem -> add(problem + inTotal(job.failures()), "jobs", query));
     JobDelays.overdueSince(job, now)
         .ifPresent(due -> add(subject + " is overdue since " + due, "jobs", query));
+  }
+
+  /** Such as {@code "; 9 missed runs, from ... to ..."}. Empty without series. */
+  private static String inTotal(List<FailedRuns> series) {
+    if (series.isEmpty()) {
+      return "";
+    }
+    long count = series.stream().mapToLong(FailedRuns::count).sum();
+    long missed = series.stream().filter(runs -> runs.outcome() == Outcome.MISSED).count();
+    String kind = missed == 0 ? "failed" : missed == series.size() ? "missed" : "missed or failed";
+    if (count == 1) {
+      return "; 1 " + kind + " run";
+    }
+    Instant last = Collections.max(series.stream().map(FailedRuns::last).toList());
+    return "; " + count + " " + kind + " runs, from " + series.get(0).first() + " to " + last;
   }
 
   void group(PartitionGroupStatus group) {

@@ -66,8 +66,18 @@ final class RecipeJson {
         .put(job.isPartitioned() ? "group" : "election", job.scope())
         .put("lastRun", job.lastRun().map(run -> run(job, run)))
         .put("lastFailure", job.lastFailure().map(run -> run(job, run)))
+        .put("failures", job.failures().stream().map(RecipeJson::failedRuns).toList())
         .put("lastSuccess", job.lastSuccess())
         .put("nextRun", job.nextRun())
+        .toMap();
+  }
+
+  private static Map<String, Object> failedRuns(JobSummary.FailedRuns runs) {
+    return new Fields()
+        .put("count", runs.count())
+        .put("outcome", runs.outcome().name())
+        .put("first", runs.first())
+        .put("last", runs.last())
         .toMap();
   }
 

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.jobs;
 
+import io.replistore.api.cluster.Subscription;
 import io.replistore.core.recipes.job.ownership.GroupStatus;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.job.ownership.JobRegistry;
@@ -28,7 +29,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -57,7 +57,7 @@ public final class Jobs
   private final Set<String> names = ConcurrentHashMap.newKeySet();
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
-  private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile BooleanSupplier isClosing = () -> true;
 
   /**
@@ -143,7 +143,7 @@ public final class Jobs
     scheduled.put(name, job);
     store.instances().onScheduled(id);
     job.start();
-    listeners.forEach(listener -> listener.accept(name));
+    listeners.forEach(Runnable::run);
     return Optional.of(
         new JobFuture(
             job,
@@ -156,6 +156,7 @@ public final class Jobs
                 }
                 names.remove(name);
                 ids.remove(id);
+                listeners.forEach(Runnable::run);
               }
             }));
   }
@@ -186,14 +187,10 @@ public final class Jobs
     return scheduled.values().stream().map(JobRunner::status).toList();
   }
 
-  public Optional<JobStatus> status(String name) {
-    return Optional.ofNullable(scheduled.get(name)).map(JobRunner::status);
-  }
-
-  /** Calls {@code listener} at least once for each present and future scheduled job. */
-  public void forEachName(Consumer<String> listener) {
+  /** Calls {@code listener} after a job is scheduled or cancelled. */
+  public Subscription onChange(Runnable listener) {
     listeners.add(listener);
-    scheduled.keySet().forEach(listener);
+    return () -> listeners.remove(listener);
   }
 
   /** What keeps this instance from running or recording its jobs. Never blocks. */
