@@ -10,7 +10,8 @@ public interface LeaderHandler {
   /**
    * Does the leader's work until the thread is interrupted. The leadership is held until this
    * method returns or throws, unless it is lost earlier, so guard each write with {@link
-   * Leadership#guard}.
+   * Leadership#guard}. To pass the leadership on, return: after {@link Leadership#resign} the next
+   * leader starts at once.
    */
   void lead(Leadership leadership) throws Exception;
 }

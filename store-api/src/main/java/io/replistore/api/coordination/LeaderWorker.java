@@ -19,7 +19,8 @@ package io.replistore.api.coordination;
  * <p><b>Returning and failing.</b> When the handler returns or throws, the next candidate takes
  * over, and this worker joins the end of the queue after a pause of 1 to 2 seconds. The pause
  * doubles with each exception, up to a minute. After three exceptions in a row the store's health
- * shows the cause, until the worker has had none for a minute since it joined again.
+ * shows the cause, until the handler has worked for a minute, or another candidate has led for that
+ * long.
  *
  * <p><b>Lifetime.</b> The worker campaigns until it is closed, its store is closed, or the {@link
  * Session} from which the election was obtained ends; the default session is replaced.

@@ -82,7 +82,8 @@ public final class Schedule {
    * @param next returns the first due time that is later than its argument, or null if there is
    *     none. The due times must be the same on all instances and for all arguments, including past
    *     ones; for a distance from the last run, use {@link #every}. The library calls the function
-   *     often and on its own threads, so it must be fast and must not block
+   *     often and on its own threads, so it must be fast and must not block. If it throws, the job
+   *     ends on this instance, and the store's health shows that
    */
   public static Schedule of(Function<Instant, @Nullable Instant> next) {
     return new Schedule(null, Objects.requireNonNull(next, "next"), "custom");

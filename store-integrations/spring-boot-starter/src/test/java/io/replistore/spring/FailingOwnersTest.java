@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.LockKind;
 import io.replistore.api.coordination.Election;
 import io.replistore.api.coordination.Leadership;
+import io.replistore.api.coordination.Schedule;
 import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
@@ -148,6 +149,48 @@ class FailingOwnersTest {
                         }));
   }
 
+  static class Consuming {
+    @OnLeader("billing")
+    void consume(Runnable work) {
+      work.run();
+    }
+  }
+
+  @Test
+  void jobKeepsFailingDuringALongCall_theOtherJobsContinue() {
+    instance("a", false)
+        .withBean(Failing.class)
+        .withBean(Consuming.class)
+        .run(
+            a ->
+                instance("b", false)
+                    .run(
+                        b -> {
+                          a.getBean(Consuming.class)
+                              .consume(() -> clock.advance(Duration.ofHours(2)));
+                          clock.advance(Duration.ofHours(1));
+
+                          assertThat(runs).containsExactly("a1", "a2", "b3");
+                        }));
+  }
+
+  @Test
+  void plainJobIsScheduledFirst_theApplicationKeepsItsName() {
+    store.coordination().schedule("plain", Schedule.every(Duration.ofDays(1)), run -> {});
+    instance("a", false)
+        .run(
+            a ->
+                assertThat(
+                        store
+                            .coordination()
+                            .election("billing")
+                            .leader()
+                            .orElseThrow()
+                            .value()
+                            .utf8())
+                    .isEqualTo("local"));
+  }
+
   @Test
   void grantedListenerThrows_keepsLeadingWithAWarning() {
     Runnable throwing =
@@ -181,7 +224,13 @@ class FailingOwnersTest {
     @EventListener
     void on(LeadershipRevoked event) {
       couldWrite.add(
-          store.txn().when(leadership.guard()).then(Op.put("last", "")).commit().succeeded());
+          !leadership.isHeld()
+              && store
+                  .txn()
+                  .when(leadership.guard())
+                  .then(Op.put("last", ""))
+                  .commit()
+                  .succeeded());
     }
   }
 

@@ -93,17 +93,28 @@ final class StoreLeaderWorker implements LeaderWorker {
       }
       current = term;
       timer.cancel();
-      timer = ticker.schedule(FailureStreak.PAUSE_MAX, this::forgetFailures);
+      // If it is not elected by then, another candidate does the work.
+      timer = ticker.schedule(FailureStreak.PAUSE_MAX, failing::onWorking);
     }
     try {
       term.candidacy.complete(election.join(self, term));
     } catch (StoreException e) {
       term.candidacy.completeExceptionally(e);
       stop(); // The store is closed, or the caller's own session has ended.
+    } catch (RuntimeException | Error e) { // such as a lack of memory
+      term.candidacy.completeExceptionally(e);
+      afterTerm(/* wasInterrupted= */ false, e);
     }
   }
 
-  /** Either this worker has led for a while, or another candidate does the work. */
+  private synchronized void onStarted() {
+    if (!isClosed) {
+      timer.cancel();
+      timer = ticker.schedule(FailureStreak.PAUSE_MAX, this::forgetFailures);
+    }
+  }
+
+  /** The handler has worked for a while, or has returned normally. */
   private synchronized void forgetFailures() {
     streak.reset();
     pauses.reset();
@@ -236,6 +247,7 @@ final class StoreLeaderWorker implements LeaderWorker {
       Throwable failure = null;
       try {
         if (begin()) {
+          onStarted();
           handler.lead(leadership);
         }
       } catch (Throwable e) { // an Error of the application stops nothing
@@ -244,11 +256,11 @@ final class StoreLeaderWorker implements LeaderWorker {
       // A handler that resigns has given up by itself, so the worker pauses as after a return.
       boolean hasResigned = leadership instanceof QueueLeadership won && won.hasResigned();
       boolean wasInterrupted = (end() || !leadership.isHeld()) && !hasResigned;
-      if (hasResigned && failure instanceof InterruptedException) {
+      if ((wasInterrupted || hasResigned) && followsFromInterrupt(failure)) {
         failure = null;
       }
       try {
-        if (failure != null && !wasInterrupted) {
+        if (failure != null) {
           log.warn(
               "a leader's handler has failed; passing the leadership on election={}",
               MessageText.quoted(election.name()),
@@ -259,6 +271,10 @@ final class StoreLeaderWorker implements LeaderWorker {
         afterTerm(wasInterrupted, failure);
         over.countDown();
       }
+    }
+
+    private boolean followsFromInterrupt(@Nullable Throwable failure) {
+      return failure instanceof InterruptedException || failure instanceof StoreException;
     }
 
     private synchronized boolean begin() {

@@ -56,11 +56,11 @@ public record JobRecord(
   }
 
   /**
-   * Whether the unfinished run must be left to an operator. For a record that a new owner finds.
+   * Whether the run that was {@code due} has crashed too often. A run in progress counts as one.
    */
-  public boolean isOutOfAttempts() {
-    boolean hasCrashed = last != null && last.outcome() == Outcome.RUNNING;
-    return isUnfinished() && failures.crashes() + (hasCrashed ? 1 : 0) >= ATTEMPTS_MAX;
+  public boolean isOutOfAttempts(Instant due) {
+    boolean isOpen = last != null && last.outcome() == Outcome.RUNNING;
+    return isLastDueAt(due) && failures.crashes() + (isOpen ? 1 : 0) >= ATTEMPTS_MAX;
   }
 
   public boolean isLastDueAt(Instant due) {

@@ -3,6 +3,7 @@ package io.replistore.core.recipes.election;
 import static io.replistore.core.recipes.RecipeContract.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.LockKind;
 import io.replistore.api.cluster.Alarm;
@@ -96,6 +97,31 @@ class FailingLeaderTest {
       clock.advance(Duration.ofMinutes(1));
 
       assertThat(problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void worker_failsAfterALongWaitInTheQueue_stillCountsItsFailures() throws InterruptedException {
+    Semaphore mayFail = new Semaphore(0);
+    LeaderHandler handler =
+        leadership -> {
+          mayFail.acquire();
+          throw new IOException("connect timed out");
+        };
+    try (LeaderWorker worker = election.worker(handler)) {
+      for (int term = 0; term < 3; term++) {
+        Candidacy other = election.join("other", new RecordingCandidate());
+        mayFail.release();
+        eventually(() -> other.leadership().isPresent());
+        if (term < 2) {
+          advanceUntil(
+              () -> store.kv().range(KeyRange.prefix("/coordination/election/")).count() == 2);
+          clock.advance(Duration.ofMinutes(2));
+          other.close();
+        }
+      }
+
+      eventually(() -> problems().contains("connect timed out"));
     }
   }
 

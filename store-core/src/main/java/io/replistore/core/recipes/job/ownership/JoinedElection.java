@@ -34,7 +34,7 @@ final class JoinedElection extends Joined implements CandidateListener {
   /** Completes when the listener has returned from the end of the latest leadership. */
   private volatile CompletableFuture<Void> term = CompletableFuture.completedFuture(null);
 
-  private volatile @Nullable Leadership won;
+  private volatile @Nullable DepartingLeadership won;
   private volatile @Nullable Thread publisher;
   private volatile boolean needsOperator;
   private volatile boolean hasOtherLeader;
@@ -87,13 +87,9 @@ final class JoinedElection extends Joined implements CandidateListener {
     return left;
   }
 
-  /** The latest leadership, unless it is being handed over. It may have been lost. */
+  /** The latest leadership, which may have ended. */
   Optional<Leadership> leadership() {
-    boolean hasResigned =
-        candidacy.isDone()
-            && !candidacy.isCompletedExceptionally()
-            && candidacy.join().leadership().isEmpty();
-    return hasResigned ? Optional.empty() : Optional.ofNullable(won);
+    return Optional.ofNullable(won);
   }
 
   @Override
@@ -118,7 +114,8 @@ final class JoinedElection extends Joined implements CandidateListener {
   }
 
   @Override
-  public void onElected(Leadership leadership) {
+  public void onElected(Leadership granted) {
+    DepartingLeadership leadership = new DepartingLeadership(granted);
     // In this order, so that a call waits or runs once isLeader is true.
     hasOtherLeader = false;
     needsOperator = false;
@@ -141,6 +138,7 @@ final class JoinedElection extends Joined implements CandidateListener {
 
   @Override
   public void onRevoked(LossReason reason) {
+    Optional.ofNullable(won).ifPresent(DepartingLeadership::depart);
     // The leadership itself reports no loss if the application resigns.
     Optional.ofNullable(won).ifPresent(ended -> runs.onLost(new Hold(0, ended), reason));
     try {

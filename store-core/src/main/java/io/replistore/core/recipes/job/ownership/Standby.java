@@ -117,6 +117,9 @@ final class Standby {
     if (ownership.scope().kind() == JobKind.LEADER) {
       ownership.setPaused(true);
       if (ownership.hasSoundRuns()) {
+        if (defect == Defect.FAILING) {
+          ownership.setPaused(false); // One failing job must not stop the others during a long run.
+        }
         return;
       }
     }

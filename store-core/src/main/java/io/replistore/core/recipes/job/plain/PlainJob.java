@@ -8,6 +8,7 @@ import io.replistore.api.coordination.JobRun;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.api.kv.Compare;
@@ -27,6 +28,7 @@ import io.replistore.core.recipes.job.schedule.JobStatus;
 import io.replistore.core.recipes.job.schedule.JobStore;
 import io.replistore.core.recipes.job.schedule.LoggingExecutor;
 import io.replistore.core.recipes.job.schedule.Ticks;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.threads.DaemonPool;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -61,6 +63,8 @@ final class PlainJob implements ScheduledJob {
   private final CompletableFuture<Void> left = new CompletableFuture<>();
 
   private final CompletableFuture<?> ended = left.thenCompose(none -> end());
+  private final CompletableFuture<Throwable> scheduleFailure = new CompletableFuture<>();
+  private final BlockedRecipes.Status status;
   private volatile Subscription sessionLoss = () -> {};
 
   PlainJob(
@@ -76,8 +80,12 @@ final class PlainJob implements ScheduledJob {
             ? JobScope.election("job:" + name)
             : JobScope.group("job:" + name, options.partitions());
     String shown = name.replace(':', '_'); // The last colon of an ID precedes the name.
-    Ticks ticks = schedule.interval().isPresent() ? null : ScheduleTicks.of(schedule, host.now());
+    Ticks ticks =
+        schedule.interval().isPresent()
+            ? null
+            : ScheduleTicks.of(schedule, host.now(), scheduleFailure::complete);
     this.instance = instance;
+    this.status = host.newStatus("the job", name);
     this.name = name;
     this.id = JobStore.idOf(scope, shown);
     this.handler = handler;
@@ -128,6 +136,8 @@ final class PlainJob implements ScheduledJob {
       runner.start();
       registry.start();
       ownership.join();
+      CompletableFuture<?> unused =
+          scheduleFailure.thenAcceptAsync(this::onScheduleFailure, instance.host()::offload);
       if (instance.sessions() instanceof BoundSession own) {
         sessionLoss = own.sessionLease().loss().add(reason -> abort());
       }
@@ -135,6 +145,14 @@ final class PlainJob implements ScheduledJob {
       abort();
       throw e;
     }
+  }
+
+  /** Without due times the job cannot continue here, so another instance gets it. */
+  private void onScheduleFailure(Throwable cause) {
+    status.onBlocked(
+        "it has ended on this instance, because its schedule threw "
+            + StoreException.describe(cause));
+    stop();
   }
 
   private boolean call(DueRun due) {
@@ -175,6 +193,7 @@ final class PlainJob implements ScheduledJob {
 
   @Override
   public void close() {
+    status.close();
     // Without threads, the stop has done all that it can before this call returns.
     if (!stop() || ownership.isInsideRun() || instance.host().threads().isInline()) {
       return;

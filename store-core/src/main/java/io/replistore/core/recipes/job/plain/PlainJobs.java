@@ -96,7 +96,8 @@ public final class PlainJobs {
             JobThreads.of(sessions.context()),
             ElectionEvents.NONE,
             JobHost.undecidedWaitFor(sessions.registry().defaults().ttl()));
-    Instance added = new Instance(sessions, host, new JobStore(host), new HashSet<>(Set.of(name)));
+    Instance added =
+        new Instance(sessions, host, JobStore.plain(host), new HashSet<>(Set.of(name)));
     instances.add(added);
     return added;
   }

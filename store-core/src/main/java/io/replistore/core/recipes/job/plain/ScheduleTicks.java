@@ -6,15 +6,20 @@ import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.job.schedule.Ticks;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The due times of a {@link Schedule} without an interval. */
-record ScheduleTicks(Schedule schedule) implements Ticks {
+/**
+ * The due times of a {@link Schedule} without an interval.
+ *
+ * @param onFailure gets what the application's function throws
+ */
+record ScheduleTicks(Schedule schedule, Consumer<Throwable> onFailure) implements Ticks {
   /**
    * Rejects a function such as {@code time -> time.plusSeconds(60)}, with which instances would
    * disagree about the due times, and each hand-over would postpone the job.
    */
-  static Ticks of(Schedule schedule, Instant now) {
+  static Ticks of(Schedule schedule, Instant now, Consumer<Throwable> onFailure) {
     Instant due = schedule.next(now).orElse(null);
     if (due != null && due.isBefore(Times.NEVER)) {
       Instant justBefore = due.minusMillis(1);
@@ -25,12 +30,17 @@ record ScheduleTicks(Schedule schedule) implements Ticks {
             "must return fixed due times; for a distance between runs, use Schedule.every");
       }
     }
-    return new ScheduleTicks(schedule);
+    return new ScheduleTicks(schedule, onFailure);
   }
 
   @Override
   public @Nullable Instant after(Instant time) {
-    return schedule.next(time).orElse(null);
+    try {
+      return schedule.next(time).orElse(null);
+    } catch (RuntimeException | Error e) {
+      onFailure.accept(e);
+      throw e;
+    }
   }
 
   @Override

@@ -105,10 +105,7 @@ final class CronCadence extends Cadence {
     }
     if (record.isUnfinished()) {
       Instant due = Objects.requireNonNull(record.last()).due();
-      NextRun again = skip(due, Times.max(vacant, due), now);
-      return again.due().equals(due) && record.isOutOfAttempts()
-          ? NextRun.at(after(due)).givingUp(new NextRun.Missed(due))
-          : again;
+      return skip(due, Times.max(vacant, due), now);
     }
     // A tick that was already due stays owed, even if the schedule has changed.
     Instant next =

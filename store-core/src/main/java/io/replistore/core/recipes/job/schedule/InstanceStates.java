@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * /coordination/job-instance/NAME/state   running|stopped EPOCH_MILLIS [URL_ENCODED_JOB_ID]...
+ * /coordination/job-instance/NAME/plain   the same for plain jobs, which an instance may also have
  * </pre>
  *
  * <p>The key distinguishes an owner that has died before it wrote a record from one of release
@@ -76,6 +77,7 @@ public final class InstanceStates {
   }
 
   private final JobHost host;
+  private final String keyName;
   private final AtomicBoolean isAnnounced = new AtomicBoolean();
   private final AtomicBoolean isRetryScheduled = new AtomicBoolean();
   private final Set<String> switchedOff = new ConcurrentSkipListSet<>();
@@ -87,7 +89,8 @@ public final class InstanceStates {
   private final AtomicReference<CompletableFuture<Void>> lastWrite =
       new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-  InstanceStates(JobHost host) {
+  InstanceStates(JobHost host, String keyName) {
+    this.keyName = keyName;
     this.host = host;
     host.onCloseAwait(() -> isInUse() ? write("stopped") : CompletableFuture.completedFuture(null));
   }
@@ -176,8 +179,8 @@ public final class InstanceStates {
         List.of(Op.get(key)));
   }
 
-  private static Bytes keyOf(String name) {
-    return RecipeKind.JOB_INSTANCE.keys(name).key("state");
+  private Bytes keyOf(String name) {
+    return RecipeKind.JOB_INSTANCE.keys(name).key(keyName);
   }
 
   private static String encoded(String id) {

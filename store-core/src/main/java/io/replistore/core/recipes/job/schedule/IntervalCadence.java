@@ -82,7 +82,7 @@ final class IntervalCadence extends Cadence {
       return regular;
     }
     Instant interrupted = Times.min(Objects.requireNonNull(record.last()).due(), now);
-    if (!catchesUp(interrupted, now) || record.isOutOfAttempts()) {
+    if (!catchesUp(interrupted, now)) {
       return regular.givingUp(new NextRun.Missed(interrupted));
     }
     NextRun again = NextRun.catchingUp(interrupted, catchUp);

@@ -45,7 +45,6 @@ public final class JobEvents {
   private volatile boolean hasEnded;
   private volatile @Nullable String problem;
   private volatile @Nullable String failure;
-  private volatile @Nullable String scheduleFailure;
 
   JobEvents(String name, JobScope scope, JobHost host) {
     this.host = host;
@@ -63,8 +62,7 @@ public final class JobEvents {
     if (hasEnded) {
       return Optional.of("has ended, because the scheduler's error handler threw");
     }
-    return Stream.of(
-            scheduleFailure, isRejected ? "is rejected by its scheduler" : null, failure, problem)
+    return Stream.of(isRejected ? "is rejected by its scheduler" : null, failure, problem)
         .filter(Objects::nonNull)
         .findFirst();
   }
@@ -82,17 +80,6 @@ public final class JobEvents {
   /** Null once the job no longer keeps failing. */
   void onFailing(@Nullable String cause) {
     failure = cause == null ? null : "keeps failing on this instance: " + cause;
-  }
-
-  /** Null once the next run could be planned. */
-  void onPlanned(@Nullable Throwable cause) {
-    if (cause != null && scheduleFailure == null) {
-      log.warn("cannot plan the next run of a job {}", job, cause);
-    }
-    scheduleFailure =
-        cause == null
-            ? null
-            : "cannot plan its next run: " + MessageText.line(StoreException.describe(cause), 300);
   }
 
   void onOutOfAttempts(Instant due) {

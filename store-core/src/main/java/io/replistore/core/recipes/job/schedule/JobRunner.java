@@ -188,8 +188,8 @@ public final class JobRunner implements HoldListener, RunListener {
         () -> {
           if (hasSucceeded) {
             failing.onSucceeded();
-          } else if (failure != null && failing.onFailed(failure)) {
-            ownership.onFailing();
+          } else if (failure != null) {
+            failing.onFailed(failure);
           }
         });
   }
@@ -211,9 +211,6 @@ public final class JobRunner implements HoldListener, RunListener {
     Duration sleep = SLEEP_MAX;
     try {
       sleep = advance(partitions.now());
-      events.onPlanned(null);
-    } catch (RuntimeException e) { // The application's function for the due times may throw.
-      events.onPlanned(e);
     } finally {
       events.report();
       timer = host.after(sleep, this::step);

@@ -54,9 +54,19 @@ public final class JobStore {
 
   private volatile CompletableFuture<?> overdueRead = CompletableFuture.completedFuture(null);
 
+  /** For the jobs of the Spring Boot starter. */
   public JobStore(JobHost host) {
+    this(host, "state");
+  }
+
+  /** For plain jobs. Their host may have the same name as that of the starter. */
+  public static JobStore plain(JobHost host) {
+    return new JobStore(host, "plain");
+  }
+
+  private JobStore(JobHost host, String instanceKey) {
     this.host = host;
-    this.instances = new InstanceStates(host);
+    this.instances = new InstanceStates(host, instanceKey);
     host.after(FIRST_SWEEP, () -> host.offload(this::maintain));
   }
 

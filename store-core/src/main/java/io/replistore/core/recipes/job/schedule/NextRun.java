@@ -3,6 +3,7 @@ package io.replistore.core.recipes.job.schedule;
 import io.replistore.core.recipes.job.Times;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,17 @@ record NextRun(
 
   static NextRun catchingUp(Instant due, Duration catchUp) {
     return new NextRun(due, due, due.plus(catchUp), false, null);
+  }
+
+  boolean isCatchingUp() {
+    return deadline.isBefore(Times.NEVER);
+  }
+
+  /** Gives up this run too, and continues at {@code next}. */
+  NextRun skippedFor(Instant next) {
+    List<Instant> dueTimes = new ArrayList<>(missed == null ? List.of() : missed.dueTimes());
+    dueTimes.add(due);
+    return at(next).givingUp(new Missed(missed == null ? 1 : missed.count() + 1, dueTimes));
   }
 
   NextRun asBacklog(boolean backlog) {

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -175,6 +177,7 @@ final class PartitionSchedules {
     isReading = false;
     Instant now = now();
     Instant newest = now;
+    Set<Instant> fatal = new TreeSet<>();
     List<PartitionSchedule> adopted = new ArrayList<>();
     for (Hold hold : holds) {
       if (!isClosed && ownership.admits(hold)) {
@@ -187,21 +190,23 @@ final class PartitionSchedules {
                 now);
         JobRecord before = Objects.requireNonNullElse(takeover.record(), JobRecord.first(now));
         newest = Times.max(newest, before.updated());
-        PartitionSchedule partition =
-            adopt(hold, found.revisionOf(hold), before, cadence.resume(takeover), now);
+        NextRun plan = cadence.resume(takeover);
+        if (plan.isCatchingUp() && found.isFatal(before, plan.due())) {
+          fatal.add(plan.due());
+          plan = plan.skippedFor(cadence.following(plan.due(), now));
+        }
+        PartitionSchedule partition = adopt(hold, found.revisionOf(hold), before, plan, now);
         if (takeover.followsDowntime() && partition.plan.isBacklog() && !keepsEachTick()) {
           partition.downtime = new PartitionSchedule.Downtime(before, now);
         }
         adopted.add(partition);
       }
     }
+    fatal.forEach(events::onOutOfAttempts);
     if (newest.isAfter(now.plus(CronCadence.SKEW_MAX))) {
       events.onRecordFromFuture(newest);
     }
-    long late =
-        adopted.stream()
-            .filter(partition -> partition.plan.deadline().isBefore(Times.NEVER))
-            .count();
+    long late = adopted.stream().filter(partition -> partition.plan.isCatchingUp()).count();
     if (late > 0) {
       events.onCatchingUp((int) late);
     }
@@ -221,10 +226,6 @@ final class PartitionSchedules {
         before
             .adopted(hold.fenced().token().value(), ownership.scope().count(), now)
             .withNext(plan.due(), now);
-    LastRun last = before.last();
-    if (last != null && before.isOutOfAttempts() && !cadence.catchUp.isZero()) {
-      events.onOutOfAttempts(last.due());
-    }
     if (plan.missed() != null) {
       record = record.withMissed(plan.missed().latest(), host.name());
     }

@@ -4,6 +4,8 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.core.recipes.job.JobKeys;
 import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
+import io.replistore.core.recipes.job.StoredJob;
 import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.job.ownership.Hold;
 import io.replistore.core.recipes.job.ownership.OtherOwners;
@@ -11,6 +13,7 @@ import io.replistore.core.recipes.job.ownership.Ownership;
 import io.replistore.core.recipes.session.RecipeKeys;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,10 @@ final class Predecessors {
   private final Map<Bytes, KeyValue> records = new HashMap<>();
   private final Map<Integer, OtherOwners.Predecessor> seen = new HashMap<>();
   private final Map<String, InstanceStates.State> states = new HashMap<>();
+
+  /** For each partition that is out of attempts, the due time. */
+  private final List<Instant> fatalRuns = new ArrayList<>();
+
   private final Instant acquired;
   private boolean isRead;
   private boolean wasSwitchedOffHere;
@@ -45,7 +52,21 @@ final class Predecessors {
     store.store().kv().stream(keys.all()).forEach(record -> records.put(record.key(), record));
     seen.values().forEach(owner -> states.computeIfAbsent(owner.name(), store.instances()::read));
     wasSwitchedOffHere = store.instances().wasSwitchedOff(id);
+    for (JobRecord record : StoredJob.of(records.values().stream()).records().values()) {
+      LastRun last = record.last();
+      if (last != null && record.isOutOfAttempts(last.due())) {
+        fatalRuns.add(last.due());
+      }
+    }
     isRead = true;
+  }
+
+  /**
+   * Whether the run that was {@code due} must be left to an operator: it keeps crashing for this
+   * partition, or has done so for two others, and so would for all.
+   */
+  boolean isFatal(JobRecord own, Instant due) {
+    return own.isOutOfAttempts(due) || fatalRuns.stream().filter(due::equals).count() >= 2;
   }
 
   long revisionOf(Hold hold) {

@@ -319,21 +319,59 @@ class PlainJobTest {
   }
 
   @Test
-  void scheduleThrowsLater_showsInHealthAndRecovers() {
+  void scheduleThrowsAfterARun_showsInHealthAndAnotherInstanceContinues() {
     AtomicBoolean isBroken = new AtomicBoolean();
-    Schedule schedule =
-        Schedule.of(time -> isBroken.get() ? time : MINUTELY.next(time).orElseThrow());
-    instance().schedule("j", schedule, noting("a"));
-    minutes(1);
+    Schedule broken =
+        Schedule.of(time -> isBroken.getAndSet(false) ? time : MINUTELY.next(time).orElseThrow());
+    ScheduledJob a = instance().schedule("j", broken, run -> isBroken.set(true));
+    instance().schedule("j", MINUTELY, noting("b"));
 
-    isBroken.set(true);
-    minutes(1);
-    assertThat(problems()).contains("cannot plan its next run");
-    isBroken.set(false);
-    minutes(1);
+    minutes(3);
 
-    assertThat(runs).endsWith("a3");
+    assertThat(runs).endsWith("b2", "b3");
+    assertThat(problems()).contains("its schedule threw");
+    a.close();
     assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void partitionedJobFailsEverywhereForAWhile_allInstancesKeepTheirShares() {
+    JobHandler handler =
+        run -> {
+          if (run.dueTime().getEpochSecond() / 60 <= 5) {
+            throw new IOException("the database is down");
+          }
+        };
+    instance().schedule("j", MINUTELY, handler, o -> o.partitions(4));
+    instance().schedule("j", MINUTELY, handler, o -> o.partitions(4));
+    minutes(1);
+    var owners = store.coordination().partitions("job:j", 4).owners();
+
+    minutes(4);
+    assertThat(problems()).contains("the database is down");
+    minutes(1);
+
+    assertThat(problems()).isEmpty();
+    assertThat(store.coordination().partitions("job:j", 4).owners()).isEqualTo(owners);
+  }
+
+  @Test
+  void runKillsItsInstanceInEveryPartition_isGivenUpAfterTwoPartitions() {
+    for (int restart = 0; restart < 20; restart++) {
+      Session session = instance();
+      JobHandler fatal =
+          run -> {
+            runs.add("partition " + run.partition());
+            session.close();
+          };
+      ScheduledJob job =
+          session.schedule("j", NIGHTLY, fatal, o -> CATCH_UP.apply(o).partitions(16));
+      minutes(restart == 0 ? 121 : 1);
+      job.close();
+    }
+
+    assertThat(runs).hasSize(6).containsOnly("partition 0", "partition 1");
+    assertThat(summary().failures()).isNotEmpty();
   }
 
   @Test

@@ -23,7 +23,7 @@ public final class JobSites {
   public static JobSite of(ReplicatedStore store) {
     Coordination recipes = store.coordination();
     return recipes instanceof SessionSource.Provider own
-        ? JobSite.of(recipes, own.sessions())
+        ? new JobSite(recipes, own.sessions().store(), own.sessions().registry().blocked(), store)
         : new JobSite(recipes, new Decorated(store), new BlockedRecipes(), store);
   }
 
