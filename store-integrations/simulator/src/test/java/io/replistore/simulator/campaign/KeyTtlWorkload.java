@@ -2,9 +2,11 @@ package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
@@ -77,14 +79,14 @@ final class KeyTtlWorkload extends RecipeWorkload {
     if (found != null) {
       try {
         useLease(store, key, found.lease(), sent);
-      } catch (LeaseNotFoundException e) {
+      } catch (LeaseNotFoundException | KeyNotFoundException e) {
         checkExpired(key, sent);
       }
     }
   }
 
   private void useLease(ReplicatedStore store, String key, LeaseId lease, Duration granted) {
-    switch (random.nextInt(6)) {
+    switch (random.nextInt(7)) {
       case 0, 1 -> renew(store, key, lease);
       case 2 -> {
         store.leases().revoke(lease);
@@ -97,6 +99,11 @@ final class KeyTtlWorkload extends RecipeWorkload {
           store.kv().delete(key);
         }
         readLater(store, second, granted);
+      }
+      case 4 -> {
+        Duration touched = simulation.elapsed();
+        store.kv().touch(Bytes.utf8(key), o -> o.ttl(TTL));
+        readLater(store, key, touched);
       }
       default -> checkAge(store, lease, granted);
     }

@@ -1,8 +1,10 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
+import io.replistore.api.watch.Watcher;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
@@ -11,7 +13,8 @@ import java.util.List;
 
 /**
  * Every member reads just before each write, and as soon as it is acknowledged. That is when a
- * stale read can occur, so it finds more than readers at any fixed rate, and costs less.
+ * stale read can occur, so it finds more than readers at any fixed rate, and costs less. Each
+ * instance also watches the written key.
  */
 final class ReadWorkload extends RecipeWorkload {
   private static final String KEY = "/fresh";
@@ -36,6 +39,8 @@ final class ReadWorkload extends RecipeWorkload {
     late.add(whenWoken(reader::read));
     repeat(3_000, reader::write);
     repeat(400, reader::readLocally);
+    repeat(500, reader::watchFromNow);
+    early.add(whenWoken(reader::watchFromThePast));
   }
 
   /** Puts a read in flight on every member. */
@@ -70,6 +75,33 @@ final class ReadWorkload extends RecipeWorkload {
               .value();
       require(revision, min, "linearizable");
       onResponse(revision);
+    }
+
+    /** Without a start revision, a client must itself remember where the watch resumes. */
+    void watchFromNow() {
+      try (Watcher watcher = store.watch().key(KEY, listener())) {
+        while (!isStopping() && !watcher.isEnded()) {
+          rest(2_000);
+        }
+      }
+    }
+
+    /** Catches up just as a write is about to commit, and is briefly suspended now and then. */
+    void watchFromThePast() {
+      Revision start = Revision.of(Math.max(1, floor - 50));
+      pause(5);
+      try (Watcher watcher = store.watch().key(KEY, o -> o.from(start), listener())) {
+        if (oneIn(3)) {
+          watcher.suspend();
+          rest(1_000);
+          watcher.resume();
+        }
+        rest(3_000);
+      }
+    }
+
+    private VersionWatcher listener() {
+      return new VersionWatcher(simulation, "a watcher on " + store.cluster().self());
     }
 
     private void onResponse(long revision) {
