@@ -42,13 +42,20 @@ class DamagedFilesTest {
 
   private TestCluster cluster;
 
+  /**
+   * Opens a cluster without corruption checks. The first check, 10 s after the start, would race
+   * with the operation under test to find the damage.
+   */
   private void open(int snapshotEntries) {
     cluster =
         TestCluster.open(
             o ->
                 o.directory(directory)
                     .awaitTimeout(TIMEOUT)
-                    .config(c -> c.snapshotEntries(snapshotEntries)));
+                    .config(
+                        c ->
+                            c.snapshotEntries(snapshotEntries)
+                                .corruptionCheckInterval(Duration.ZERO)));
     cluster.leader().store().kv().put(KEY, Bytes.of(VALUE));
     cluster.awaitConverged();
   }
