@@ -32,7 +32,6 @@ import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.threads.DaemonPool;
 import java.lang.reflect.UndeclaredThrowableException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -110,7 +109,7 @@ final class PlainJob implements ScheduledJob {
             /* isShared= */ false);
     this.runner =
         ticks == null
-            ? JobRunner.interval(setup, schedule.interval().orElseThrow(), true, Duration.ZERO)
+            ? JobRunner.every(setup, schedule.interval().orElseThrow())
             : JobRunner.ticking(setup, ticks, host::now);
   }
 

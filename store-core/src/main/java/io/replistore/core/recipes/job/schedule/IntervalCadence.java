@@ -16,15 +16,41 @@ final class IntervalCadence extends Cadence {
   /** When Spring would make this instance's first run. */
   private final Instant first;
 
+  /** Whether the start of a sole instance begins the interval anew, as Spring's scheduler does. */
+  private final boolean restartsWhenAlone;
+
+  /** The interval of a {@code @Scheduled} method. */
   IntervalCadence(
       Duration period,
       boolean isFixedDelay,
       Instant start,
       Duration initialDelay,
       Duration catchUp) {
+    this(period, isFixedDelay, start, initialDelay, catchUp, /* restartsWhenAlone= */ true);
+  }
+
+  /** A fixed delay that always counts from the last recorded run. */
+  static IntervalCadence every(Duration period, Instant start, Duration catchUp) {
+    return new IntervalCadence(
+        period,
+        /* isFixedDelay= */ true,
+        start,
+        Duration.ZERO,
+        catchUp,
+        /* restartsWhenAlone= */ false);
+  }
+
+  private IntervalCadence(
+      Duration period,
+      boolean isFixedDelay,
+      Instant start,
+      Duration initialDelay,
+      Duration catchUp,
+      boolean restartsWhenAlone) {
     super(catchUp);
     this.period = Times.bounded(period);
     this.isFixedDelay = isFixedDelay;
+    this.restartsWhenAlone = restartsWhenAlone;
     this.initialDelay = initialDelay.isNegative() ? Duration.ZERO : Times.bounded(initialDelay);
     this.first = start.plus(this.initialDelay);
   }
@@ -73,7 +99,8 @@ final class IntervalCadence extends Cadence {
       return NextRun.at(first(now));
     }
     Instant continued = dueAfter(record, now);
-    boolean isSole = takeover.from() == Takeover.From.STARTUP && predatesStart(record);
+    boolean isSole =
+        restartsWhenAlone && takeover.from() == Takeover.From.STARTUP && predatesStart(record);
     Instant due = isSole ? first(now) : continued;
     // An initial delay lets an instance warm up, but a series of new ones must not starve the job.
     NextRun regular =

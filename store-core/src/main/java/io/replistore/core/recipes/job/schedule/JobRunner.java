@@ -104,6 +104,14 @@ public final class JobRunner implements HoldListener, RunListener {
     return new JobRunner(setup, clock, new CronCadence(ticks, clock.instant(), setup.catchUp()));
   }
 
+  /** A plain job with an interval. */
+  public static JobRunner every(JobSetup setup, Duration period) {
+    InstantSource clock = setup.ownership().host()::now;
+    return new JobRunner(
+        setup, clock, IntervalCadence.every(period, clock.instant(), setup.catchUp()));
+  }
+
+  /** A {@code @Scheduled} method with a fixed delay or rate. */
   public static JobRunner interval(
       JobSetup setup, Duration period, boolean isFixedDelay, Duration initialDelay) {
 

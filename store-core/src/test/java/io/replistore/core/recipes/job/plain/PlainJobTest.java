@@ -157,6 +157,20 @@ class PlainJobTest {
   }
 
   @Test
+  void restart_ofASoleInstance_keepsTheInterval() {
+    Schedule hourly = Schedule.every(Duration.ofHours(1));
+    ScheduledJob a = instance().schedule("j", hourly, noting("a"));
+    minutes(10);
+    a.close();
+    minutes(10);
+
+    instance().schedule("j", hourly, noting("b"));
+    minutes(50);
+
+    assertThat(runs).containsExactly("a0", "b60");
+  }
+
+  @Test
   void close_fromTheHandler_recordsTheRunAndHandsOver() {
     AtomicReference<ScheduledJob> a = new AtomicReference<>();
     a.set(instance().schedule("j", MINUTELY, run -> a.get().close()));
