@@ -7,6 +7,7 @@ import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class Deployment {
   private final Map<SimulatedMember, Consumer<RaftStoreConfig>> commands = new HashMap<>();
   private List<String> founders = List.of();
   private @Nullable String recoveryPoint;
+  private @Nullable Duration rollbackWindow;
   private boolean isBootstrapped;
   private int usedAddresses;
 
@@ -93,6 +95,11 @@ final class Deployment {
   /** While false, {@code neverBootstraps} is not set. */
   void setBootstrapped(boolean isDone) {
     isBootstrapped = isDone;
+  }
+
+  void finalizeUpgradeAfter(Duration window) {
+    simulation.note("operator: sets finalizeUpgradeAfter=" + window);
+    rollbackWindow = window;
   }
 
   void forceNewCluster(String point) {
@@ -156,6 +163,9 @@ final class Deployment {
     }
     if (founders.contains(name) && plan.restores()) {
       config.restoreFrom(backups);
+    }
+    if (rollbackWindow != null) {
+      config.finalizeUpgradeAfter(rollbackWindow);
     }
     return recoveryPoint == null ? config : config.forceNewCluster(recoveryPoint);
   }

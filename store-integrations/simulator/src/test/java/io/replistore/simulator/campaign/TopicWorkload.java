@@ -47,6 +47,7 @@ final class TopicWorkload extends RecipeWorkload {
     final ReplicatedStore store;
     final long earlierRepairs;
     Revision next;
+    boolean hasThrown;
 
     Subscriber(ReplicatedStore store, Revision first) {
       this.store = store;
@@ -57,6 +58,12 @@ final class TopicWorkload extends RecipeWorkload {
 
     @Override
     public void onMessages(TopicBatch<Long> batch) {
+      try {
+        defect.accept(store);
+      } catch (IllegalStateException endsSubscription) {
+        hasThrown = true;
+        throw endsSubscription;
+      }
       Map<Revision, List<Long>> commits = new LinkedHashMap<>();
       for (Message<Long> message : batch.messages()) {
         commits.computeIfAbsent(message.revision(), r -> new ArrayList<>()).add(message.value());
@@ -101,6 +108,10 @@ final class TopicWorkload extends RecipeWorkload {
     repeat(
         1_200,
         () -> {
+          Subscriber own = latest.get(store);
+          if (own.hasThrown) {
+            subscribe(store, topic, own.next);
+          }
           criticalStep(store);
           publish(topic);
         });
@@ -138,6 +149,9 @@ final class TopicWorkload extends RecipeWorkload {
   void verify(SimulatedCluster cluster) {
     int before = published.size();
     eventually("a message is published", () -> published.size() > before);
+    for (SimulatedProcess member : instances()) {
+      eventually(member + " has subscribed again", () -> !ownOf(member, latest).hasThrown);
+    }
     stop();
     for (SimulatedProcess member : instances()) {
       eventually(

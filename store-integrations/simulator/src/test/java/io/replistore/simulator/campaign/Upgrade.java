@@ -42,7 +42,10 @@ final class Upgrade {
     }
   }
 
-  /** Returns at once. Half of the seeds leave the upgrade to {@link #finalizeDuringFaults}. */
+  /**
+   * Returns at once. Half of the seeds leave the upgrade to {@link #finalizeDuringFaults}, or to
+   * the first leader that has restarted with a short rollback window.
+   */
   void finalizeLater() {
     if (isPending && operator.dice.oneIn(2)) {
       var unused =
@@ -51,6 +54,8 @@ final class Upgrade {
                 operator.dice.sleepUpTo(WINDOW_MILLIS_MAX);
                 finalizeNow();
               });
+    } else if (isPending && operator.dice.oneIn(2)) {
+      operator.deployment.finalizeUpgradeAfter(Duration.ofSeconds(2));
     }
   }
 
