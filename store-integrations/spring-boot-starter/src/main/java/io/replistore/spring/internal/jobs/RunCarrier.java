@@ -2,7 +2,6 @@ package io.replistore.spring.internal.jobs;
 
 import io.replistore.core.recipes.job.ownership.JobBody;
 import io.replistore.core.recipes.job.schedule.DueRun;
-import io.replistore.raft.shaded.lang.ThreadLocal;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import org.aopalliance.intercept.MethodInterceptor;
