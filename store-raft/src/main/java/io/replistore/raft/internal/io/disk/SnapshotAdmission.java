@@ -39,11 +39,19 @@ final class SnapshotAdmission {
   boolean admits(LongSupplier size) {
     OptionalLong free = freeBytes.get();
     long needed = free.isPresent() ? size.getAsLong() : 0;
-    if (needed <= free.orElse(0)) {
+    long room = free.orElse(0);
+    // The log that follows needs space too. A rejection makes the leader prepare a smaller
+    // snapshot.
+    if (needed <= room - room / 4 || (needed <= room && hasWaitedForSmaller())) {
       return true;
     }
-    reject("it has " + needed + " bytes, and " + free.orElse(0) + " are free", true);
+    reject("it has " + needed + " bytes, and " + room + " are free", true);
     return false;
+  }
+
+  /** The leader has had several attempts, so its data may not allow a smaller snapshot. */
+  private boolean hasWaitedForSmaller() {
+    return recent().filter(rejection -> rejection.pauseNanos() == PAUSE_NANOS_MAX).isPresent();
   }
 
   /**

@@ -204,6 +204,25 @@ class ReportingSnapshotStorageTest {
     assertThat(failures).isEmpty();
   }
 
+  /** The entries after such a snapshot would fill the volume before there is a reserve. */
+  @Test
+  void admits_snapshotLeavesNoSpaceForTheLog_onlyIfTheLeaderSendsNoSmallerOne() {
+    AtomicLong seconds = new AtomicLong();
+    SnapshotAdmission admission =
+        new SnapshotAdmission(
+            () -> OptionalLong.of(200), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+
+    for (int pause : List.of(1, 2, 4, 8, 16)) {
+      assertThat(admission.admits(() -> 151)).isFalse();
+      assertThat(admission.isTooLarge()).isTrue();
+      assertThat(admission.admits(() -> 150)).isTrue();
+      seconds.addAndGet(pause);
+    }
+
+    assertThat(admission.admits(() -> 200)).isTrue();
+    assertThat(admission.admits(() -> 201)).isFalse();
+  }
+
   /** Otherwise jraft would assume that there is no snapshot. */
   @Test
   void init_indexOfTheSnapshotCannotBeRead_throws() throws Exception {
