@@ -14,6 +14,7 @@ public class CountingTicker implements Ticker {
   private final Set<Integer> pending = ConcurrentHashMap.newKeySet();
   private final AtomicInteger total = new AtomicInteger();
   private final AtomicReference<Runnable> interference = new AtomicReference<>();
+  private final AtomicReference<Runnable> lateInterference = new AtomicReference<>();
 
   public CountingTicker(Ticker ticker) {
     this.ticker = ticker;
@@ -34,6 +35,11 @@ public class CountingTicker implements Ticker {
     interference.set(action);
   }
 
+  /** As {@link #duringNextSchedule}, once the timer is set and can fire. */
+  public void beforeNextScheduleReturns(Runnable action) {
+    lateInterference.set(action);
+  }
+
   @Override
   public long nanos() {
     return ticker.nanos();
@@ -51,6 +57,7 @@ public class CountingTicker implements Ticker {
               pending.remove(id);
               task.run();
             });
+    Optional.ofNullable(lateInterference.getAndSet(null)).ifPresent(Runnable::run);
     return () -> {
       pending.remove(id);
       timer.cancel();

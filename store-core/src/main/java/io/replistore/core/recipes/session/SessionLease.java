@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,9 @@ public final class SessionLease {
 
   @GuardedBy("lock")
   private Ticker.@Nullable Timer renewal;
+
+  /** Counts the timers for renewals, of which only the latest stays. */
+  private final AtomicLong renewalTimers = new AtomicLong();
 
   @GuardedBy("lock")
   private Ticker.@Nullable Timer expiry;
@@ -190,14 +194,18 @@ public final class SessionLease {
     return ticker.nanos() >= deadlineNanos;
   }
 
+  /** The timer can fire, and set its successor, before this thread continues. */
   private void renewIn(Duration delay) {
+    long number = renewalTimers.incrementAndGet();
     Ticker.Timer next = ticker.schedule(delay, this::renew);
-    Ticker.Timer old;
+    Ticker.Timer obsolete = next;
     synchronized (lock) {
-      old = loss.reason() == null ? renewal : next;
-      renewal = next;
+      if (loss.reason() == null && number == renewalTimers.get()) {
+        obsolete = renewal;
+        renewal = next;
+      }
     }
-    cancel(old);
+    cancel(obsolete);
   }
 
   /** Sends a renewal now, and schedules the next one, whether this one succeeds or not. */

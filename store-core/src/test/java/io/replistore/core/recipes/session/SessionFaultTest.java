@@ -179,6 +179,17 @@ class SessionFaultTest extends ScriptedFixture {
     assertThat(ticker.scheduled()).isZero();
   }
 
+  /** After a slow grant, the first renewal is due at once. */
+  @Test
+  void renewal_firesBeforeItsTimerIsStored_keepsRenewing() {
+    ticker.beforeNextScheduleReturns(() -> clock.advance(Duration.ofSeconds(5)));
+    Session session = recipes.openSession();
+
+    clock.advance(Duration.ofMinutes(1));
+
+    assertThat(session.isAlive()).isTrue();
+  }
+
   @Test
   void leaseNotFound_endsTheSessionBeforeItsNextRenewal() {
     BoundSession session = defaultSession();
