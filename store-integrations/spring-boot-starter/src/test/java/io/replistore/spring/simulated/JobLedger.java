@@ -23,6 +23,9 @@ final class JobLedger {
   /** How late a graceful hand-over and a busy scheduler may make a run. */
   static final Duration LATENESS_MAX = Duration.ofSeconds(5);
 
+  /** The session TTL of 5 s, less the time since the last renewal. */
+  private static final Duration FAILOVER_MIN = Duration.ofSeconds(3);
+
   /** Records have whole milliseconds. */
   private static final Duration ROUNDING = Duration.ofMillis(1);
 
@@ -85,10 +88,15 @@ final class JobLedger {
     }
   }
 
-  /** The tolerated skew is one minute, or one period if that is longer. */
+  /**
+   * The tolerated skew is one minute, or one period if that is longer. A frequent job does not
+   * record each run, so after a crash it tolerates only what the failover takes.
+   */
   private boolean mayBeDueAgain(Run run) {
-    return run.slot().job().kind != Kind.YEARLY
-        && clocks.spread().compareTo(Duration.ofMinutes(1)) > 0;
+    Job job = run.slot().job();
+    boolean isSampled = job.kind == Kind.CRON && job.period.compareTo(Duration.ofSeconds(10)) < 0;
+    Duration tolerated = isSampled ? FAILOVER_MIN : Duration.ofMinutes(1);
+    return job.kind != Kind.YEARLY && clocks.spread().compareTo(tolerated) > 0;
   }
 
   void checkEveryTickWasCalled(Instant from, Instant to) {
