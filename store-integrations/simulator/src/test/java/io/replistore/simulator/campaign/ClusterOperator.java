@@ -4,10 +4,12 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.raft.RaftStoreConfig;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.ProcessDownException;
@@ -29,6 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -218,6 +221,37 @@ final class ClusterOperator {
     while (members.stream().anyMatch(SimulatedMember::isUp)) {
       members.forEach(SimulatedMember::kill);
     }
+  }
+
+  /** Restarts all members with the default options, except for {@code changes}. */
+  void redeploy(Consumer<RaftStoreConfig.Builder> changes) {
+    deployment.setOptions(
+        (name, config) -> {
+          Tuning.DEFAULTS.applyTo(config);
+          changes.accept(config);
+        });
+    shutDown(cluster.members());
+    cluster.awaitHealthy();
+  }
+
+  /** Waits until {@code condition} holds on {@code member}, within the recovery time. */
+  void until(SimulatedMember member, Predicate<ReplicatedStore> condition) {
+    inTime(() -> await(List.of(member), store -> Optional.of(store).filter(condition)));
+  }
+
+  /** Repeats {@code request} on {@code member} until it succeeds, within the recovery time. */
+  void on(SimulatedMember member, Consumer<ReplicatedStore> request) {
+    inTime(() -> retry(List.of(member), request));
+  }
+
+  void makeLeader(SimulatedMember voter) {
+    on(voter, store -> store.cluster().transferLeadership(MemberId.of(voter.name())));
+  }
+
+  /** A voter other than the leader. */
+  SimulatedMember follower() {
+    SimulatedMember leader = cluster.leader();
+    return dice.pick(voters().stream().filter(voter -> voter != leader).toList());
   }
 
   /** Restarts each member gracefully, and waits until it is ready, as an orchestrator does. */

@@ -20,7 +20,9 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** What bad disks and careless people do to the files of a member that is down. */
@@ -79,6 +81,28 @@ record DataFiles(Simulation simulation, SimulatedMember member) {
       batch.put(Table.INDEX, stored, entry);
       state.commit(batch);
       state.flush();
+    }
+  }
+
+  /** Returns an action that gives these files their present content again. */
+  Runnable remember(String... names) {
+    Map<String, byte[]> contents = new LinkedHashMap<>();
+    try {
+      for (String name : names) {
+        contents.put(name, Files.readAllBytes(pathOf(name)));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return () -> contents.forEach(this::restore);
+  }
+
+  private void restore(String name, byte[] content) {
+    onDamage(name, "loses its last update");
+    try {
+      DurableFiles.replace(pathOf(name), content);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

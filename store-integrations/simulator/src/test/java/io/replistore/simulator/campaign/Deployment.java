@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ final class Deployment {
   private List<String> founders = List.of();
   private @Nullable String recoveryPoint;
   private @Nullable Duration rollbackWindow;
+  private BiConsumer<String, RaftStoreConfig.Builder> options = (name, config) -> {};
   private boolean isBootstrapped;
   private int usedAddresses;
 
@@ -49,7 +51,10 @@ final class Deployment {
 
   /** Adds a process that is down. It joins the cluster unless it becomes a founder. */
   SimulatedMember add() {
-    String name = nameOf(addresses.size());
+    return add(nameOf(addresses.size()));
+  }
+
+  SimulatedMember add(String name) {
     addresses.put(name, newAddress());
     SimulatedMember added =
         Internals.add(cluster, name, config -> prepare(name, configure(name, config)));
@@ -95,6 +100,11 @@ final class Deployment {
   /** While false, {@code neverBootstraps} is not set. */
   void setBootstrapped(boolean isDone) {
     isBootstrapped = isDone;
+  }
+
+  /** Overrides the options of the plan, by the name of the member. */
+  void setOptions(BiConsumer<String, RaftStoreConfig.Builder> byName) {
+    options = byName;
   }
 
   void finalizeUpgradeAfter(Duration window) {
@@ -167,6 +177,7 @@ final class Deployment {
     if (rollbackWindow != null) {
       config.finalizeUpgradeAfter(rollbackWindow);
     }
+    options.accept(name, config);
     return recoveryPoint == null ? config : config.forceNewCluster(recoveryPoint);
   }
 

@@ -193,6 +193,10 @@ final class Disasters {
     List<Optional<String>> clusterIds = new ArrayList<>();
 
     operator.shutDown(List.of(survivor));
+    if (dice.oneIn(2)) {
+      // The command must then salvage the log, which has lost nothing.
+      new DataFiles(simulation, survivor).delete("meta/vote");
+    }
     deployment.beforeOpen(
         survivor,
         config -> {

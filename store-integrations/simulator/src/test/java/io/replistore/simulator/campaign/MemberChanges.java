@@ -1,18 +1,24 @@
 package io.replistore.simulator.campaign;
 
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.LearnerNotReadyException;
 import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.MemberNotFoundException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.NotLearnerException;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedNetwork;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Members join, leave, move and are replaced, by hand or by the autopilot. */
 final class MemberChanges {
@@ -170,6 +176,78 @@ final class MemberChanges {
                     .findAny());
   }
 
+  /** A learner is cut off during its promotion, so the leader must take that back. */
+  void losePromotedLearner() {
+    SimulatedMember learner = addLearner();
+    awaitSettled();
+    SimulatedMember leader = cluster.leader();
+    Duration delay = Duration.ofMillis(60);
+    SimulatedNetwork network = operator.simulation.network();
+    operator
+        .othersThan(List.of(leader, learner))
+        .forEach(other -> network.delay(leader, other, delay, delay));
+    FutureTask<?> promotion = operator.start(() -> promoteOnce(leader, learner));
+    operator.simulation.sleep(delay);
+    network.isolate(learner);
+    operator.until(leader, store -> promotion.isDone());
+    operator.inTime(
+        () ->
+            operator.retry(
+                operator.othersThan(List.of(learner)), store -> store.kv().put("/promotion", "")));
+    network.heal();
+    cluster.awaitHealthy();
+    change("remove", learner, members -> members.remove(idOf(learner)));
+    // It is still running, and must stop by itself.
+    operator.until(learner, store -> store.status().failure().isPresent());
+    cluster.retire(learner);
+  }
+
+  private void promoteOnce(SimulatedMember leader, SimulatedMember learner) {
+    try {
+      var unused =
+          operator.attempt(leader, store -> store.cluster().membership().promote(idOf(learner)));
+    } catch (LearnerNotReadyException e) {
+      operator.simulation.note("operator: " + e.getMessage());
+    }
+  }
+
+  /**
+   * A voter is redeployed with {@code neverVotes}, and the autopilot gives its vote to a learner.
+   */
+  void demoteVoter() {
+    addLearner();
+    awaitSettled();
+    SimulatedMember demoted = dice.pick(operator.voters());
+    deployment.setOptions(
+        (name, config) -> {
+          if (name.equals(demoted.name())) {
+            config.neverVotes();
+          }
+        });
+    demoted.stop();
+    demoted.restart();
+    operator.until(demoted, store -> store.status().role() == Role.LEARNER);
+    awaitSettled();
+    cluster.retire(demoted);
+  }
+
+  /** A StatefulSet is scaled down while the pods that it stops hold the majority of the votes. */
+  void scaleDown() {
+    List<SimulatedMember> old = cluster.members();
+    // Each zone gets a voter, so the autopilot prefers the high ordinals.
+    deployment.setOptions((name, config) -> config.zone(name.matches("n-[34]") ? name : "shared"));
+    operator.shutDown(old);
+    List<SimulatedMember> pods =
+        Stream.of("n-3", "n-4", "n-0", "n-1").map(deployment::add).toList();
+    cluster.awaitHealthy();
+    List<SimulatedMember> stopped = pods.subList(0, 2);
+    operator.until(pods.get(0), store -> operator.voters().containsAll(stopped));
+    awaitSettled();
+    operator.inTime(stopped.get(0)::stop, stopped.get(1)::stop);
+    stopped.forEach(cluster::retire);
+    operator.on(pods.get(2), store -> store.kv().put("/scaled-down", ""));
+  }
+
   boolean canGrowByPeers() {
     return cluster.members().size() == 1 && !hasAutopilot && !deployment.plan.discovers();
   }
@@ -191,6 +269,41 @@ final class MemberChanges {
     } else {
       operator.inTime(growth);
     }
+  }
+
+  /**
+   * The first founder has run alone, and returns only after another has decided to bootstrap
+   * without it. No member may have started before.
+   */
+  void growAfterDecision() {
+    List<SimulatedMember> founders = cluster.members();
+    SimulatedMember first = founders.get(0);
+    List<SimulatedMember> added = founders.subList(1, 3);
+    deployment.setFounders(List.of(first));
+    first.restart();
+    operator.on(first, store -> store.kv().put("/alone", ""));
+    first.stop();
+    deployment.setFounders(founders);
+    // The delay leaves time to prevent the election, which would begin a second history.
+    SimulatedNetwork network = operator.simulation.network();
+    Duration delay = Duration.ofMillis(30);
+    network.delay(added.get(0), added.get(1), delay, delay);
+    network.delay(added.get(1), added.get(0), delay, delay);
+    added.forEach(SimulatedMember::restart);
+    added.forEach(member -> operator.until(member, MemberChanges::isUndecided));
+    while (added.stream().allMatch(member -> member.call(() -> isUndecided(member.store())))) {
+      operator.simulation.sleep(Duration.ofMillis(10));
+    }
+    network.cut(added.get(0), added.get(1));
+    network.cut(added.get(1), added.get(0));
+    first.restart();
+    added.forEach(member -> operator.until(member, store -> store.kv().get("/alone").exists()));
+    network.heal();
+    operator.inTime(this::awaitSettled);
+  }
+
+  private static boolean isUndecided(ReplicatedStore store) {
+    return store.cluster().localHealth().reason().contains("has no data");
   }
 
   private void begin(String action, SimulatedMember subject) {

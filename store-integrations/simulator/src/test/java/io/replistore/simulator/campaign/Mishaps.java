@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnavailableException;
@@ -134,8 +135,63 @@ final class Mishaps {
     cluster.awaitHealthy();
   }
 
+  /** A member that is one side of a dispute gets a snapshot, and must keep its data first. */
+  void replaceDisputedData() {
+    operator.redeploy(
+        config -> config.corruptionCheckInterval(Duration.ofMillis(500)).snapshotEntries(10));
+    List<SimulatedMember> voters = dice.some(operator.voters(), 3);
+    SimulatedMember wrong = voters.get(0);
+    SimulatedMember behind = voters.get(1);
+    SimulatedMember source = voters.get(2);
+    var unused = operator.get(store -> store.kv().put("/disputed", "1000"));
+    operator.inTime(() -> operator.onEach(store -> store.kv().get("/disputed")));
+    // Enough for checks that make all members witnesses.
+    simulation.sleep(Duration.ofSeconds(3));
+    source.stop();
+    wrong.stop();
+    new DataFiles(simulation, wrong).alterValue("/disputed");
+    wrong.restart();
+    operator.until(behind, store -> store.status().alarms().contains(Alarm.CORRUPT));
+    behind.stop();
+    source.restart();
+    operator.makeLeader(source);
+    for (int i = 0; i < 40; i++) {
+      operator.on(source, store -> store.kv().put("/newer", ""));
+      dice.sleepUpTo(200);
+    }
+    behind.restart();
+    operator.until(behind, store -> store.status().alarms().contains(Alarm.DATA_SET_ASIDE));
+    // The operator decides the dispute.
+    whileDown(wrong, wrong.disk()::lose);
+    operator.until(wrong, store -> store.kv().get("/disputed").utf8().equals("1000"));
+  }
+
+  /** A follower has accepted entries of a term that it could not persist before its crash. */
+  void loseNewestTerm() {
+    SimulatedMember victim = operator.follower();
+    DataFiles files = new DataFiles(simulation, victim);
+    victim.stop();
+    Runnable restoreTerm = files.remember("IDENTITY", "meta/vote");
+    List<SimulatedMember> others =
+        operator.voters().stream().filter(voter -> voter != victim).toList();
+    others.forEach(operator::makeLeader);
+    victim.restart();
+    operator.on(victim, store -> store.kv().get("?"));
+    victim.stop();
+    restoreTerm.run();
+  }
+
   /** A copy of a volume starts at another address. It must never serve, even after a crash. */
   void cloneVolume() {
+    cloneVolume(false);
+  }
+
+  /** The original is down, and the copy is configured for another environment. */
+  void misplaceClone() {
+    cloneVolume(true);
+  }
+
+  private void cloneVolume(boolean isMisplaced) {
     SimulatedMember original = dice.pick(cluster.members());
     Deployment deployment = operator.deployment;
     String address = deployment.newAddress();
@@ -149,7 +205,10 @@ final class Mishaps {
                 RaftStoreConfig.Builder config =
                     RaftStoreConfig.builder()
                         .dataDirectory(process.disk().directory().resolve("data"));
-                runClone(deployment.configure(original.name(), address, config).build());
+                runClone(
+                    isMisplaced
+                        ? misplaced(original, address, config)
+                        : deployment.configure(original.name(), address, config).build());
                 rejections.incrementAndGet();
               }
             });
@@ -174,9 +233,24 @@ final class Mishaps {
     cluster.awaitHealthy();
     isCopied.set(true);
     Internals.onDamaged(clone);
+    if (isMisplaced) {
+      whileDown(original, () -> startUntilRejected(clone, rejections));
+      return;
+    }
     startUntilRejected(clone, rejections);
     // Now the copy is rejected even if it cannot reach its original.
     operator.duringFaults(Duration.ofSeconds(3), () -> startUntilRejected(clone, rejections));
+  }
+
+  private RaftStoreConfig misplaced(
+      SimulatedMember original, String address, RaftStoreConfig.Builder config) {
+    Deployment deployment = operator.deployment;
+    return config
+        .clusterName(Deployment.CLUSTER_NAME)
+        .self(original.name(), address)
+        .allowPlaintextOutsideLoopback()
+        .join(operator.othersThan(List.of(original)).get(0).name() + "=" + deployment.newAddress())
+        .build();
   }
 
   private void startUntilRejected(SimulatedProcess clone, AtomicInteger rejections) {

@@ -78,10 +78,19 @@ class MixedCampaignTest {
       new SmallVolumes(operator).any();
       settle();
     }
+    boolean endsRarely =
+        !endsBadly
+            && !beginsBadly
+            && !plan.hasSmallVolumes()
+            && !dice.oneIn(4)
+            && hasThreeFounders();
     if (endsBadly) {
       disasters.any();
+    } else if (endsRarely) {
+      RareIncident.runAny(operator, changes);
+      settle();
     }
-    finish();
+    finish(!endsRarely);
   }
 
   private void prepare(Simulation started) {
@@ -146,7 +155,8 @@ class MixedCampaignTest {
 
   private void bootstrap() {
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
-    if (dice.oneIn(4)) {
+    boolean isUpgraded = dice.oneIn(4);
+    if (isUpgraded) {
       upgrade.prepareFounders();
     }
     deployment.clients.start(this::clientApplication);
@@ -157,7 +167,14 @@ class MixedCampaignTest {
             dice.sleepUpTo(dice.oneOf(1, 1, 1, 500));
           }
         };
-    if (dice.oneIn(6)) {
+    boolean hasPlainPeers = !plan.hasAutopilot() && !plan.discovers() && !plan.restores();
+    if (plan.voters() == 3
+        && hasPlainPeers
+        && !isUpgraded
+        && plan.clients().isEmpty()
+        && dice.oneIn(3)) {
+      changes.growAfterDecision();
+    } else if (dice.oneIn(6)) {
       operator.duringFaults(Duration.ofSeconds(3), start);
     } else {
       start.run();
@@ -279,7 +296,13 @@ class MixedCampaignTest {
     LeaseTables.compare(operator);
   }
 
-  private void finish() {
+  private boolean hasThreeFounders() {
+    return deployment.founderCount() == 3
+        && operator.voters().size() == 3
+        && cluster.members().size() == 3;
+  }
+
+  private void finish(boolean mayLoseData) {
     ledger.stop();
     if (dice.oneIn(5)) {
       // The next write often repairs a member that is stuck, and so would hide that.
@@ -287,7 +310,7 @@ class MixedCampaignTest {
     }
     onEachInstance(ledger::verify);
     operator.inTime(changes::awaitSettled);
-    if (dice.oneIn(25)) {
+    if (mayLoseData && dice.oneIn(12)) {
       disasters.leaveLastCopyOnLearner();
     }
   }

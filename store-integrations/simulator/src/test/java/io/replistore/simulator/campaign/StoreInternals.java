@@ -3,8 +3,14 @@ package io.replistore.simulator.campaign;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.codec.RevisionCodec;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.recipes.session.SessionLease;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.StorageIterator;
+import io.replistore.core.storage.StorageSnapshot;
+import io.replistore.core.storage.Table;
 import io.replistore.core.time.Ticker;
 import java.lang.reflect.Field;
 import java.util.Optional;
@@ -18,6 +24,16 @@ final class StoreInternals {
 
   static LocalState state(ReplicatedStore store) {
     return (LocalState) get(store, "state");
+  }
+
+  /** Whether the storage has changes of a batch that is not committed yet. */
+  static boolean hasPartialBatch(ReplicatedStore store) {
+    MvccStore data = state(store).store();
+    try (StorageSnapshot snapshot = ((OrderedStorage) get(data, "storage")).snapshot();
+        StorageIterator later =
+            snapshot.iterator(Table.REVISIONS, RevisionCodec.lowest(data.revision() + 1), null)) {
+      return later.isValid();
+    }
   }
 
   /** The lease of the session that recipes share; it lasts until the store is closed. */

@@ -1,0 +1,62 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.core.NeedsProcesses;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each {@link RareIncident} by itself, on three voters with default options. */
+@NeedsProcesses
+@Simulated(seeds = 1)
+class RareIncidentTest {
+  @ParameterizedTest
+  @EnumSource
+  void incident_leavesAHealthyCluster(RareIncident incident) {
+    ClusterOperator operator = deploy(!incident.isPossible(false));
+    operator.cluster.awaitHealthy();
+    MemberChanges changes = new MemberChanges(operator);
+
+    incident.run(operator, changes);
+
+    operator.cluster.awaitHealthy();
+    operator.inTime(changes::awaitSettled);
+  }
+
+  @Test
+  void founderReturnsAfterADecisionToBootstrap_theOthersJoinIt() {
+    ClusterOperator operator = deploy(false);
+
+    new MemberChanges(operator).growAfterDecision();
+
+    operator.cluster.awaitHealthy();
+  }
+
+  private static ClusterOperator deploy(boolean hasAutopilot) {
+    Simulation simulation = Simulation.current();
+    simulation.checkInvariants();
+    Optional<Duration> gracePeriod = Optional.of(Duration.ofSeconds(2)).filter(any -> hasAutopilot);
+    Plan plan =
+        new Plan(
+            3,
+            false,
+            1,
+            gracePeriod,
+            false,
+            false,
+            false,
+            false,
+            true,
+            false,
+            List.of(),
+            Tuning.DEFAULTS);
+    Deployment deployment = new Deployment(simulation, plan, store -> {});
+    deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
+    return new ClusterOperator(simulation, deployment, Runnable::run);
+  }
+}
