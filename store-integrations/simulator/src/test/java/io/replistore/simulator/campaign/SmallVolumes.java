@@ -127,6 +127,11 @@ final class SmallVolumes {
     SimulatedMember small = dice.pick(cluster.members());
     moveToVolumes(member -> member.equals(small) ? SMALL : AMPLE);
     List<SimulatedMember> others = operator.othersThan(List.of(small));
+    // What the member has is no guide to how well the data that it misses can be compressed.
+    Bytes zeros = Bytes.of(new byte[8 * VALUE_BYTES]);
+    for (int i = 0; i < 2; i++) {
+      operator.on(small, store -> store.kv().put(Bytes.utf8(PREFIX + "zeros"), zeros));
+    }
     operator.shutDown(List.of(small));
     if (dice.oneIn(2)) {
       simulation.note("the others restart, and so forget the size of " + small);
@@ -134,8 +139,18 @@ final class SmallVolumes {
       others.forEach(SimulatedMember::restart);
     }
     overwrite(others);
+    if (dice.oneIn(2)) {
+      // The leader's log then arrives before its response about the size of that log.
+      simulation.network().isolate(small);
+      small.restart();
+      simulation.sleep(Duration.ofSeconds(7));
+      simulation.network().heal();
+      Duration delay = Duration.ofMillis(40);
+      others.forEach(other -> simulation.network().delay(small, other, delay, delay));
+    }
     small.restart();
     operator.inTime(() -> operator.retry(List.of(small), store -> store.kv().get(PREFIX)));
+    simulation.network().heal();
     requireNoFullDisk();
   }
 

@@ -182,7 +182,8 @@ public final class SpaceGuard {
 
   /**
    * Whether the writes that this member has missed do not fit on its volume. If no snapshot fits
-   * either, it replays them until it is full.
+   * either, it replays them until it is full. They count at their full size, because how well this
+   * member's data compresses says nothing about them.
    */
   private boolean isLogTooLong() {
     Measured measured = own;
@@ -191,7 +192,7 @@ public final class SpaceGuard {
             leader ->
                 measured.level().isFull() || measured.space().canReceive(leader.snapshotBytes()))
         .map(leader -> leader.writtenBytes() - size().writtenBytes())
-        .filter(missed -> !measured.space().canReplay(Math.min(missed, quota.fileBytes(missed))))
+        .filter(missed -> !measured.space().canReplay(missed))
         .isPresent();
   }
 
