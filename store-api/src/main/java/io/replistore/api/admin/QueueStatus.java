@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param oldestAge the age of the oldest of them, or zero. In a delay queue it counts from the due
  *     time
  * @param claims the items that consumers are working on
- * @param waitingConsumers the consumers that wait for an item
+ * @param waitingConsumers the consumers that wait for an item, and the workers that accept items
  * @param deadLetters the items in its dead-letter queue
  * @since 0.5.0
  */

@@ -26,7 +26,7 @@ import java.util.Optional;
  * boolean done = store.txn()
  *     .when(claim.guard())
  *     .then(Op.put("/orders/7/state", "paid"))
- *     .then(claim.completion().toArray(Op[]::new))
+ *     .then(claim.completion())
  *     .commit()
  *     .succeeded(); // false: the claim was lost, and another consumer may have the item
  * }</pre>
@@ -51,7 +51,8 @@ public interface Claim extends Fenced, AutoCloseable {
   /**
    * How often the item has been claimed, including this claim; 1 for its first delivery. The count
    * is written with the claim, so it includes consumers that crashed, and claims that were undone
-   * because their response was lost. Claims by versions before 0.4.0 are not counted.
+   * because their response was lost. A {@link QueueWorker} takes back a delivery that has failed
+   * through its own fault. Claims by versions before 0.4.0 are not counted.
    *
    * @since 0.4.0
    */

@@ -20,14 +20,16 @@ import java.util.function.UnaryOperator;
  * <p><b>Order.</b> A consumer receives the first unclaimed item, as far as its member knows at that
  * moment. So a single consumer receives the items strictly in order, except for items that return
  * to the queue. Parallel consumers may finish items out of order, and may also start neighbouring
- * items out of order. Workers that compete with another process for a backlog pick among its first
- * 64 items of one priority.
+ * items out of order. Workers on several instances divide the items by a hash, among the first 64
+ * of the highest priority. So do a restarted client and its predecessor, until the session of that
+ * expires.
  *
  * <p><b>Cost.</b> Adding, claiming and completing an item take one write each. A consumer that has
  * to wait joins a FIFO list of waiting consumers, which takes one write as well. Only the first of
  * them tries to claim a new item; if it has not done so after 100 ms, the other consumers try too.
- * The consumers of a process share an in-memory copy of the head of the queue, without the values:
- * about 450 bytes per item, by default in at most 1/16 of the heap.
+ * A worker writes its place once. If the instance of an item is busy, an idle one claims the item
+ * after 0.5 to 2 seconds. The consumers of a process share an in-memory copy of the head of the
+ * queue, without the values: about 450 bytes per item, by default in at most 1/16 of the heap.
  *
  * <p><b>At most once.</b> {@code add} adds at most one item. If the response is lost, {@code add}
  * looks for the item in the store. It throws {@link IndeterminateException} only if the item is not

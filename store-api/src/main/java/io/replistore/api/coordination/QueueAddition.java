@@ -11,9 +11,9 @@ import java.util.List;
  * <pre>{@code
  * QueueAddition mail = mails.addition("order 7 is paid");
  * boolean done = store.txn()
- *     .when(mail.guard().toArray(Compare[]::new))
+ *     .when(mail.guard())
  *     .then(Op.put("/orders/7/state", "paid"))
- *     .then(mail.operations().toArray(Op[]::new))
+ *     .then(mail.operations())
  *     .commit()
  *     .succeeded();
  * }</pre>

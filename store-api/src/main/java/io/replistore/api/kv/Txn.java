@@ -10,6 +10,7 @@ import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.UnavailableException;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -30,11 +31,38 @@ public interface Txn {
   /** Adds conditions. The transaction takes its success branch only if all conditions hold. */
   Txn when(Compare... compares);
 
+  /**
+   * As {@link #when(Compare...)}, for a list.
+   *
+   * @since 0.6.0
+   */
+  default Txn when(List<? extends Compare> compares) {
+    return when(compares.toArray(Compare[]::new));
+  }
+
   /** Adds operations to the success branch, which is executed if all conditions hold. */
   Txn then(Op... ops);
 
+  /**
+   * As {@link #then(Op...)}, for a list.
+   *
+   * @since 0.6.0
+   */
+  default Txn then(List<? extends Op> ops) {
+    return then(ops.toArray(Op[]::new));
+  }
+
   /** Adds operations to the failure branch, which is executed if any condition does not hold. */
   Txn orElse(Op... ops);
+
+  /**
+   * As {@link #orElse(Op...)}, for a list.
+   *
+   * @since 0.6.0
+   */
+  default Txn orElse(List<? extends Op> ops) {
+    return orElse(ops.toArray(Op[]::new));
+  }
 
   /** Commits with the default options; see {@link #commit(UnaryOperator)}. */
   default TxnResult commit() {

@@ -31,6 +31,15 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
   }
 
   /**
+   * As {@link #when(Compare...)}, for a list.
+   *
+   * @since 0.6.0
+   */
+  public static TxnRequest when(List<? extends Compare> compares) {
+    return new TxnRequest(List.copyOf(compares), List.of(), List.of());
+  }
+
+  /**
    * Whether the transaction is read-only: neither branch contains a put or a delete, not even in a
    * nested transaction. Such a transaction is served without being written to the log.
    */
@@ -51,8 +60,26 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
     return new TxnRequest(compares, List.of(ops), failure);
   }
 
+  /**
+   * As {@link #then(Op...)}, for a list.
+   *
+   * @since 0.6.0
+   */
+  public TxnRequest then(List<? extends Op> ops) {
+    return new TxnRequest(compares, List.copyOf(ops), failure);
+  }
+
   /** Returns a copy with {@code ops} as the failure branch. */
   public TxnRequest orElse(Op... ops) {
     return new TxnRequest(compares, success, List.of(ops));
+  }
+
+  /**
+   * As {@link #orElse(Op...)}, for a list.
+   *
+   * @since 0.6.0
+   */
+  public TxnRequest orElse(List<? extends Op> ops) {
+    return new TxnRequest(compares, success, List.copyOf(ops));
   }
 }

@@ -55,7 +55,7 @@ public final class WorkQueueExample {
         .txn()
         .when(claim.guard())
         .then(Op.put("/bills/" + claim.utf8(), "sent"))
-        .then(claim.completion().toArray(Op[]::new))
+        .then(claim.completion())
         .commit()
         .succeeded();
   }

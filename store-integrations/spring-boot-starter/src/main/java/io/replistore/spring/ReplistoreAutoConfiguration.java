@@ -11,6 +11,7 @@ import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.JobPostProcessor;
 import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.jobs.OverdueRunInterrupter;
+import io.replistore.spring.internal.jobs.WorkerBeans;
 import io.replistore.spring.internal.properties.PropertyConditions;
 import io.replistore.spring.internal.properties.PropertyReader;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
@@ -42,9 +43,9 @@ import org.springframework.util.ClassUtils;
  * Declares the store and the beans built on it. Each backs off if the application declares its own.
  *
  * <p><b>Shutdown order.</b> The instance deregisters, so that it receives no new requests. The web
- * server finishes its in-flight requests. The instance resigns its leaderships and hands over its
- * partitions. Finally the store closes, after all beans that depend on it, which releases the locks
- * that are still held.
+ * server finishes its in-flight requests. The instance drains its worker beans, resigns its
+ * leaderships and hands over its partitions. Finally the store closes, after all beans that depend
+ * on it, which releases the locks that are still held.
  *
  * @since 0.2.0
  */
@@ -80,6 +81,12 @@ public class ReplistoreAutoConfiguration {
   @ConditionalOnProperty(name = "replistore.enabled", matchIfMissing = true)
   @Import({PropertySourceConfiguration.class, GatewayConfiguration.class})
   static class StoreConfiguration {
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static WorkerBeans replistoreWorkerBeans(ConfigurableListableBeanFactory beans) {
+      return new WorkerBeans(beans);
+    }
+
     @Bean
     WrittenProperties replistoreWrittenProperties(Environment environment, ResourceLoader loader) {
       WrittenProperties written = PropertyReader.read(environment);

@@ -19,6 +19,7 @@ import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.recipes.session.ManagedWork;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.Comparator;
@@ -56,7 +57,10 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
     ElectionOptions chosen =
         Objects.requireNonNull(options.apply(StoreLeaderWorker.DEFAULT), "options");
     sessions.checkPermitted("worker");
-    return StoreLeaderWorker.start(this, handler, chosen.handOverTimeout());
+    sessions.checkUsable();
+    return ManagedWork.start(
+            () -> StoreLeaderWorker.start(this, handler, chosen.handOverTimeout())::close)
+        ::close;
   }
 
   @Override

@@ -79,7 +79,6 @@ final class StoreLeaderWorker implements LeaderWorker {
 
   static LeaderWorker start(
       QueueElection election, LeaderHandler handler, Duration handOverTimeout) {
-    election.sessions().checkUsable();
     StoreLeaderWorker worker = new StoreLeaderWorker(election, handler, handOverTimeout);
     worker.join();
     return worker;

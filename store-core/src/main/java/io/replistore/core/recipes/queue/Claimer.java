@@ -10,22 +10,25 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.recipes.queue.QueueIndex.Item;
+import io.replistore.core.recipes.queue.StoreClaim.Taken;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestTimeouts;
+import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
-import java.util.Arrays;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Claims an item for one consumer. The item is reserved in the index meanwhile.
  *
- * <p>The value of a claim is a unique mark and the name of this instance. The request is fenced by
- * the session's {@link FenceKey}, so if its outcome stays unknown, the claim is undone without
+ * <p>The value of a claim is a nonce and the name of this instance. The request is fenced by the
+ * session's {@link FenceKey}, so if its outcome stays unknown, the claim is undone without
  * affecting the next one.
  *
  * <p>The same transaction counts the delivery, so the count includes consumers that crash. It
@@ -35,12 +38,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Claimer {
   private final QueueStorage storage;
-  private final QueueMonitor monitor;
+  private final QueueState queue;
   private final BoundSession session;
   private final RequestTimeouts timing;
   private final Item item;
-  private final Piggyback piggyback;
   private final Bytes own;
+  private boolean isByWorker;
+  private @Nullable StoreClaim previous;
 
   /** Whether a request without a response may have created the claim, or still may. */
   private boolean isInDoubt;
@@ -50,18 +54,16 @@ final class Claimer {
 
   Claimer(
       QueueStorage storage,
-      QueueMonitor monitor,
+      QueueState queue,
       BoundSession session,
       RequestTimeouts timing,
-      Item item,
-      Piggyback piggyback) {
-    this.piggyback = piggyback;
+      Item item) {
     this.storage = storage;
-    this.monitor = monitor;
+    this.queue = queue;
     this.session = session;
     this.timing = timing;
     this.item = item;
-    own = Bytes.utf8(Nonces.next() + " " + storage.store().cluster().self().name());
+    own = Bytes.utf8(Nonces.next() + " " + storage.instance());
   }
 
   /** The instance that the value of a claim names; empty before 0.5.0. */
@@ -70,17 +72,22 @@ final class Claimer {
     return fields.length == 2 ? fields[1] : "";
   }
 
+  /** Claims the item for a worker, in the write that completes its {@code previous} one. */
+  @Nullable StoreClaim claimAfter(@Nullable StoreClaim previous) {
+    this.isByWorker = true;
+    this.previous = previous;
+    return claim(null);
+  }
+
   /**
-   * Claims the item; empty if another consumer was faster. Called once.
-   *
-   * @param also operations for the same transaction
+   * Claims the item, and deletes {@code place} with that. Null if another consumer was faster, or
+   * if the item had no delivery left and so became a dead letter. Called once.
    */
-  Optional<StoreClaim> claim(Op... also) {
-    Optional<StoreClaim> claim = Optional.empty();
+  @Nullable StoreClaim claim(@Nullable Place place) {
+    StoreClaim claim = null;
     try {
       session.checkUsable();
-      claim = held(commit(also));
-      return claim;
+      claim = held(commit(place == null ? List.of() : place.deletion()));
     } catch (LeaseNotFoundException e) {
       throw session.leaseNotFound();
     } catch (IndeterminateException e) {
@@ -90,18 +97,22 @@ final class Claimer {
       isInDoubt = true; // for example OutOfMemoryError, possibly after the claim was created
       throw e;
     } finally {
-      if (isInDoubt && claim.isEmpty()) {
+      if (isInDoubt && claim == null) {
         undo();
       }
-      monitor.release(item.mark(), settled);
+      queue.unreserve(item.id(), settled);
     }
+    if (claim != null && place != null) {
+      place.onDeleted();
+    }
+    return claim == null || claim.releaseIfOverLimit() ? null : claim;
   }
 
   /**
    * Commits the claim, and retries once if the outcome is unknown. The retry creates the claim or
    * finds it. It also writes the gate, so the first request has no effect if it arrives later.
    */
-  private TxnResult commit(Op... also) {
+  private TxnResult commit(List<Op> also) {
     ConflictRetry retry = new ConflictRetry(storage::recipe);
     while (true) {
       Revision gate = session.fenceKey().revision();
@@ -114,33 +125,40 @@ final class Claimer {
     }
   }
 
-  private TxnResult commit(Revision gate, Op... also) {
+  private TxnResult commit(Revision gate, List<Op> also) {
     try {
-      return piggyback.commit(storage.store().withReserve(), request(gate, also), timing);
+      return commit(request(gate, also));
     } catch (IndeterminateException e) {
       isInDoubt = true;
       if (Thread.currentThread().isInterrupted()) {
         throw e;
       }
-      Op[] more = Arrays.copyOf(also, also.length + 1);
-      more[also.length] = session.fenceKey().move();
-      return piggyback.commit(storage.store().withReserve(), request(gate, more), timing);
+      List<Op> more = new ArrayList<>(also);
+      more.add(session.fenceKey().move());
+      return commit(request(gate, more));
     }
   }
 
-  private TxnRequest request(Revision gate, Op... also) {
+  private TxnResult commit(TxnRequest request) {
+    RecipeStore reserve = storage.store().withReserve();
+    return previous == null
+        ? Txns.commit(reserve, request, timing)
+        : previous.completeWith(reserve, request, timing);
+  }
+
+  private TxnRequest request(Revision gate, List<Op> also) {
     QueueKeys keys = storage.keys();
-    Bytes claim = keys.claim(item.mark());
-    Op value = Op.get(keys.value(item.mark()));
+    Bytes claim = keys.claim(item.id());
+    Op value = Op.get(keys.value(item.id()));
     return TxnRequest.when(
             session.fenceKey().unmoved(gate),
             Compare.notExists(claim),
-            Compare.createRevision(keys.item(item.mark())).isEqualTo(item.added()),
-            Compare.modRevision(keys.item(item.mark())).isEqualTo(item.modified()))
+            Compare.createRevision(keys.item(item.id())).isEqualTo(item.added()),
+            Compare.modRevision(keys.item(item.id())).isEqualTo(item.modified()))
         .then(
             value,
             Op.put(claim, own, o -> o.lease(session.lease())),
-            Op.put(keys.item(item.mark()), item.deliveries().next().toBytes()),
+            Op.put(keys.item(item.id()), item.deliveries().next().toBytes()),
             Op.nested(TxnRequest.when().then(also)))
         .orElse(
             session.fenceKey().check(),
@@ -153,34 +171,27 @@ final class Claimer {
     return claim != null && claim.value().equals(own);
   }
 
-  private Optional<StoreClaim> held(TxnResult result) {
-    if (result.succeeded()) {
-      return Optional.of(held(result.range(0).first(), result.revision()));
+  private @Nullable StoreClaim held(TxnResult result) {
+    if (!result.succeeded() && !isOwn(result)) {
+      settled = result.revision();
+      return null;
     }
-    KeyValue claim = result.range(1).first();
-    if (claim != null && claim.value().equals(own)) {
-      TxnResult value = (TxnResult) result.results().get(2);
-      return Optional.of(held(value.range(0).first(), claim.createRevision()));
-    }
-    settled = result.revision();
-    return Optional.empty();
-  }
-
-  private StoreClaim held(@Nullable KeyValue value, Revision since) {
-    Bytes content = value == null ? Bytes.empty() : value.value();
-    StoreClaim claim =
-        new StoreClaim(
-            storage,
-            monitor,
-            session,
-            new StoreClaim.Taken(item.mark(), content, item.added(), since, item.deliveries()));
+    // If the first request has created the claim, the retry has read the claim and the value.
+    TxnResult read = result.succeeded() ? result : (TxnResult) result.results().get(2);
+    Revision since =
+        result.succeeded()
+            ? result.revision()
+            : Objects.requireNonNull(result.range(1).first()).createRevision();
+    KeyValue value = read.range(0).first();
+    Taken taken = new Taken(item, value == null ? Bytes.empty() : value.value(), since, isByWorker);
+    StoreClaim claim = new StoreClaim(storage, queue, session, taken);
     claim.start();
     settled = since;
     return claim;
   }
 
   private void undo() {
-    Bytes claim = storage.keys().claim(item.mark());
+    Bytes claim = storage.keys().claim(item.id());
     TxnRequest undo = TxnRequest.when(Compare.value(claim).isEqualTo(own)).then(Op.delete(claim));
     PendingDeletion.undo(session, Op.nested(undo));
   }

@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.queue;
 
-import io.replistore.core.recipes.queue.QueueIndex.Item;
 import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DelayedItems {
   private final TreeSet<Item> byEnd =
-      new TreeSet<>(Comparator.comparingLong(DelayedItems::end).thenComparing(Item::mark));
+      new TreeSet<>(Comparator.comparingLong(DelayedItems::end).thenComparing(Item::id));
   private final int capacity;
   private final BinaryOperator<Item> earlier;
 

@@ -8,8 +8,14 @@ import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.threads.NeverBlocks;
 import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +25,9 @@ final class HandlerCall implements LossListener, NeverBlocks {
   /** How long an interrupted handler has to return. */
   static final Duration GRACE = Duration.ofSeconds(5);
 
+  /** A manual clock can pass the timeout in no time, so a handler also gets this much real time. */
+  private static final Duration REAL_TIME_MIN = Duration.ofSeconds(2);
+
   private static final Logger log = LoggerFactory.getLogger(HandlerCall.class);
 
   /** A chain of causes can have a cycle. */
@@ -27,7 +36,9 @@ final class HandlerCall implements LossListener, NeverBlocks {
   private final QueueStorage storage;
   private final WorkerOptions options;
   private final StoreClaim claim;
-  private final Runnable onAbandoned;
+  private final Owner owner;
+  private final Deadline realTimeout;
+  private final CountDownLatch returned = new CountDownLatch(1);
   private final Thread thread = Thread.currentThread();
 
   /** Why the handler was interrupted; null if it was not. */
@@ -41,14 +52,26 @@ final class HandlerCall implements LossListener, NeverBlocks {
   private boolean isOver;
 
   private volatile boolean isClosing;
-  private volatile Ticker.@Nullable Timer grace;
+  private volatile Ticker.Timer grace = () -> {};
 
-  /** A call on this thread. {@code onAbandoned} must not block. */
-  HandlerCall(QueueStorage storage, WorkerOptions options, StoreClaim claim, Runnable onAbandoned) {
+  /** The worker's side of a call. No method may block. */
+  interface Owner {
+    void onSuccess();
+
+    /** Returns whether the failure is the worker's, so that it costs the item no delivery. */
+    boolean onFailure(StoreClaim claim, Throwable cause);
+
+    void onAbandoned();
+  }
+
+  /** A call on this thread. */
+  HandlerCall(QueueStorage storage, WorkerOptions options, StoreClaim claim, Owner owner) {
     this.storage = storage;
     this.options = options;
     this.claim = claim;
-    this.onAbandoned = onAbandoned;
+    this.owner = owner;
+    this.realTimeout =
+        Deadline.inRealTime(Collections.min(List.of(options.itemTimeout(), REAL_TIME_MIN)));
   }
 
   /**
@@ -57,7 +80,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
    */
   boolean run(QueueHandler handler) {
     Throwable failure = null;
-    Ticker.Timer timeout = null;
+    Ticker.Timer timeout = () -> {};
     try {
       timeout = storage.ticker().schedule(options.itemTimeout(), this::onTimeout);
       claim.onLost(this);
@@ -72,9 +95,10 @@ final class HandlerCall implements LossListener, NeverBlocks {
       isOver = true;
       error = interruption;
     }
+    returned.countDown();
     Thread.interrupted();
-    cancel(timeout);
-    cancel(grace);
+    timeout.cancel();
+    grace.cancel();
     if (isAbandoned) {
       return false;
     }
@@ -82,8 +106,8 @@ final class HandlerCall implements LossListener, NeverBlocks {
       fail(error, error, failure);
     } else if (failure != null) {
       fail(withRootCause(failure), "the handler threw", failure);
-    } else {
-      claim.finish();
+    } else if (claim.finish()) {
+      owner.onSuccess();
     }
     return true;
   }
@@ -97,14 +121,8 @@ final class HandlerCall implements LossListener, NeverBlocks {
     return text.contains(root.toString()) ? text : text + "; caused by " + root;
   }
 
-  private static void cancel(Ticker.@Nullable Timer timer) {
-    if (timer != null) {
-      timer.cancel();
-    }
-  }
-
   private void fail(String error, String logged, @Nullable Throwable cause) {
-    claim.release(backoff(), error);
+    release(error, cause, true);
     log.warn(
         "queue '{}': delivery {} of the item added at revision {} failed: {}",
         storage.printableName(),
@@ -114,17 +132,33 @@ final class HandlerCall implements LossListener, NeverBlocks {
         cause);
   }
 
-  /** An item that a deployment has interrupted is not at fault. */
-  private Duration backoff() {
+  private void release(String error, @Nullable Throwable cause, boolean waits) {
     if (isClosing) {
-      return Duration.ZERO;
+      claim.giveBack(
+          Duration.ZERO, waits); // An item that a deployment has interrupted is not at fault.
+    } else if (claim.isHeld()
+        && owner.onFailure(claim, cause == null ? new TimeoutException(error) : cause)) {
+      claim.giveBack(backoff(), waits);
+    } else {
+      claim.release(backoff(), error, waits);
     }
+  }
+
+  private Duration backoff() {
     double millis = options.backoffMin().toMillis() * Math.pow(2, claim.deliveries() - 1.0);
     return Backoff.jittered(
         Duration.ofMillis(Math.min((long) millis, options.backoffMax().toMillis())));
   }
 
   private void onTimeout() {
+    try {
+      // Only with a manual clock is any time left.
+      if (returned.await(realTimeout.leftNanos(), TimeUnit.NANOSECONDS)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     interrupt(
         "the handler took longer than the itemTimeout of "
             + MessageText.duration(options.itemTimeout()));
@@ -159,14 +193,14 @@ final class HandlerCall implements LossListener, NeverBlocks {
       }
       isOver = true;
     }
-    cancel(grace);
+    grace.cancel();
     log.warn(
         "queue '{}': abandoned the handler of the item added at revision {}, which ignores its interrupt; thread: {}; {}",
         storage.printableName(),
         claim.added().value(),
         MessageText.line(thread.getName()),
         error);
-    claim.releaseInBackground(backoff(), error);
-    onAbandoned.run();
+    release(error, null, false);
+    owner.onAbandoned();
   }
 }

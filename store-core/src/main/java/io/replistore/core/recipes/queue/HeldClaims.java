@@ -3,11 +3,12 @@ package io.replistore.core.recipes.queue;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.watch.Event;
-import io.replistore.core.recipes.queue.StoreClaim.End;
+import io.replistore.core.recipes.queue.ClaimState.Change;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Tracks the claims held in this process and detects when they end. Not thread-safe. The returned
@@ -16,7 +17,15 @@ import java.util.Map;
 final class HeldClaims {
   private final QueueKeys keys;
   private final QueueIndex index;
-  private final Map<String, StoreClaim> held = new HashMap<>();
+  private final Map<String, Held> held = new HashMap<>();
+
+  /**
+   * A claim.
+   *
+   * @param since the revision that created it
+   * @param onGone takes what the deletion of its key has shown
+   */
+  record Held(String id, Revision since, Thread taker, Consumer<Change> onGone) {}
 
   HeldClaims(QueueKeys keys, QueueIndex index) {
     this.keys = keys;
@@ -24,25 +33,25 @@ final class HeldClaims {
   }
 
   /** Adds a claim. Returns the action to run if it is already gone and may have a successor. */
-  List<Runnable> add(StoreClaim claim) {
+  List<Runnable> add(Held claim) {
     if (isMissing(claim)) {
       return List.of(missing(claim));
     }
-    held.put(claim.mark(), claim);
+    held.put(claim.id(), claim);
     return List.of();
   }
 
-  void remove(StoreClaim claim) {
-    held.remove(claim.mark(), claim);
+  void remove(Held claim) {
+    held.remove(claim.id(), claim);
   }
 
-  boolean has(String mark) {
-    return held.containsKey(mark);
+  boolean has(String id) {
+    return held.containsKey(id);
   }
 
   /** Whether {@code thread} has taken one of the claims. */
   boolean hasOneOf(Thread thread) {
-    return held.values().stream().anyMatch(claim -> claim.isTakenBy(thread));
+    return held.values().stream().anyMatch(claim -> claim.taker().equals(thread));
   }
 
   boolean isEmpty() {
@@ -66,18 +75,18 @@ final class HeldClaims {
    * A completion also removes the item. If the item is gone, another consumer may have completed
    * it.
    */
-  private Runnable missing(StoreClaim claim) {
-    End end = index.hasItem(claim.mark()) ? End.LOST : End.UNKNOWN;
-    return () -> claim.onGone(end);
+  private Runnable missing(Held claim) {
+    Change end = index.hasItem(claim.id()) ? Change.LOST : Change.GONE;
+    return () -> claim.onGone().accept(end);
   }
 
-  private boolean isMissing(StoreClaim claim) {
+  private boolean isMissing(Held claim) {
     // A very recent claim may not have reached the index yet.
     return !isListed(claim) && claim.since().isBefore(index.revision());
   }
 
-  private boolean isListed(StoreClaim claim) {
-    KeyValue there = index.claim(claim.mark());
+  private boolean isListed(Held claim) {
+    KeyValue there = index.claim(claim.id());
     return there != null && there.createRevision().equals(claim.since());
   }
 
@@ -85,10 +94,11 @@ final class HeldClaims {
   List<Runnable> after(List<Event> events) {
     List<Runnable> gone = new ArrayList<>();
     for (Event event : events) {
-      StoreClaim claim = isEndOfClaim(event) ? held.get(keys.mark(event.key())) : null;
+      Held claim = isEndOfClaim(event) ? held.get(keys.id(event.key())) : null;
       if (claim != null && claim.since().isBefore(event.revision())) {
-        End end = isCompleted(claim, event.revision(), events) ? End.COMPLETED : End.LOST;
-        gone.add(() -> claim.onGone(end));
+        Change end =
+            isCompleted(claim, event.revision(), events) ? Change.SEEN_COMPLETED : Change.LOST;
+        gone.add(() -> claim.onGone().accept(end));
       }
     }
     return gone;
@@ -98,9 +108,9 @@ final class HeldClaims {
     return event.type() == Event.Type.DELETE && keys.part(event.key()) == QueueKeys.Part.CLAIM;
   }
 
-  private boolean isCompleted(StoreClaim claim, Revision revision, List<Event> events) {
+  private boolean isCompleted(Held claim, Revision revision, List<Event> events) {
     return events.stream()
         .filter(event -> event.type() == Event.Type.DELETE && event.revision().equals(revision))
-        .anyMatch(event -> event.key().equals(keys.item(claim.mark())));
+        .anyMatch(event -> event.key().equals(keys.item(claim.id())));
   }
 }

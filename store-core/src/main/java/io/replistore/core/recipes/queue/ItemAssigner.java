@@ -1,29 +1,42 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Revision;
-import io.replistore.core.recipes.queue.QueueIndex.Item;
+import io.replistore.core.recipes.queue.Waiter.Choice;
+import io.replistore.core.recipes.queue.Waiter.Worker;
 import io.replistore.core.time.AbsoluteTimer;
 import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns a queue's items to this process's waiting threads, and wakes only those threads. For a
- * short time, one item is left to each consumer of another process that is ahead in the line.
- * Guarded by the monitor's lock.
+ * Assigns a queue's items to this process's waiting threads, and wakes only those threads. Each
+ * item has one first claimant among the consumers of all processes, and one among the workers. The
+ * others leave the item to it for a while, so claims do not race. Not thread-safe.
  */
 final class ItemAssigner {
-  /** How long an item is left to consumers that have waited longer. */
+  /** How long an item is left to each instance whose workers rank before those of this one. */
+  static final Duration TAKEOVER = Duration.ofMillis(500);
+
+  /** After this many instances were busy, few are idle, and so they may all try. */
+  private static final int TAKEOVERS_MAX = 4;
+
+  /** A worker looks for its share among this many items, which limits how far it passes others. */
+  private static final int WINDOW = 64;
+
+  /** How long an item is left to a consumer that has waited longer. */
   private static final long PASS_OVER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
@@ -33,198 +46,229 @@ final class ItemAssigner {
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final QueueIndex index;
-  private final Isolation isolation;
+  private final PoisonMessages poison;
   private final Ticker ticker;
+  private final String instance;
   private final Runnable onAlarm;
-  private final Spread spread = new Spread();
 
-  /** The waiting threads, in arrival order. */
-  private final Map<Long, QueueWaiter> waiting = new TreeMap<>();
+  // The waiting threads, in arrival order.
+  private final Set<Waiter> consumers = new LinkedHashSet<>();
+  private final Set<Waiter> workers = new LinkedHashSet<>();
 
-  /** The waiting threads that have a place in the line, by place. */
-  private final Map<String, QueueWaiter> inLine = new HashMap<>();
-
-  /** Items that were assigned but not yet picked up. */
-  private final Map<QueueWaiter, Item> assigned = new HashMap<>();
-
-  /** Whether the last round held a waiter back for a suspect. */
-  private boolean isHoldingBack;
+  private final Map<String, Waiter> byPlace = new HashMap<>();
 
   /** Fires when the passage of time alone can change the assignment. */
-  private Ticker.@Nullable Timer alarm;
+  private Ticker.Timer alarm = () -> {};
 
-  /**
-   * Creates an assigner without waiters.
-   *
-   * @param onAlarm must call {@link #match}
-   */
-  ItemAssigner(QueueIndex index, Isolation isolation, Ticker ticker, Runnable onAlarm) {
-    this.isolation = isolation;
+  /** {@code onAlarm} must call {@link #match}. */
+  ItemAssigner(
+      QueueIndex index, HeldClaims held, Ticker ticker, String instance, Runnable onAlarm) {
     this.index = index;
+    this.poison = new PoisonMessages(index, held);
     this.ticker = ticker;
+    this.instance = instance;
     this.onAlarm = onAlarm;
   }
 
-  /** The item that {@code turn} should claim, now reserved; null if it has to wait. */
-  @Nullable Item next(QueueWaiter turn) {
-    if (!assigned.containsKey(turn)) {
-      waiting.put(turn.number(), turn);
-      String place = turn.place();
-      if (place != null) {
-        inLine.put(place, turn);
-        index.line().stay(place);
+  /** The item that {@code waiter} should claim, now reserved; null if it has to wait. */
+  @Nullable Item next(Waiter waiter) {
+    if (waiter.assigned == null) {
+      (waiter.worker == null ? consumers : workers).add(waiter);
+      if (waiter.place != null) {
+        byPlace.put(waiter.place, waiter);
+        index.line().setLeaving(waiter.place, false);
       }
       match();
     }
-    return assigned.remove(turn);
+    Item item = waiter.assigned;
+    waiter.assigned = null;
+    return item;
   }
 
-  /** {@code turn} stops waiting, permanently or for now. */
-  void leave(QueueWaiter turn) {
-    remove(turn);
-    Item unclaimed = assigned.remove(turn);
-    if (unclaimed != null) {
-      index.release(unclaimed.mark(), Revision.ZERO);
-      match();
+  /** {@code waiter} stops waiting, permanently or for now. */
+  void leave(Waiter waiter) {
+    remove(waiter);
+    if (waiter.assigned != null) {
+      index.release(waiter.assigned.id(), Revision.ZERO);
+      waiter.assigned = null;
     }
+    match();
   }
 
-  private void remove(QueueWaiter turn) {
-    waiting.remove(turn.number());
-    String place = turn.place();
-    if (place != null) {
-      inLine.remove(place);
-    }
+  private void remove(Waiter waiter) {
+    (waiter.worker == null ? consumers : workers).remove(waiter);
+    byPlace.remove(waiter.place);
   }
 
-  void onWorkerClaim(boolean isWon) {
-    spread.onClaim(isWon);
-  }
-
-  void onClaimEnded() {
-    if (isHoldingBack) {
-      match();
-    }
-  }
-
-  /**
-   * Assigns the available items to the waiters whose turn it is. Called after each index change.
-   */
+  /** Assigns the available items to the waiters whose turn it is. Called after each change. */
   void match() {
-    if (alarm != null) {
-      alarm.cancel();
-      alarm = null;
-    }
-    while (!waiting.isEmpty()) {
-      Matching matching = new Matching();
-      matching.run();
-      matching.gifts.forEach((turn, item) -> give(turn, matching.spreadOut(turn, item)));
-      isHoldingBack = !matching.heldBack.isEmpty();
-      if (matching.isCutShort) {
-        continue;
-      }
-      if (waiting.isEmpty() || matching.rerunNanos == Long.MAX_VALUE) {
-        return;
-      }
-      Optional<Ticker.Timer> timer = AbsoluteTimer.set(ticker, matching.rerunNanos, onAlarm);
-      if (timer.isPresent()) {
-        alarm = timer.get();
-        return;
+    alarm.cancel();
+    while (!consumers.isEmpty() || !workers.isEmpty()) {
+      Round round = new Round();
+      if (!round.assignOne()) {
+        Optional<Ticker.Timer> timer =
+            round.rerunNanos == Long.MAX_VALUE
+                ? Optional.of(() -> {})
+                : AbsoluteTimer.set(ticker, round.rerunNanos, onAlarm);
+        if (timer.isPresent()) {
+          alarm = timer.get();
+          return;
+        }
       }
     }
   }
 
-  private void give(QueueWaiter turn, Item item) {
-    remove(turn);
-    index.take(item.mark());
-    String place = turn.place();
-    if (place != null) {
-      index.line().leave(place);
-    }
-    isolation.onAssigned(turn, item, ticker.nanos());
-    assigned.put(turn, item);
-    turn.wake();
-  }
-
-  /** One round of assignment. Each place in the line and each thread is visited once. */
-  private final class Matching {
-    final Map<QueueWaiter, Item> gifts = new LinkedHashMap<>();
-
-    /** The waiters that get no item in this round, because of a suspect. */
-    final Set<QueueWaiter> heldBack = new HashSet<>();
-
-    /** Whether another round must follow, which sees the gifts of this one as reserved. */
-    boolean isCutShort;
-
-    /** When the result may differ without an index change. */
+  /** One search for a waiter and its item. */
+  private final class Round {
+    /** When the result may differ without a change of the index. */
     long rerunNanos = Long.MAX_VALUE;
 
     private final long nowNanos = ticker.nanos();
     private final long nowMillis = ticker.epochMillis();
-    private final Iterator<String> line = index.line().places().iterator();
-    private final Iterator<QueueWaiter> inOrder = waiting.values().iterator();
 
-    void run() {
+    boolean assignOne() {
       index.endDelays(nowMillis, nowNanos);
       if (index.nextDelayEndMillis() != Long.MAX_VALUE) {
         rerunAt(index.nextDelayEndMillis());
       }
+      Iterator<Item> items = index.free().iterator();
+      return items.hasNext()
+          && isDue(items.next())
+          && ((!consumers.isEmpty() && assignToConsumer()) || assignToWorker());
+    }
+
+    /** The n-th new item is for the n-th place in the line. */
+    private boolean assignToConsumer() {
+      Iterator<String> line = index.line().consumers();
       for (Item item : index.free()) {
-        if (isEveryoneServed()) {
-          return;
+        if (!isDue(item)) {
+          break;
         }
-        if (item.dueMillis() > nowMillis) {
-          rerunAt(item.dueMillis());
-          return;
+        long leftNanos = PASS_OVER_NANOS - item.waitedNanos(nowMillis, nowNanos);
+        Waiter next =
+            leftNanos > 0 && line.hasNext()
+                ? byPlace.get(line.next())
+                : consumers.iterator().next();
+        if (next != null) {
+          return offer(next, item)
+              || List.copyOf(consumers).stream().anyMatch(other -> offer(other, item));
         }
-        long leftNanos = leftNanos(item);
-        QueueWaiter next = nextFor(item, leftNanos > 0);
-        if (next == null) {
-          if (!isEveryoneServed()) {
-            rerunIn(leftNanos);
+        rerunIn(leftNanos);
+      }
+      return false;
+    }
+
+    private boolean assignToWorker() {
+      Set<String> unserved = new HashSet<>(); // The threads of one worker would find the same.
+      for (Waiter waiter : workers) {
+        Worker worker = Objects.requireNonNull(waiter.worker);
+        if (waiter.isProbe() || unserved.add(worker.placePrefix())) {
+          Item item =
+              waiter.isProbe() ? probe(worker.choice()) : share(worker, waiter.deliveriesMax);
+          if (item != null && offer(waiter, item)) {
+            return true;
           }
-          continue;
-        }
-        boolean isSuspect = next.suspects(item);
-        if (gifts.isEmpty() || !isSuspect) {
-          gifts.put(next, item);
-        }
-        if (isSuspect) {
-          isCutShort = true;
-          return;
         }
       }
+      return false;
     }
 
-    /** {@code item}, or for a worker another one of the backlog. New items follow the line. */
-    Item spreadOut(QueueWaiter turn, Item item) {
-      Predicate<Item> isBacklog =
-          one -> one.dueMillis() <= nowMillis && leftNanos(one) <= 0 && !turn.suspects(one);
-      return spread.isActive() && turn.isWorker() && isBacklog.test(item)
-          ? spread.pick(
-              item, index.following(item), isBacklog.and(one -> !gifts.containsValue(one)))
-          : item;
-    }
-
-    private boolean isEveryoneServed() {
-      return gifts.size() + heldBack.size() == waiting.size();
-    }
-
-    private boolean isServed(QueueWaiter turn) {
-      return gifts.containsKey(turn) || heldBack.contains(turn);
-    }
-
-    /** The next waiter that may get {@code item}. */
-    private @Nullable QueueWaiter nextFor(Item item, boolean followsLine) {
-      while (true) {
-        QueueWaiter next = followsLine ? nextInLine() : next();
-        long untilNanos = next == null ? Long.MIN_VALUE : isolation.heldBackUntil(next, item);
-        if (untilNanos <= nowNanos) {
-          return next;
+    /**
+     * Among the first items of the highest priority, the one for which this instance ranks best.
+     */
+    private @Nullable Item share(Worker worker, long deliveriesMax) {
+      Item first = null;
+      Item best = null;
+      int bestRank = Integer.MAX_VALUE;
+      int seen = 0;
+      for (Item item : index.free()) {
+        if (bestRank == 0 || seen == WINDOW || !isDue(item)) {
+          break;
         }
-        heldBack.add(next);
+        if (item.deliveries().count() + 1 == deliveriesMax
+            && worker.hasJustFailed().test(item)
+            && index.line().hasOtherThan(worker.placePrefix())) {
+          continue; // One worker alone must not use up its deliveries.
+        }
+        first = first == null ? item : first;
+        if (!index.haveSamePriority(first, item)) {
+          // With a backlog, the first claimant is probably busy, and an urgent item must not wait.
+          return best == null && hasWaited(item, 1) ? first : best;
+        }
+        seen++;
+        int rank = index.line().rank(instance, item);
+        if (rank < bestRank && hasWaited(item, rank)) {
+          best = item;
+          bestRank = rank;
+        }
+      }
+      return best;
+    }
+
+    /** One of the items that can best afford another failed delivery. */
+    private @Nullable Item probe(Choice choice) {
+      List<Item> freshest = new ArrayList<>();
+      long fewest = Long.MAX_VALUE;
+      for (Item item : index.free()) {
+        long count = item.deliveries().count();
+        if (!isDue(item)) {
+          break;
+        } else if (count <= fewest && hasWaited(item, index.line().rank(instance, item))) {
+          if (count < fewest) {
+            freshest.clear();
+            fewest = count;
+          }
+          freshest.add(item);
+        }
+      }
+      return freshest.isEmpty()
+          ? null
+          : freshest.get(
+              switch (choice) {
+                case SHARE, FIRST -> 0;
+                case LAST -> freshest.size() - 1;
+                case ANY -> ThreadLocalRandom.current().nextInt(freshest.size());
+              });
+    }
+
+    /**
+     * Whether the {@code rank} instances ahead of this one have had their time to claim {@code
+     * item}.
+     */
+    private boolean hasWaited(Item item, int rank) {
+      long leftNanos =
+          Math.min(rank, TAKEOVERS_MAX) * TAKEOVER.toNanos()
+              - item.waitedNanos(nowMillis, nowNanos);
+      if (rank > 0 && leftNanos > 0) {
+        rerunIn(leftNanos);
+        return false;
+      }
+      return true;
+    }
+
+    /** Assigns {@code item}, unless a poison message holds {@code waiter} back. */
+    private boolean offer(Waiter waiter, Item item) {
+      long untilNanos = poison.heldBackUntil(waiter, item);
+      if (untilNanos > nowNanos) {
         rerunNanos = Math.min(rerunNanos, untilNanos);
+        return false;
       }
+      remove(waiter);
+      index.take(item.id());
+      if (waiter.place != null) {
+        index.line().setLeaving(waiter.place, true);
+      }
+      poison.onAssigned(waiter, item, nowNanos);
+      waiter.assigned = item;
+      waiter.changed.release();
+      return true;
+    }
+
+    private boolean isDue(Item item) {
+      if (item.dueMillis() > nowMillis) {
+        rerunAt(item.dueMillis());
+      }
+      return item.dueMillis() <= nowMillis;
     }
 
     private void rerunAt(long millis) {
@@ -233,39 +277,6 @@ final class ItemAssigner {
 
     private void rerunIn(long nanos) {
       rerunNanos = Math.min(rerunNanos, Nanos.plus(nowNanos, nanos));
-    }
-
-    /** How much longer an item is left to other processes. */
-    private long leftNanos(Item item) {
-      long sinceDue =
-          item.dueMillis() == ItemOrder.ALWAYS_DUE
-              ? Long.MAX_VALUE
-              : Nanos.ofMillis(nowMillis - item.dueMillis());
-      return PASS_OVER_NANOS - Math.min(sinceDue, nowNanos - item.openSinceNanos());
-    }
-
-    /**
-     * The next waiter in the line, or else behind it; null if that waiter is in another process.
-     */
-    private @Nullable QueueWaiter nextInLine() {
-      while (line.hasNext()) {
-        QueueWaiter turn = inLine.get(line.next());
-        if (turn == null || !isServed(turn)) {
-          return turn;
-        }
-      }
-      return next();
-    }
-
-    /** The next waiter of this process. */
-    private @Nullable QueueWaiter next() {
-      while (inOrder.hasNext()) {
-        QueueWaiter turn = inOrder.next();
-        if (!isServed(turn)) {
-          return turn;
-        }
-      }
-      return null;
     }
   }
 }

@@ -21,8 +21,8 @@ public enum ItemOrder {
   private static final Pattern PREFIX = Pattern.compile("(\\p{XDigit}+-)?");
 
   /**
-   * The replacement character for invalid UTF-8. A mark that has it cannot be mapped back to its
-   * key.
+   * The replacement character for invalid UTF-8. An item ID that has it cannot be mapped back to
+   * its key.
    */
   private static final String UNREADABLE = "\uFFFD";
 
@@ -65,18 +65,18 @@ public enum ItemOrder {
     };
   }
 
-  /** Whether {@code mark} is valid for an item of this kind of queue. */
-  boolean fits(String mark) {
-    return mark.length() > prefixLength
-        && PREFIX.matcher(prefix(mark)).matches()
-        && !mark.contains(UNREADABLE);
+  /** Whether {@code id} is valid for an item of this kind of queue. */
+  boolean fits(String id) {
+    return id.length() > prefixLength
+        && PREFIX.matcher(prefix(id)).matches()
+        && !id.contains(UNREADABLE);
   }
 
-  String prefix(String mark) {
-    return mark.substring(0, prefixLength);
+  String prefix(String id) {
+    return id.substring(0, prefixLength);
   }
 
-  long dueMillis(String mark) {
-    return this == DELAY ? Long.parseUnsignedLong(mark, 0, prefixLength - 1, RADIX) : ALWAYS_DUE;
+  long dueMillis(String id) {
+    return this == DELAY ? Long.parseUnsignedLong(id, 0, prefixLength - 1, RADIX) : ALWAYS_DUE;
   }
 }

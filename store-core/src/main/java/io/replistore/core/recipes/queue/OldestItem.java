@@ -29,7 +29,7 @@ record OldestItem(AdminScope scope, ItemOrder order, QueueKeys keys) {
     long now = scope.sessions().context().ticker().epochMillis();
     return head(keys.items()).stream()
         .findFirst()
-        .map(first -> Duration.ofMillis(Math.max(0, now - order.dueMillis(keys.mark(first.key())))))
+        .map(first -> Duration.ofMillis(Math.max(0, now - order.dueMillis(keys.id(first.key())))))
         .orElse(Duration.ZERO);
   }
 
@@ -45,7 +45,7 @@ record OldestItem(AdminScope scope, ItemOrder order, QueueKeys keys) {
   }
 
   private KeyRange laterPriorities(KeyValue item) {
-    KeyRange same = KeyRange.prefix(keys.item(order.prefix(keys.mark(item.key()))));
+    KeyRange same = KeyRange.prefix(keys.item(order.prefix(keys.id(item.key()))));
     return same.equals(keys.items())
         ? KeyRange.none()
         : KeyRange.closedOpen(
@@ -55,7 +55,7 @@ record OldestItem(AdminScope scope, ItemOrder order, QueueKeys keys) {
 
   private List<KeyValue> head(KeyRange items) {
     return scope.firstKeys(items, KEYS_PER_READ).stream()
-        .filter(item -> order.fits(keys.mark(item.key())))
+        .filter(item -> order.fits(keys.id(item.key())))
         .toList();
   }
 }

@@ -117,10 +117,10 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
       String queue,
       Collection<String> ids,
       BiPredicate<QueueStorage, String> action) {
-    List<String> marks = List.copyOf(ids);
-    if (marks.size() > PageOptions.LIMIT_MAX) {
+    List<String> itemIds = List.copyOf(ids);
+    if (itemIds.size() > PageOptions.LIMIT_MAX) {
       throw new InvalidArgumentException(
-          "ids", marks.size() + " IDs", "must be at most " + PageOptions.LIMIT_MAX + " per call");
+          "ids", itemIds.size() + " IDs", "must be at most " + PageOptions.LIMIT_MAX + " per call");
     }
     QueueStorage storage = new QueueStorage(scope.sessions(), order(), queue, QueueOptions.DEFAULT);
     String subject =
@@ -129,23 +129,23 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
             + " name="
             + MessageText.quoted(queue)
             + " requested="
-            + marks.size()
+            + itemIds.size()
             + " ids="
-            + MessageText.quoted(String.join(",", marks));
+            + MessageText.quoted(String.join(",", itemIds));
     return scope.logged(
         operation,
         subject,
         () -> {
           scope.checkWrite(operation, storage.keys().keys().all());
-          return applyToEach(operation, marks, mark -> action.test(storage, mark));
+          return applyToEach(operation, itemIds, id -> action.test(storage, id));
         });
   }
 
-  private static int applyToEach(String operation, List<String> marks, Predicate<String> action) {
+  private static int applyToEach(String operation, List<String> itemIds, Predicate<String> action) {
     int done = 0;
     try {
-      for (String mark : marks) {
-        done += action.test(mark) ? 1 : 0;
+      for (String id : itemIds) {
+        done += action.test(id) ? 1 : 0;
       }
       return done;
     } catch (StoreException e) {
@@ -156,16 +156,16 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
                   + " failed after "
                   + done
                   + " of "
-                  + marks.size()
+                  + itemIds.size()
                   + " dead letters; safe to repeat with the same IDs",
               e);
     }
   }
 
-  private static boolean redriveOne(QueueStorage queue, String mark) {
+  private static boolean redriveOne(QueueStorage queue, String id) {
     QueueKeys dead = queue.keys().deadLetters();
     TxnResult found =
-        ifUnclaimed(queue, mark, List.of(Op.get(dead.item(mark)), Op.get(dead.value(mark))));
+        ifUnclaimed(queue, id, List.of(Op.get(dead.item(id)), Op.get(dead.value(id))));
     if (!found.succeeded()) {
       return false;
     }
@@ -173,23 +173,22 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
     KeyValue value = found.range(1).first();
     // A claim writes the item's key, so this also fails if a consumer has been faster.
     Compare unchanged = Compare.modRevision(item.key()).isEqualTo(item.modRevision());
-    return queue
+    return new QueueProducer(queue)
         .readmit(
             Deliveries.of(item.value()).record(),
             value == null ? Bytes.empty() : value.value(),
             unchanged,
-            dead.completion(mark))
+            dead.completion(id))
         .succeeded();
   }
 
-  private static boolean discardOne(QueueStorage queue, String mark) {
-    return ifUnclaimed(queue, mark, queue.keys().deadLetters().completion(mark)).succeeded();
+  private static boolean discardOne(QueueStorage queue, String id) {
+    return ifUnclaimed(queue, id, queue.keys().deadLetters().completion(id)).succeeded();
   }
 
-  private static TxnResult ifUnclaimed(QueueStorage queue, String mark, List<Op> ops) {
+  private static TxnResult ifUnclaimed(QueueStorage queue, String id, List<Op> ops) {
     QueueKeys dead = queue.keys().deadLetters();
-    List<Compare> guard =
-        List.of(Compare.exists(dead.item(mark)), Compare.notExists(dead.claim(mark)));
+    List<Compare> guard = List.of(Compare.exists(dead.item(id)), Compare.notExists(dead.claim(id)));
     return Txns.commit(queue.store(), new TxnRequest(guard, ops, List.of()));
   }
 

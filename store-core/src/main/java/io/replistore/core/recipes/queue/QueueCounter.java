@@ -40,9 +40,8 @@ final class QueueCounter {
         new LinkedHashMap<>(16, 0.75f, true);
 
     synchronized QueueCounter of(RecipeStore store, QueueKeys keys) {
-      QueueCounter counter =
-          counters.computeIfAbsent(
-              Map.entry(store, keys.added()), absent -> new QueueCounter(store, keys));
+      var key = Map.entry(store, keys.added());
+      QueueCounter counter = counters.computeIfAbsent(key, absent -> new QueueCounter(store, keys));
       if (counters.size() > QUEUES_MAX) {
         counters.remove(counters.keySet().iterator().next());
       }

@@ -11,11 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +28,7 @@ final class QueueIndex {
 
   private Map<String, Item> items = new HashMap<>();
   private Map<String, KeyValue> claims = new HashMap<>();
-  private ConsumerLine line = new ConsumerLine();
+  private Line line = new Line();
 
   /** The items that can be claimed, in their order. */
   private TreeSet<Item> free;
@@ -53,33 +50,7 @@ final class QueueIndex {
   /** Items that stay hidden until the index reaches a revision that a consumer has already seen. */
   private final Map<String, Revision> settled = new HashMap<>();
 
-  /** The entries of {@link #settled} by revision, possibly with stale ones. */
-  private final PriorityQueue<Settled> nextSettled =
-      new PriorityQueue<>(Comparator.comparing(Settled::known));
-
   private Revision revision = Revision.ZERO;
-
-  /**
-   * An item.
-   *
-   * @param added its create revision
-   * @param modified the revision that wrote {@code deliveries}
-   * @param dueMillis its wall-clock due time
-   * @param openSinceNanos when this process saw that it was unclaimed
-   */
-  record Item(
-      String mark,
-      Revision added,
-      Revision modified,
-      Deliveries deliveries,
-      long dueMillis,
-      long openSinceNanos) {
-    Item openSince(long nanos) {
-      return new Item(mark, added, modified, deliveries, dueMillis, nanos);
-    }
-  }
-
-  private record Settled(String mark, Revision known) {}
 
   /**
    * Starts empty, until the queue is listed.
@@ -92,9 +63,9 @@ final class QueueIndex {
     this.keys = keys;
     this.freeMax = freeMax;
     this.inOrder =
-        Comparator.<Item, String>comparing(item -> order.prefix(item.mark()))
+        Comparator.<Item, String>comparing(item -> order.prefix(item.id()))
             .thenComparing(Item::added)
-            .thenComparing(Item::mark);
+            .thenComparing(Item::id);
     this.free = new TreeSet<>(inOrder);
     this.delayed = new DelayedItems(freeMax / 4, inOrder);
   }
@@ -103,8 +74,7 @@ final class QueueIndex {
     return revision;
   }
 
-  /** The waiting consumers of all processes. */
-  ConsumerLine line() {
+  Line line() {
     return line;
   }
 
@@ -129,12 +99,16 @@ final class QueueIndex {
   /** Stops hiding items until a revision, because a repair has discarded that revision. */
   void forgetSettled() {
     settled.clear();
-    nextSettled.clear();
   }
 
   /** Whether all known items are taken, but there may be more. */
   boolean isUsedUp() {
     return free.isEmpty() && firstOmitted != null;
+  }
+
+  /** Whether another listing would add items that may be due. */
+  boolean canGrow(long millis) {
+    return firstOmitted != null && free.size() < freeMax / 2 && first(millis).isPresent();
   }
 
   /**
@@ -153,12 +127,12 @@ final class QueueIndex {
     if (lastWanted == null || keys.part(entry.key()) != QueueKeys.Part.ITEM) {
       return false;
     }
-    String mark = keys.mark(entry.key());
-    if (!order.fits(mark)) {
+    String id = keys.id(entry.key());
+    if (!order.fits(id)) {
       return false;
     }
-    String prefix = order.prefix(mark);
-    Revision after = RevisionStamps.createdAfter(entry, mark.substring(prefix.length()));
+    String prefix = order.prefix(id);
+    Revision after = RevisionStamps.createdAfter(entry, id.substring(prefix.length()));
     Item earliestUnread =
         new Item(prefix, after.next(), after.next(), Deliveries.NONE, ItemOrder.ALWAYS_DUE, 0);
     if (firstOmitted != null && inOrder.compare(earliestUnread, firstOmitted) > 0) {
@@ -174,7 +148,7 @@ final class QueueIndex {
   private void omitFrom(Item position) {
     if (firstOmitted == null || inOrder.compare(position, firstOmitted) < 0) {
       firstOmitted = position;
-      List.copyOf(free.tailSet(position)).forEach(item -> forget(item.mark()));
+      List.copyOf(free.tailSet(position)).forEach(item -> forget(item.id()));
     }
   }
 
@@ -208,63 +182,61 @@ final class QueueIndex {
     if (now.isAfter(revision)) {
       revision = now;
     }
-    for (Settled next = nextSettled.peek();
-        next != null && !next.known().isAfter(revision);
-        next = nextSettled.peek()) {
-      nextSettled.remove();
-      if (settled.remove(next.mark(), next.known())) {
-        update(next.mark());
+    for (String id : List.copyOf(settled.keySet())) {
+      if (settled.computeIfPresent(id, (same, known) -> known.isAfter(revision) ? known : null)
+          == null) {
+        update(id);
       }
     }
   }
 
   /** Records that a watched key exists or has changed. */
   void put(KeyValue entry, long nanos) {
-    String mark = keys.mark(entry.key());
+    String id = keys.id(entry.key());
     switch (keys.part(entry.key())) {
       case CLAIM -> {
-        claims.put(mark, entry);
-        update(mark);
+        claims.put(id, entry);
+        update(id);
       }
       case ITEM -> {
-        if (order.fits(mark)) {
+        if (order.fits(id)) {
           open(
               new Item(
-                  mark,
+                  id,
                   entry.createRevision(),
                   entry.modRevision(),
                   Deliveries.of(entry.value()),
-                  order.dueMillis(mark),
+                  order.dueMillis(id),
                   nanos));
         }
       }
-      case LINE -> line.add(mark, entry.createRevision());
+      case LINE -> line.add(id, entry);
     }
   }
 
   private void delete(Bytes key, long nanos) {
-    String mark = keys.mark(key);
+    String id = keys.id(key);
     switch (keys.part(key)) {
       case CLAIM -> {
-        claims.remove(mark);
-        Item item = items.get(mark);
+        claims.remove(id);
+        Item item = items.get(id);
         if (item != null) {
           open(item.openSince(nanos));
         }
       }
-      case ITEM -> forget(mark);
-      case LINE -> line.remove(mark);
+      case ITEM -> forget(id);
+      case LINE -> line.remove(id);
     }
   }
 
   private void open(Item item) {
-    forget(item.mark());
-    items.put(item.mark(), item);
-    update(item.mark());
+    forget(item.id());
+    items.put(item.id(), item);
+    update(item.id());
   }
 
-  private void forget(String mark) {
-    Item item = items.remove(mark);
+  private void forget(String id) {
+    Item item = items.remove(id);
     if (item != null) {
       free.remove(item);
       delayed.remove(item);
@@ -272,19 +244,19 @@ final class QueueIndex {
   }
 
   /** Recomputes whether an item can be claimed. */
-  private void update(String mark) {
-    Item item = items.get(mark);
+  private void update(String id) {
+    Item item = items.get(id);
     if (item == null) {
       return;
     }
-    if (claims.containsKey(mark) || reserved.contains(mark) || settled.containsKey(mark)) {
+    if (claims.containsKey(id) || reserved.contains(id) || settled.containsKey(id)) {
       free.remove(item);
       delayed.remove(item);
     } else if (item.deliveries().notBeforeMillis() > nowMillis) {
       free.remove(item); // it is there if the wall clock was set back
       Item evicted = delayed.add(item);
       if (evicted != null) {
-        items.remove(evicted.mark());
+        items.remove(evicted.id());
       }
     } else {
       addFree(item);
@@ -293,44 +265,44 @@ final class QueueIndex {
 
   private void addFree(Item item) {
     if (firstOmitted != null && inOrder.compare(item, firstOmitted) >= 0) {
-      items.remove(item.mark());
+      items.remove(item.id());
       return;
     }
     free.add(item);
     if (free.size() > freeMax) {
       firstOmitted = free.last();
-      forget(firstOmitted.mark());
+      forget(firstOmitted.id());
     }
   }
 
-  boolean hasItem(String mark) {
-    return items.containsKey(mark);
+  boolean hasItem(String id) {
+    return items.containsKey(id);
   }
 
-  @Nullable KeyValue claim(String mark) {
-    return claims.get(mark);
+  @Nullable KeyValue claim(String id) {
+    return claims.get(id);
   }
 
   /** Reserves an item, hiding it from this process's other consumers until it is given back. */
-  void take(String mark) {
-    Item item = items.get(mark);
+  void take(String id) {
+    Item item = items.get(id);
     if (item != null) {
       lastTaken = later(item, lastTaken);
     }
-    reserved.add(mark);
-    update(mark);
+    reserved.add(id);
+    update(id);
   }
 
-  Optional<Item> lastTaken() {
-    return Optional.ofNullable(lastTaken);
+  @Nullable Item lastTaken() {
+    return lastTaken;
   }
 
   private Item later(Item item, @Nullable Item other) {
     return other == null || inOrder.compare(item, other) > 0 ? item : other;
   }
 
-  boolean isReserved(String mark) {
-    return reserved.contains(mark);
+  boolean isReserved(String id) {
+    return reserved.contains(id);
   }
 
   boolean hasReserved() {
@@ -338,13 +310,12 @@ final class QueueIndex {
   }
 
   /** Ends a reservation. The consumer has seen the item's state up to {@code known}. */
-  void release(String mark, Revision known) {
-    reserved.remove(mark);
+  void release(String id, Revision known) {
+    reserved.remove(id);
     if (known.isAfter(revision)) {
-      settled.put(mark, known);
-      nextSettled.add(new Settled(mark, known));
+      settled.put(id, known);
     }
-    update(mark);
+    update(id);
   }
 
   /** The items that can be claimed, in their order; those that are not due yet are the last. */
@@ -352,64 +323,12 @@ final class QueueIndex {
     return free;
   }
 
-  /** The claimable items after {@code item} that have its priority. */
-  Stream<Item> following(Item item) {
-    String priority = order == ItemOrder.PRIORITY ? order.prefix(item.mark()) : "";
-    return free.tailSet(item, false).stream().takeWhile(next -> next.mark().startsWith(priority));
+  boolean haveSamePriority(Item one, Item other) {
+    return order != ItemOrder.PRIORITY || order.prefix(one.id()).equals(order.prefix(other.id()));
   }
 
   /** The first one that can be claimed now. */
   Optional<Item> first(long nowMillis) {
     return free.stream().findFirst().filter(item -> item.dueMillis() <= nowMillis);
-  }
-
-  /**
-   * The line of waiting consumers of all processes, by the marks of their places. It only decides
-   * which consumer tries to claim an item first, so a stale place at worst delays others by 100 ms.
-   * Not thread-safe.
-   */
-  static final class ConsumerLine {
-    private final Map<String, Revision> created = new HashMap<>();
-    private final TreeMap<Revision, String> places = new TreeMap<>();
-
-    /** The places that an in-flight claim will delete. */
-    private final Set<String> leaving = new HashSet<>();
-
-    void add(String place, Revision since) {
-      created.put(place, since);
-      if (!leaving.contains(place)) {
-        places.put(since, place);
-      }
-    }
-
-    void remove(String place) {
-      leaving.remove(place);
-      Revision since = created.remove(place);
-      if (since != null) {
-        places.remove(since, place);
-      }
-    }
-
-    /** The owner of {@code place} was assigned an item, and deletes the place with its claim. */
-    void leave(String place) {
-      Revision since = created.get(place);
-      if (since != null) {
-        leaving.add(place);
-        places.remove(since, place);
-      }
-    }
-
-    /** The item was not claimed. */
-    void stay(String place) {
-      Revision since = created.get(place);
-      if (leaving.remove(place) && since != null) {
-        places.put(since, place);
-      }
-    }
-
-    /** The places, longest-waiting first. */
-    Iterable<String> places() {
-      return places.values();
-    }
   }
 }

@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * The key layout of a queue:
  *
  * <pre>
- *   .../added            counts the bounded adds; deleted by others, and when the queue is empty
- *   .../claim/MARK       while an item is claimed, on the claimer's lease: NONCE INSTANCE
- *   .../item/MARK        one for each item; its value is the item's {@link Deliveries}
- *   .../line/CONSUMER    for each consumer that waits, on its lease
+ *   .../added            counts the bounded adds; deleted by others, and when the queue is unused
+ *   .../claim/ID         while an item is claimed, on the claimer's lease: NONCE INSTANCE
+ *   .../item/ID          one for each item; its value is the item's {@link Deliveries}
+ *   .../line/PLACE       on the lease of a waiting consumer, or of a worker: INSTANCE
  *   .../undeliverable/   the dead-letter queue, with the same layout
- *   .../value/MARK       the payload of the item
+ *   .../value/ID         the payload of the item
  * </pre>
  *
- * <p>A mark is the prefix of its {@link ItemOrder}, a revision stamp and a nonce.
+ * <p>An item ID is the prefix of its {@link ItemOrder}, a revision stamp and a nonce.
  *
  * <p>Consumers watch the claims, the items and the line, which are adjacent, but not the values.
  */
@@ -57,20 +57,20 @@ public record QueueKeys(RecipeKeys keys) {
     return keys.key(ADDED);
   }
 
-  Bytes claim(String mark) {
-    return keys.key(CLAIM + mark);
+  Bytes claim(String id) {
+    return keys.key(CLAIM + id);
   }
 
-  Bytes item(String mark) {
-    return keys.key(ITEM + mark);
+  Bytes item(String id) {
+    return keys.key(ITEM + id);
   }
 
   Bytes line(String consumer) {
     return keys.key(LINE + consumer);
   }
 
-  Bytes value(String mark) {
-    return keys.key(VALUE + mark);
+  Bytes value(String id) {
+    return keys.key(VALUE + id);
   }
 
   /** The directory sorts after {@link #followed}, where consumers expect only their own keys. */
@@ -105,8 +105,8 @@ public record QueueKeys(RecipeKeys keys) {
   }
 
   /** The operations that delete all keys of an item. */
-  List<Op> completion(String mark) {
-    return List.of(Op.delete(item(mark)), Op.delete(value(mark)), Op.delete(claim(mark)));
+  List<Op> completion(String id) {
+    return List.of(Op.delete(item(id)), Op.delete(value(id)), Op.delete(claim(id)));
   }
 
   /**
@@ -118,9 +118,9 @@ public record QueueKeys(RecipeKeys keys) {
         .then(Op.delete(added()));
   }
 
-  /** As {@link #cleanUp()}, only for the transaction that removes the item {@code mark}. */
-  TxnRequest cleanUp(String mark) {
-    Bytes item = item(mark);
+  /** As {@link #cleanUp()}, only for the transaction that removes the item {@code id}. */
+  TxnRequest cleanUp(String id) {
+    Bytes item = item(id);
     return TxnRequest.when(
             Compare.exists(added()),
             Compare.notExists(KeyRange.closedOpen(items().start(), item)),
@@ -134,8 +134,8 @@ public record QueueKeys(RecipeKeys keys) {
     return rest.startsWith(CLAIM) ? Part.CLAIM : rest.startsWith(ITEM) ? Part.ITEM : Part.LINE;
   }
 
-  /** The mark, or the consumer, in {@code key}. */
-  String mark(Bytes key) {
+  /** The item ID, or the consumer, in {@code key}. */
+  String id(Bytes key) {
     String rest = keys.rest(key);
     return rest.substring(rest.indexOf('/') + 1);
   }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Adds items to a queue, within its bound. {@link QueueCount} explains how that is enforced. */
 final class QueueProducer {
@@ -30,28 +31,28 @@ final class QueueProducer {
   private final QueueKeys keys;
   private final long sizeMax;
 
-  QueueProducer(QueueStorage queue, long sizeMax) {
+  QueueProducer(QueueStorage queue) {
     this.queue = queue;
     this.keys = queue.keys();
-    this.sizeMax = sizeMax;
+    this.sizeMax = queue.options().sizeMax();
   }
 
-  /** The mark for an item that is about to be added; it starts with {@code prefix}. */
-  String newMark(String prefix) {
+  /** The item ID for an item that is about to be added; it starts with {@code prefix}. */
+  private String newItemId(String prefix) {
     long known = queue.sessions().context().revision().getAsLong();
     return prefix + RevisionStamps.next(known) + Nonces.next();
   }
 
-  /** Adds an item whose mark starts with {@code prefix}. */
+  /** Adds an item whose item ID starts with {@code prefix}. */
   Revision add(String prefix, Bytes value) {
     queue.sessions().checkPermitted("add");
-    String mark = newMark(prefix);
+    String id = newItemId(prefix);
     RequestTimeouts timing = queue.timeoutsOfCall();
     try {
-      return withinBound(guard -> commit(queue.store(), guard, puts(mark, value))).revision();
+      return withinBound(guard -> commit(queue.store(), guard, puts(id, value))).revision();
     } catch (IndeterminateException e) {
       if (!Thread.currentThread().isInterrupted()) {
-        return find(mark, timing, e).orElseThrow(() -> e);
+        return find(id, timing, e).orElseThrow(() -> e);
       }
       throw e;
     }
@@ -60,12 +61,12 @@ final class QueueProducer {
   /** The parts of a transaction that does the same as {@link #add}. */
   QueueAddition addition(String prefix, Bytes value) {
     queue.sessions().checkPermitted("addition");
-    String mark = newMark(prefix);
-    List<Compare> guard = new ArrayList<>(List.of(Compare.notExists(keys.item(mark))));
+    String id = newItemId(prefix);
+    List<Compare> guard = new ArrayList<>(List.of(Compare.notExists(keys.item(id))));
     if (isBounded()) {
       guard.addAll(guardOfAddition());
     }
-    return new QueueAddition(guard, counted(puts(mark, value)));
+    return new QueueAddition(guard, counted(puts(id, value)));
   }
 
   /** The caller retries a false guard, so the latest count is checked here instead of there. */
@@ -87,15 +88,22 @@ final class QueueProducer {
   }
 
   /**
-   * Commits {@code request}, which moves one item here if it succeeds. It uses the reserve, as the
-   * move to the dead-letter queue does, so that whatever could leave the queue can return.
+   * Adds a dead letter to this queue again, and applies {@code removal}, if {@code claim} holds. It
+   * uses the reserve, as the move to the dead-letter queue does, so that whatever could leave the
+   * queue can return.
    *
    * @throws QueueFullException if the queue is full
    */
-  TxnResult move(TxnRequest request) {
-    RecipeStore reserve = queue.store().withReserve();
-    TxnResult result = withinBound(guard -> commit(reserve, guard, List.of(Op.nested(request))));
-    return (TxnResult) result.results().get(0);
+  TxnResult readmit(
+      @Nullable DeadLetterRecord record, Bytes value, Compare claim, List<Op> removal) {
+    String former = record == null ? "" : record.prefix();
+    List<Op> ops = new ArrayList<>(removal);
+    ops.addAll(
+        puts(
+            newItemId(queue.order().prefixOfRedrive(former, queue.ticker().epochMillis())), value));
+    List<Op> move = List.of(Op.nested(TxnRequest.when(claim).then(ops)));
+    return (TxnResult)
+        withinBound(guard -> commit(queue.store().withReserve(), guard, move)).results().get(0);
   }
 
   private TxnResult commit(RecipeStore store, List<Compare> guard, List<Op> ops) {
@@ -106,8 +114,8 @@ final class QueueProducer {
     return sizeMax != QueueOptions.UNLIMITED;
   }
 
-  private List<Op> puts(String mark, Bytes value) {
-    return List.of(Op.put(keys.item(mark), Bytes.empty()), Op.put(keys.value(mark), value));
+  private List<Op> puts(String id, Bytes value) {
+    return List.of(Op.put(keys.item(id), Bytes.empty()), Op.put(keys.value(id), value));
   }
 
   /** An add without a limit makes the bounded producers count again. */
@@ -150,13 +158,12 @@ final class QueueProducer {
   /**
    * Looks up the item. Absence is inconclusive: it may have been consumed, or still be in flight.
    */
-  private Optional<Revision> find(
-      String mark, RequestTimeouts timing, IndeterminateException lost) {
+  private Optional<Revision> find(String id, RequestTimeouts timing, IndeterminateException lost) {
     try {
       return queue
           .store()
           .kv()
-          .get(keys.item(mark), o -> timing.next().map(o::timeout).orElse(o))
+          .get(keys.item(id), o -> timing.next().map(o::timeout).orElse(o))
           .find()
           .map(KeyValue::createRevision);
     } catch (StoreException e) {

@@ -3,7 +3,10 @@ package io.replistore.core.recipes.queue;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
-import io.replistore.core.recipes.queue.QueueIndex.Item;
+import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.time.Deadline;
 import java.util.Iterator;
 import java.util.Optional;
@@ -18,6 +21,7 @@ final class QueueScan {
   private final QueueStorage storage;
   private final Revision revision;
   private final QueueIndex index;
+  private final long epoch;
   private final long nanos;
   private final Iterator<KeyValue> entries;
   private final int wanted;
@@ -26,17 +30,51 @@ final class QueueScan {
   /** The listing continues until it has all items up to this one; null until there are enough. */
   private @Nullable Item lastWanted;
 
+  private boolean isDone;
+
   /**
-   * Does not read yet.
+   * Continues {@code begun} if that is still possible, and otherwise starts a listing. Returns when
+   * that {@link #isDone}, or at the timeout of {@code timing}.
+   */
+  static QueueScan advance(
+      @Nullable QueueScan begun,
+      QueueStorage storage,
+      int wanted,
+      @Nullable Item lastTaken,
+      RequestTimeouts timing) {
+    boolean resumes =
+        begun != null && begun.epoch == storage.sessions().context().epoch().getAsLong();
+    try {
+      QueueScan scan =
+          begun != null && resumes ? begun : new QueueScan(storage, timing, wanted, lastTaken);
+      scan.resume(timing.next().map(time -> BlockingWaits.deadline(time, storage.ticker())));
+      return scan;
+    } catch (CompactedException e) {
+      if (resumes) {
+        return advance(null, storage, wanted, lastTaken, timing);
+      }
+      throw new UnavailableException("the queue was compacted while it was read", e);
+    }
+  }
+
+  /**
+   * Only reads the newest revision.
    *
    * @param wanted how many claimable items are enough
    * @param lastTaken listed in any case, so that a lost claim can be told from a completed one
    */
-  QueueScan(QueueStorage storage, Revision revision, int wanted, @Nullable Item lastTaken) {
+  private QueueScan(
+      QueueStorage storage, RequestTimeouts timing, int wanted, @Nullable Item lastTaken) {
     this.wanted = wanted;
     this.lastTaken = lastTaken;
     this.storage = storage;
-    this.revision = revision;
+    this.epoch = storage.sessions().context().epoch().getAsLong();
+    this.revision =
+        storage
+            .store()
+            .kv()
+            .get(storage.keys().added(), o -> timing.next().map(o::timeout).orElse(o))
+            .revision();
     this.index = storage.newIndex();
     this.nanos = storage.ticker().nanos();
     index.endDelays(storage.ticker().epochMillis(), nanos);
@@ -59,15 +97,23 @@ final class QueueScan {
     return storage.store().kv().stream(range, o -> o.serializable().atRevision(revision));
   }
 
-  /** Reads the rest; false if {@code end} comes first. */
-  boolean resume(Optional<Deadline> end) {
+  private void resume(Optional<Deadline> end) {
     while (entries.hasNext()) {
       if (end.filter(Deadline::isOver).isPresent()) {
-        return false;
+        return;
       }
       index.put(entries.next(), nanos);
     }
-    return true;
+    isDone = true;
+  }
+
+  boolean isDone() {
+    return isDone;
+  }
+
+  /** The epoch in which it was started. */
+  long epoch() {
+    return epoch;
   }
 
   Revision revision() {

@@ -10,11 +10,8 @@ import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.MessageText;
-import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
-import io.replistore.api.kv.TxnRequest;
-import io.replistore.api.kv.TxnResult;
 import io.replistore.api.watch.Event;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.EventWait;
@@ -48,7 +45,7 @@ public final class QueueStorage {
   private final @Nullable QueueStorage origin;
 
   public QueueStorage(SessionSource sessions, ItemOrder order, String name, QueueOptions options) {
-    this(sessions, order, name, options, indexCapacity(sessions.context().memory()));
+    this(sessions, order, name, options, indexCapacity(sessions.context().memory()), null);
   }
 
   private static int indexCapacity(MemoryBudget memory) {
@@ -60,16 +57,6 @@ public final class QueueStorage {
       ItemOrder order,
       String name,
       QueueOptions options,
-      int knownItemsMax) {
-    this(sessions, order, name, options, order.keys(name), knownItemsMax, null);
-  }
-
-  private QueueStorage(
-      SessionSource sessions,
-      ItemOrder order,
-      String name,
-      QueueOptions options,
-      QueueKeys keys,
       int knownItemsMax,
       @Nullable QueueStorage origin) {
     this.origin = origin;
@@ -78,14 +65,13 @@ public final class QueueStorage {
     this.order = order;
     this.name = name;
     this.options = options;
-    this.keys = keys;
+    this.keys = origin == null ? order.keys(name) : origin.keys.deadLetters();
   }
 
   /** The dead-letter queue. It has no limits, so that it always accepts an item and keeps it. */
   QueueStorage deadLetters() {
     int capacity = knownItemsMax / 3 + 1; // the index also holds their errors
-    return new QueueStorage(
-        sessions, ItemOrder.FIFO, name, QueueOptions.DEFAULT, keys.deadLetters(), capacity, this);
+    return new QueueStorage(sessions, ItemOrder.FIFO, name, QueueOptions.DEFAULT, capacity, this);
   }
 
   /** The queue whose dead letters these are. */
@@ -97,41 +83,26 @@ public final class QueueStorage {
     return origin;
   }
 
-  /**
-   * Adds a dead letter to this queue again, and applies {@code removal}, if {@code guard} holds.
-   */
-  TxnResult readmit(
-      @Nullable DeadLetterRecord record, Bytes value, Compare guard, List<Op> removal) {
-    String mark =
-        producer()
-            .newMark(
-                order.prefixOfRedrive(
-                    record == null ? "" : record.prefix(), ticker().epochMillis()));
-    List<Op> ops = new ArrayList<>(removal);
-    ops.add(Op.put(keys.item(mark), Bytes.empty()));
-    ops.add(Op.put(keys.value(mark), value));
-    return producer().move(new TxnRequest(List.of(guard), ops, List.of()));
+  /** The name of this member or client. */
+  String instance() {
+    return store().cluster().self().name();
   }
 
-  long deliveriesMax() {
-    return options.deliveriesMax();
+  QueueOptions options() {
+    return options;
   }
 
   /** The operations that move a claimed item to the dead-letter queue. */
-  List<Op> deadLettering(String mark, Bytes value, Bytes state) {
-    List<Op> ops = new ArrayList<>(keys.completion(mark));
-    ops.add(Op.nested(keys.cleanUp(mark)));
-    ops.add(Op.put(keys.deadLetters().item(deadLetterMark(mark)), state));
-    ops.add(Op.put(keys.deadLetters().value(deadLetterMark(mark)), value));
+  List<Op> deadLettering(String id, Bytes value, Bytes state) {
+    List<Op> ops = new ArrayList<>(keys.completion(id));
+    ops.add(Op.nested(keys.cleanUp(id)));
+    ops.add(Op.put(keys.deadLetters().item(deadLetterId(id)), state));
+    ops.add(Op.put(keys.deadLetters().value(deadLetterId(id)), value));
     return ops;
   }
 
-  String prefix(String mark) {
-    return order.prefix(mark);
-  }
-
-  private String deadLetterMark(String mark) {
-    return mark.substring(order.prefix(mark).length());
+  private String deadLetterId(String id) {
+    return id.substring(order.prefix(id).length());
   }
 
   /**
@@ -189,8 +160,8 @@ public final class QueueStorage {
     return store().kv().range(keys.items(), RangeOptions::countOnly).count();
   }
 
-  QueueProducer producer() {
-    return new QueueProducer(this, options.sizeMax());
+  ItemOrder order() {
+    return order;
   }
 
   /**
@@ -200,13 +171,13 @@ public final class QueueStorage {
    * @throws IndeterminateException if the history is compacted, or this member does not know of the
    *     deletion yet, or cannot read now
    */
-  boolean isCompleted(String mark, Revision since) {
+  boolean isCompleted(String id, Revision since) {
     StoreException failure = null;
     try {
-      Revision end = endOfClaim(mark, since);
+      Revision end = endOfClaim(id, since);
       if (end != null) { // this member has applied that revision, so no leader is needed
-        return !existed(keys.item(mark), end)
-            && !existed(keys.deadLetters().item(deadLetterMark(mark)), end);
+        return !existed(keys.item(id), end)
+            && !existed(keys.deadLetters().item(deadLetterId(id)), end);
       }
     } catch (UnavailableException | CompactedException e) {
       failure = e;
@@ -220,10 +191,10 @@ public final class QueueStorage {
   }
 
   /** The revision that deleted a claim's key; null if the history does not show it. */
-  private @Nullable Revision endOfClaim(String mark, Revision since) {
+  private @Nullable Revision endOfClaim(String id, Revision since) {
     Deadline deadline = Deadline.after(HISTORY_TIMEOUT, ticker());
     return EventWait.firstEvent(
-            store(), keys.claim(mark), since, event -> event.type() == Event.Type.DELETE, deadline)
+            store(), keys.claim(id), since, event -> event.type() == Event.Type.DELETE, deadline)
         .map(Event::revision)
         .orElse(null);
   }

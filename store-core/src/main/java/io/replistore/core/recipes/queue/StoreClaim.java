@@ -12,26 +12,30 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.GetOptions;
+import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.queue.ClaimState.Change;
+import io.replistore.core.recipes.queue.ClaimState.Phase;
+import io.replistore.core.recipes.queue.ClaimState.Removal;
+import io.replistore.core.recipes.queue.ClaimWrites.Write;
 import io.replistore.core.recipes.request.RecipeStore;
-import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
-import io.replistore.core.recipes.session.RecipeEvents;
 import io.replistore.core.recipes.session.SessionLease;
-import io.replistore.core.time.LogThrottle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,95 +46,86 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   private static final String NOT_RELEASED =
       "the last claim ended without a release; the consumer may have crashed or lost its session";
 
-  private final RecipeStore store;
   private final QueueStorage storage;
-  private final QueueMonitor monitor;
+  private final QueueState queue;
   private final BoundSession session;
   private final Taken taken;
+  private final HeldClaims.Held held;
   private final LossSignal loss;
-  private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
+  private final AtomicReference<ClaimState> state = new AtomicReference<>(ClaimState.NEW);
 
-  /** Whether {@link #complete} may have removed the item without receiving the response. */
-  private volatile boolean isInDoubt;
-
-  private volatile boolean isRedriving;
-
-  /** The thread that claimed the item. */
-  private final Thread taker = Thread.currentThread();
+  /** Only saves a write: whether a transaction of the application may have completed the item. */
+  private volatile boolean isCompletionShared;
 
   /**
    * The claimed item.
    *
-   * @param added the revision that created the item
+   * @param item its state before this claim
    * @param since the revision that created the claim
-   * @param before the item's state before this claim
+   * @param isByWorker whether a worker has claimed it, which cleans the queue up when it closes
    */
-  record Taken(String mark, Bytes value, Revision added, Revision since, Deliveries before) {
-    Compare guard(QueueKeys keys) {
-      return Compare.createRevision(keys.claim(mark)).isEqualTo(since);
-    }
-  }
+  record Taken(Item item, Bytes value, Revision since, boolean isByWorker) {}
 
-  /** How the claim's key was deleted. */
-  enum End {
-    /** Together with the item, so this claim completed it. */
-    COMPLETED,
-    /** Without the item. */
-    LOST,
-    /** The deletion was not observed. */
-    UNKNOWN
-  }
-
-  private enum State {
-    HELD,
-    /** Still held, but a worker has seen its handler return. Nothing releases the item. */
-    FINISHED,
-    /** Still held, and the completion is retried in the background. Nothing releases the item. */
-    COMPLETING,
-    COMPLETED,
-    RELEASED,
-    LOST,
-    /** Lost or completed. */
-    GONE;
-
-    boolean isHeld() {
-      return this == HELD || isFinished();
-    }
-
-    boolean isFinished() {
-      return this == FINISHED || this == COMPLETING;
-    }
-  }
-
-  StoreClaim(QueueStorage storage, QueueMonitor monitor, BoundSession session, Taken taken) {
-    this.store = storage.store();
+  StoreClaim(QueueStorage storage, QueueState queue, BoundSession session, Taken taken) {
     this.storage = storage;
-    this.monitor = monitor;
+    this.queue = queue;
     this.session = session;
     this.taken = taken;
+    this.held = new HeldClaims.Held(id(), since(), Thread.currentThread(), this::apply);
     this.loss = new LossSignal(session.context());
   }
 
   /** Starts tracking the end of the claim. Called once. */
   void start() {
-    monitor.hold(this);
+    queue.hold(held);
     session.sessionLease().add(this);
-    if (!isOpen()) {
+    if (!state().isHeld()) {
       session.sessionLease().remove(this); // it has ended before it was added
     }
   }
 
-  String mark() {
-    return taken.mark();
+  private ClaimState state() {
+    return Objects.requireNonNull(state.get());
   }
 
-  boolean isTakenBy(Thread thread) {
-    return taker.equals(thread);
+  /** Changes the state, and does what follows from a new phase. Returns whether there is one. */
+  private boolean apply(Change change) {
+    return apply(change, LossReason.DELETED);
   }
 
-  /** The revision that created the claim. */
+  private boolean apply(Change change, LossReason reason) {
+    ClaimState before = state.getAndUpdate(now -> now.after(change));
+    Phase next = before.after(change).phase();
+    if (next == before.phase()) {
+      return false;
+    }
+    switch (next) {
+      case HELD, FINISHED -> {}
+      case RELEASED -> loss.forget();
+      case LOST -> lose(reason);
+      case COMPLETED, GONE -> {
+        untrack();
+        if (next == Phase.COMPLETED) {
+          loss.forget();
+        }
+        if (isCompletionShared && !taken.isByWorker()) {
+          session.sendIfApplicable(storage.keys().cleanUp());
+        }
+      }
+    }
+    return true;
+  }
+
+  String id() {
+    return taken.item().id();
+  }
+
   Revision since() {
     return taken.since();
+  }
+
+  private Deliveries before() {
+    return taken.item().deliveries();
   }
 
   @Override
@@ -140,17 +135,17 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public Revision added() {
-    return taken.added();
+    return taken.item().added();
   }
 
   @Override
   public long deliveries() {
-    return taken.before().count() + 1;
+    return before().count() + 1;
   }
 
   @Override
   public Optional<DeadLetter> deadLetter() {
-    return taken.before().deadLetter();
+    return before().deadLetter();
   }
 
   @Override
@@ -160,21 +155,18 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public Compare guard() {
-    return taken.guard(storage.keys());
+    return Compare.createRevision(storage.keys().claim(id())).isEqualTo(since());
   }
 
   @Override
   public List<Op> completion() {
-    return storage.keys().completion(mark());
+    isCompletionShared = true;
+    return storage.keys().completion(id());
   }
 
   @Override
   public boolean isHeld() {
-    return session.isAlive() && isOpen();
-  }
-
-  private boolean isOpen() {
-    return Objects.requireNonNull(state.get()).isHeld();
+    return session.isAlive() && state().isHeld();
   }
 
   @Override
@@ -184,7 +176,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public void complete() {
-    if (!isHeld() && isKnownToBeDone()) {
+    if (!isHeld()) {
+      requireCompleted();
       return;
     }
     // A request to stop must not undo finished work, but it shortens the wait.
@@ -204,41 +197,6 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     }
   }
 
-  /** Records that a worker's handler has returned. The worker must see to the completion. */
-  void finish() {
-    state.compareAndSet(State.HELD, State.FINISHED);
-  }
-
-  /** Whether it is {@linkplain #finish finished}, but not yet known to be completed. */
-  boolean isFinished() {
-    return Objects.requireNonNull(state.get()).isFinished();
-  }
-
-  /** The completion, for a transaction that also does something else; see {@link #onCompletion}. */
-  Op completing() {
-    isInDoubt = true;
-    return Op.nested(completionRequest());
-  }
-
-  private TxnRequest completionRequest() {
-    return new TxnRequest(List.of(guard()), removal(), List.of());
-  }
-
-  private List<Op> removal() {
-    List<Op> ops = new ArrayList<>(completion());
-    ops.add(Op.nested(storage.keys().cleanUp(mark())));
-    return ops;
-  }
-
-  /** Takes the response to a completion. If its guard was false, the claim had ended before. */
-  void onCompletion(TxnResult result) {
-    if (result.succeeded()) {
-      completed();
-    } else {
-      onGone(End.UNKNOWN);
-    }
-  }
-
   /**
    * Safe to retry: if the item was already completed, the guard fails and the history shows why.
    */
@@ -247,7 +205,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     try {
       commitCompletion(timing);
     } catch (IndeterminateException e) {
-      isInDoubt = true;
+      apply(Change.COMPLETION_IN_DOUBT);
       if (Thread.currentThread().isInterrupted()) {
         throw e;
       }
@@ -256,153 +214,165 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private void commitCompletion(RequestTimeouts timing) {
-    if (Txns.commit(store, completionRequest(), timing).succeeded()) {
-      completed();
-    } else if (!isCompletedInHistory()) {
-      throw failure();
+    if (!Txns.commit(storage.store(), completionRequest(), timing).succeeded()) {
+      requireCompletedInHistory();
     }
+    apply(Change.COMPLETED);
   }
 
   private StoreException notConfirmed(StoreException cause) {
     if (cause instanceof IndeterminateException) {
-      isInDoubt = true;
+      apply(Change.COMPLETION_IN_DOUBT);
       return cause;
     }
-    return isInDoubt && !(cause instanceof HoldLostException)
+    return state().removal() != Removal.NONE && !(cause instanceof HoldLostException)
         ? new IndeterminateException(
             "completion failed, but an earlier attempt may have completed the item", cause)
         : cause;
   }
 
+  private List<Op> removal() {
+    List<Op> ops = new ArrayList<>(storage.keys().completion(id()));
+    if (!taken.isByWorker()) {
+      ops.add(Op.nested(storage.keys().cleanUp(id())));
+    }
+    return ops;
+  }
+
+  /**
+   * Records that a worker's handler has returned. The worker must see to the completion.
+   *
+   * @return false if the handler has released the item
+   */
+  boolean finish() {
+    if (apply(Change.FINISH) && isCompletionShared) {
+      // The watcher may not have reported the handler's own completion yet.
+      try {
+        GetResult key =
+            storage.store().kv().get(storage.keys().claim(id()), GetOptions::serializable);
+        if (!key.exists() && key.revision().isAfter(since())) {
+          apply(Change.GONE);
+        }
+      } catch (StoreException e) {
+        log.debug("cannot tell whether a handler has completed its item; completing it", e);
+      }
+    }
+    return state().phase() != Phase.RELEASED;
+  }
+
+  /** Whether it is {@linkplain #finish finished}, but not yet known to be completed. */
+  boolean isFinished() {
+    return state().phase() == Phase.FINISHED;
+  }
+
+  /**
+   * Commits {@code request} together with the completion, if this is {@linkplain #finish finished}.
+   * That is in both branches and has its own guard, so neither depends on the other. The result may
+   * have one more entry at its end.
+   */
+  TxnResult completeWith(RecipeStore store, TxnRequest request, RequestTimeouts timing) {
+    if (!isFinished()) {
+      return Txns.commit(store, request, timing);
+    }
+    apply(Change.COMPLETION_IN_DOUBT);
+    Op completion = Op.nested(completionRequest());
+    TxnRequest both =
+        request
+            .then(with(request.success(), completion))
+            .orElse(with(request.failure(), completion));
+    TxnResult result = Txns.commit(store, both, timing);
+    onCompletion((TxnResult) result.results().get(result.results().size() - 1));
+    return result;
+  }
+
+  private static List<Op> with(List<Op> ops, Op last) {
+    return Stream.concat(ops.stream(), Stream.of(last)).toList();
+  }
+
   /** Completes the claim without waiting, if it is {@linkplain #finish finished}. */
   void completeInBackground() {
-    if (state.compareAndSet(State.FINISHED, State.COMPLETING)) {
-      isInDoubt = true;
-      LogThrottle warnings = new LogThrottle(storage.ticker()::nanos, Duration.ofSeconds(10));
-      new ClaimWrite(
-              storage,
-              session,
-              this::completionRequest,
-              this::onCompletion,
-              failure -> {
-                if (!RequestFailures.isUnreached(failure) && warnings.isDue()) {
-                  log.warn(
-                      "queue '{}': cannot complete the item added at revision {}; it stays claimed, retrying: {}",
-                      storage.printableName(),
-                      added().value(),
-                      MessageText.line(StoreException.describe(failure)));
-                }
-              })
-          .startAfterBackoff();
+    if (isFinished()) {
+      apply(Change.COMPLETION_IN_DOUBT);
+      TxnRequest request = completionRequest();
+      queue.writes().add(new Write(session, since(), request, request, this::onCompletion));
     }
+  }
+
+  private TxnRequest completionRequest() {
+    return TxnRequest.when(guard()).then(removal());
+  }
+
+  private void onCompletion(TxnResult result) {
+    apply(result.succeeded() ? Change.COMPLETED : Change.GONE);
   }
 
   @Override
   public void redrive() {
     QueueStorage origin = storage.origin();
-    boolean mayBeCompleted = isFinished() || (isInDoubt && !isRedriving);
-    if (isHeld() && !mayBeCompleted) {
-      isRedriving = true;
-      TxnResult result = commitRedrive(origin);
-      if (result.succeeded()) {
-        completed();
-      } else if (!isCompletedInHistory()) {
-        throw failure();
+    if (!isHeld()) {
+      requireCompleted();
+    } else if (!isFinished() && state().removal() != Removal.COMPLETION) {
+      if (!commitRedrive(origin).succeeded()) {
+        requireCompletedInHistory();
       }
-    } else if (isHeld() || (isKnownToBeDone() && !isRedriving)) {
+      apply(Change.REDRIVEN);
+    }
+    if (state().removal() != Removal.REDRIVE) {
       throw new IllegalStateException("cannot redrive a dead letter after completing its claim");
     }
   }
 
   private TxnResult commitRedrive(QueueStorage origin) {
     try {
-      return origin.readmit(taken.before().record(), value(), guard(), removal());
+      return new QueueProducer(origin).readmit(before().record(), value(), guard(), removal());
     } catch (IndeterminateException e) {
-      isInDoubt = true;
+      apply(Change.REDRIVE_IN_DOUBT);
       throw e;
     } catch (StoreException e) {
-      isRedriving = isInDoubt;
-      if (isInDoubt) { // for example, the queue is full because the earlier call has succeeded
-        throw new IndeterminateException(
-            "redrive failed, but an earlier call may have moved the item", e);
+      // For example, the queue is full because the earlier call has succeeded.
+      throw state().removal() == Removal.NONE
+          ? e
+          : new IndeterminateException(
+              "redrive failed, but an earlier call may have moved the item", e);
+    }
+  }
+
+  /** Throws if the claim was released or lost, or if that cannot be determined. */
+  private void requireCompleted() {
+    ClaimState now = state();
+    if (now.phase() != Phase.COMPLETED) {
+      if (!now.isInDoubt()) {
+        throw failure();
       }
-      throw e;
+      requireCompletedInHistory();
+      apply(Change.COMPLETED);
     }
   }
 
   /**
-   * Whether it was completed. Throws if it was released or lost, or if that cannot be determined.
+   * Throws unless the claim's key was deleted together with the item. The claim is then lost, and
+   * no completion in flight can change that.
    */
-  private boolean isKnownToBeDone() {
-    State now = state.get();
-    boolean mayBeDone = isInDoubt || now == State.GONE;
-    if (now == State.COMPLETED || (mayBeDone && isCompletedInHistory())) {
-      return true;
+  private void requireCompletedInHistory() {
+    if (!storage.isCompleted(id(), since())) {
+      apply(Change.NOT_REMOVED, session.lossReason().orElse(LossReason.DELETED));
+      throw failure();
     }
-    throw failure();
   }
 
   private StoreException failure() {
-    LossReason own =
-        loss.reason(); // also null if the session has ended but not yet notified this claim
+    // Also null if the session has ended but not yet notified this claim.
+    LossReason own = loss.reason();
     return BoundSession.loss(
         own == null ? session.lossReason().orElse(LossReason.CLOSED) : own,
         "the claim with token " + token() + " in " + storage.recipe(),
         "stop working on the item, which may be delivered again");
   }
 
-  /**
-   * Whether the claim's key was deleted together with the item. If not, the claim is lost, and no
-   * completion in flight can change that.
-   *
-   * @throws IndeterminateException if the history does not show it
-   */
-  private boolean isCompletedInHistory() {
-    boolean isCompleted = storage.isCompleted(mark(), since());
-    if (isCompleted) {
-      completed();
-    } else {
-      isInDoubt = false;
-      lose(session.lossReason().orElse(LossReason.DELETED));
-    }
-    return isCompleted;
-  }
-
-  private void completed() {
-    state.set(State.COMPLETED);
-    loss.forget();
-    untrack();
-  }
-
-  /** Its key is gone. Called by the monitor, with no lock held. */
-  void onGone(End end) {
-    if (end == End.LOST) {
-      lose(LossReason.DELETED);
-      return;
-    }
-    State next = end == End.COMPLETED ? State.COMPLETED : State.GONE;
-    if (state.getAndUpdate(now -> now.isHeld() ? next : now).isHeld()) {
-      untrack();
-      // The application may have completed the item in a transaction of its own.
-      session.sendIfApplicable(storage.keys().cleanUp());
-    }
-  }
-
   private void lose(LossReason reason) {
-    State before = state.getAndUpdate(now -> now.isHeld() || now == State.GONE ? State.LOST : now);
-    if (before.isHeld() || before == State.GONE) {
-      loss.lose(reason);
-      untrack();
-      reportLoss(reason);
-      loss.report();
-    }
-  }
-
-  private void reportLoss(LossReason reason) {
-    RecipeEvents events = session.context().events();
-    events.reportLoss(
-        RecipeEvent.CLAIM_LOST,
-        reason,
+    loss.lose(reason);
+    untrack();
+    Runnable warn =
         () ->
             log.warn(
                 "lost a claim recipe={} added={} token={} lease={} reason={}",
@@ -410,15 +380,15 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
                 added().value(),
                 token(),
                 session.lease(),
-                reason));
+                reason);
+    session.context().events().reportLoss(RecipeEvent.CLAIM_LOST, reason, warn);
+    loss.report();
   }
 
   @Override
   public void onLeaseEnd(LossReason reason) {
-    lose(reason);
-    if (state.get() == State.RELEASED) {
-      monitor.forget(this);
-    }
+    apply(Change.LOST, reason);
+    queue.forget(held); // also if its release is pending
   }
 
   /**
@@ -426,11 +396,9 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
    * after a crash during the last one. Returns whether it had.
    */
   boolean releaseIfOverLimit() {
-    boolean isOver = deliveries() > storage.deliveriesMax();
-    if (isOver && beginRelease()) {
-      String error = taken.before().isReleased() ? "" : NOT_RELEASED;
-      ClaimRelease.toDeadLetters(storage, taken, taken.before().count(), error)
-          .commit(session, monitor, this::untrack);
+    boolean isOver = deliveries() > storage.options().deliveriesMax();
+    if (isOver) {
+      end(toDeadLetters(before().count(), before().isReleased() ? "" : NOT_RELEASED), true);
     }
     return isOver;
   }
@@ -447,43 +415,80 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public void release(Duration delay, String error) {
-    beginRelease(delay, error).ifPresent(it -> it.commit(session, monitor, this::untrack));
+    release(delay, error, true);
   }
 
-  /** As {@link #release(Duration, String)}, without blocking. */
-  void releaseInBackground(Duration delay, String error) {
-    beginRelease(delay, error).ifPresent(it -> it.send(session, this::untrack));
-  }
-
-  /** Undoes the claim of an item that was not processed, so that it costs no delivery. */
-  void giveBack() {
-    if (beginRelease()) {
-      ClaimRelease.toQueue(storage, taken, taken.before()).commit(session, monitor, this::untrack);
-    }
-  }
-
-  private Optional<ClaimRelease> beginRelease(Duration delay, String error) {
+  void release(Duration delay, String error, boolean waits) {
     Objects.requireNonNull(error, "error");
-    long dueMillis = delay.isZero() ? ItemOrder.ALWAYS_DUE : storage.dueMillis(delay);
-    if (!beginRelease()) {
-      return Optional.empty();
+    long dueMillis = dueMillis(delay);
+    if (state().phase() == Phase.HELD) {
+      end(
+          deliveries() >= storage.options().deliveriesMax()
+              ? toDeadLetters(deliveries(), error)
+              : toQueue(before().next().releasedUntil(dueMillis)),
+          waits);
     }
-    return Optional.of(
-        deliveries() >= storage.deliveriesMax()
-            ? ClaimRelease.toDeadLetters(storage, taken, deliveries(), error)
-            : ClaimRelease.toQueue(storage, taken, taken.before().next().releasedUntil(dueMillis)));
   }
 
-  private boolean beginRelease() {
-    if (session.sessionLease().retainsKeys() || !state.compareAndSet(State.HELD, State.RELEASED)) {
-      return false;
+  /** Returns an item that is not at fault, so that this claim costs it no delivery. */
+  void giveBack(Duration delay, boolean waits) {
+    end(toQueue(delay.isZero() ? before() : before().releasedUntil(dueMillis(delay))), waits);
+  }
+
+  private long dueMillis(Duration delay) {
+    return delay.isZero() ? ItemOrder.ALWAYS_DUE : storage.dueMillis(delay);
+  }
+
+  private Write toQueue(Deliveries next) {
+    Op delete = Op.delete(storage.keys().claim(id()));
+    List<Op> ops = List.of(Op.put(storage.keys().item(id()), next.toBytes()), delete);
+    boolean isDelayed = next.notBeforeMillis() > storage.ticker().epochMillis();
+    return write(ops, isDelayed ? ops : List.of(delete), result -> untrack());
+  }
+
+  private Write toDeadLetters(long deliveries, String error) {
+    DeadLetterRecord record =
+        DeadLetterRecord.of(
+            deliveries, storage.ticker().epochMillis(), error, storage.order().prefix(id()));
+    return write(
+        storage.deadLettering(id(), value(), Deliveries.of(record).toBytes()),
+        storage.deadLettering(id(), value(), Bytes.empty()),
+        this::onDeadLettered);
+  }
+
+  private Write write(List<Op> ops, List<Op> bare, Consumer<TxnResult> onResponse) {
+    TxnRequest guarded = TxnRequest.when(guard());
+    return new Write(session, since(), guarded.then(ops), guarded.then(bare), onResponse);
+  }
+
+  private void onDeadLettered(TxnResult result) {
+    Runnable warn =
+        () ->
+            log.warn(
+                "queue '{}': moved the item added at revision {} to the dead-letter queue; deliveriesMax: {}",
+                storage.printableName(),
+                added().value(),
+                storage.options().deliveriesMax());
+    if (result.succeeded()) {
+      session.context().events().report(RecipeEvent.DEAD_LETTER, warn);
     }
-    loss.forget();
-    return true;
+    untrack();
+  }
+
+  private void end(Write release, boolean waits) {
+    if (session.sessionLease().retainsKeys() || !apply(Change.RELEASE)) {
+      return;
+    }
+    if (waits) {
+      // Without that wait, the next take could skip the item.
+      queue.writes().commit(release, queue::awaitBriefly);
+    } else {
+      queue.writes().add(release);
+    }
   }
 
   private void untrack() {
     session.sessionLease().remove(this);
-    monitor.forget(this);
+    queue.forget(held);
   }
 }

@@ -1,13 +1,12 @@
 package io.replistore.core.recipes.queue;
 
+import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueItem;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.kv.GetResult;
-import io.replistore.core.recipes.queue.QueueIndex.Item;
-import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
+import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.RequestTimeouts;
@@ -15,6 +14,10 @@ import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Claims the next item of a queue, waiting for one if necessary. */
@@ -23,12 +26,15 @@ final class StoreConsumer implements QueueConsumer {
   private static final Duration FRESHNESS_TIMEOUT = Duration.ofSeconds(5);
 
   private final QueueStorage storage;
-  private final QueueFollower follower;
-  private final ConsumerThreads threads = new ConsumerThreads();
+  private final QueueState queue;
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  /** The calls of {@link #take}. The first one has a place in the line on behalf of all. */
+  private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
   StoreConsumer(QueueStorage storage) {
     this.storage = storage;
-    this.follower = QueueFollower.join(storage);
+    this.queue = QueueState.join(storage);
   }
 
   @Override
@@ -40,68 +46,59 @@ final class StoreConsumer implements QueueConsumer {
     storage.sessions().checkPermitted("take");
     BoundSession session = checked(storage.sessions().now(deadline));
     RequestTimeouts timing = RequestTimeouts.until(deadline, storage.store());
-    return take(session, deadline, timing, Patience.OF_CONSUMER, Piggyback.NONE)
-        .map(claim -> claim);
+    Waiter waiter = new Waiter(deadline, storage, null);
+    Place place = new Place(storage, /* isOfWorker= */ false);
+    BooleanSupplier mustLineUp =
+        () -> waiter.equals(waiters.peek()) && place.isMissing(session) && !deadline.isOver();
+    waiters.add(waiter);
+    try {
+      while (true) {
+        waiter.place = place.name();
+        Optional<Item> item = queue.next(waiter, session, timing, this::checkOpen, mustLineUp);
+        if (item.isPresent()) {
+          Claim claim = new Claimer(storage, queue, session, timing, item.get()).claim(place);
+          if (claim != null) {
+            return Optional.of(claim);
+          }
+        } else if (mustLineUp.getAsBoolean()) {
+          place.join(session, timing);
+        } else {
+          return Optional.empty();
+        }
+      }
+    } finally {
+      place.leave();
+      waiters.remove(waiter);
+      Optional.ofNullable(waiters.peek()).ifPresent(next -> next.changed.release());
+    }
   }
 
   /**
-   * Takes an item for a thread of a worker.
+   * Takes an item for a thread of a worker; null at the deadline, or if the waiter is outdated.
    *
-   * @param finished a {@linkplain StoreClaim#finish finished} claim. It is completed with the first
-   *     write of this call, or else in the background
-   * @param patience how long another item may take
+   * @param previous completed together with the new claim, or before the thread waits
    */
-  Optional<StoreClaim> completeAndTake(
-      @Nullable StoreClaim finished, Duration timeout, Duration patience) {
-    Piggyback piggyback = new Piggyback(finished);
-    try {
-      return take(
-          checked(storage.sessions().now()),
-          Deadline.after(timeout, storage.ticker()),
-          RequestTimeouts.DEFAULT,
-          new Patience(patience, true),
-          piggyback);
-    } finally {
-      piggyback.leave();
-    }
-  }
-
-  private Optional<StoreClaim> take(
-      BoundSession session,
-      Deadline deadline,
-      RequestTimeouts timing,
-      Patience patience,
-      Piggyback piggyback) {
-    QueueMonitor monitor = follower.monitor();
-    try (QueueWaiter turn =
-        new QueueWaiter(storage, monitor, threads, session, deadline, patience, piggyback)) {
-      while (true) {
-        ConsumerStep step = follower.next(turn, timing);
-        if (step instanceof ConsumerStep.Take take) {
-          Claimer claimer = new Claimer(storage, monitor, session, timing, take.item(), piggyback);
-          Optional<StoreClaim> claim = claimer.claim(turn.leaving());
-          if (turn.isWorker()) {
-            monitor.run(() -> monitor.assigner().onWorkerClaim(claim.isPresent()));
-          }
-          if (claim.isPresent()) {
-            turn.hasLeft();
-            if (!claim.get().releaseIfOverLimit()) {
-              return claim;
-            }
-          }
-          continue;
-        }
-        session.checkUsable();
-        if (step instanceof ConsumerStep.Abandon) {
-          return Optional.empty();
-        }
-        if (step instanceof ConsumerStep.LineUp) {
-          turn.lineUp(timing);
-        } else if (step instanceof ConsumerStep.Complete) {
-          piggyback.commitAlone(storage.store(), timing);
-        }
+  @Nullable StoreClaim takeFor(Waiter waiter, BoundSession session, @Nullable StoreClaim previous) {
+    RequestTimeouts timing = RequestTimeouts.DEFAULT;
+    BooleanSupplier mustComplete = () -> previous != null && previous.isFinished();
+    StoreClaim claim = null;
+    while (claim == null) {
+      Optional<Item> item =
+          queue.next(waiter, checked(session), timing, this::checkOpen, mustComplete);
+      if (item.isPresent()) {
+        claim = new Claimer(storage, queue, session, timing, item.get()).claimAfter(previous);
+      } else if (previous != null && previous.isFinished()) {
+        previous.completeWith(storage.store(), TxnRequest.when(), timing);
+      } else {
+        break;
       }
     }
+    return claim;
+  }
+
+  /** Whether a consumer or a worker other than that of {@code own} is in the line. */
+  boolean hasPeers(Place own) {
+    return queue.hasPlaceOtherThan(own.prefix());
   }
 
   @Override
@@ -110,21 +107,14 @@ final class StoreConsumer implements QueueConsumer {
     BoundSession session = checked(storage.sessions().now());
     awaitNewest();
     while (true) {
-      Optional<Item> first = follower.check(threads, this::takeFirst);
+      Optional<Item> first = queue.first(this::checkOpen, /* reserves= */ true);
       if (first.isEmpty()) {
         return Optional.empty();
       }
-      Claimer claimer =
-          new Claimer(
-              storage,
-              follower.monitor(),
-              session,
-              storage.timeoutsOfCall(),
-              first.get(),
-              Piggyback.NONE);
-      Optional<StoreClaim> claim = claimer.claim();
-      if (claim.isPresent() && !claim.get().releaseIfOverLimit()) {
-        return Optional.of(claim.get());
+      RequestTimeouts timing = storage.timeoutsOfCall();
+      Claim claim = new Claimer(storage, queue, session, timing, first.get()).claim(null);
+      if (claim != null) {
+        return Optional.of(claim);
       }
     }
   }
@@ -134,41 +124,27 @@ final class StoreConsumer implements QueueConsumer {
     return session;
   }
 
-  private Optional<Item> takeFirst(QueueIndex index) {
-    Optional<Item> first = index.first(now());
-    first.ifPresent(item -> index.take(item.mark()));
-    return first;
-  }
-
   @Override
   public Optional<QueueItem> peek() {
     ConflictRetry retry = new ConflictRetry(storage::recipe);
     while (true) {
       awaitNewest();
-      Optional<Item> first = follower.check(threads, index -> index.first(now()));
-      if (first.isEmpty()) {
+      Item item = queue.first(this::checkOpen, /* reserves= */ false).orElse(null);
+      if (item == null) {
         return Optional.empty();
       }
-      GetResult value = storage.store().kv().get(storage.keys().value(first.get().mark()));
-      if (value.exists()) {
-        Item item = first.get();
-        return value
-            .find()
-            .map(
-                entry ->
-                    new QueueItem(entry.value(), item.added(), item.deliveries().deadLetter()));
+      Optional<KeyValue> value = storage.store().kv().get(storage.keys().value(item.id())).find();
+      if (value.isPresent()) {
+        return Optional.of(
+            new QueueItem(value.get().value(), item.added(), item.deliveries().deadLetter()));
       }
       retry.failed(); // it was completed meanwhile
     }
   }
 
-  private long now() {
-    return storage.ticker().epochMillis();
-  }
-
   private void awaitNewest() {
     Revision newest = storage.store().kv().get(storage.keys().added()).revision();
-    if (!follower.awaitRevision(threads, newest, FRESHNESS_TIMEOUT)) {
+    if (!queue.awaitRevision(newest, FRESHNESS_TIMEOUT, this::checkOpen)) {
       throw new UnavailableException(
           "timed out waiting for this member's view of "
               + storage.recipe()
@@ -176,8 +152,16 @@ final class StoreConsumer implements QueueConsumer {
     }
   }
 
+  private void checkOpen() {
+    if (closed.get()) {
+      throw new IllegalStateException("the consumer is closed");
+    }
+  }
+
   @Override
   public void close() {
-    follower.leave(threads);
+    if (closed.compareAndSet(false, true)) {
+      queue.leave();
+    }
   }
 }

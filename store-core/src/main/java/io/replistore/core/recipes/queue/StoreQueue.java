@@ -11,17 +11,20 @@ import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.coordination.WorkerOptions;
+import io.replistore.core.recipes.session.ManagedWork;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
-/** A queue. The variants differ in the sort prefix of their marks. */
+/** A queue. The variants differ in the sort prefix of their item IDs. */
 public abstract sealed class StoreQueue implements ItemQueue
     permits StoreQueue.Fifo, StoreQueue.ByPriority, StoreQueue.Delayed {
   final QueueStorage storage;
+  final QueueProducer producer;
 
   StoreQueue(QueueStorage storage) {
     this.storage = storage;
+    this.producer = new QueueProducer(storage);
   }
 
   @Override
@@ -42,7 +45,10 @@ public abstract sealed class StoreQueue implements ItemQueue
   @Override
   public QueueWorker worker(QueueHandler handler, UnaryOperator<WorkerOptions> options) {
     Objects.requireNonNull(handler, "handler");
-    return StoreWorker.start(storage, handler, options.apply(WorkerOptions.DEFAULT));
+    WorkerOptions chosen = options.apply(WorkerOptions.DEFAULT);
+    storage.sessions().checkPermitted("worker");
+    storage.sessions().checkUsable();
+    return ManagedWork.start(() -> StoreWorker.start(storage, handler, chosen)::close)::close;
   }
 
   @Override
@@ -58,12 +64,12 @@ public abstract sealed class StoreQueue implements ItemQueue
 
     @Override
     public Revision add(Bytes value) {
-      return storage.producer().add("", value);
+      return producer.add("", value);
     }
 
     @Override
     public QueueAddition addition(Bytes value) {
-      return storage.producer().addition("", value);
+      return producer.addition("", value);
     }
   }
 
@@ -75,12 +81,12 @@ public abstract sealed class StoreQueue implements ItemQueue
 
     @Override
     public Revision add(Bytes value, int priority) {
-      return storage.producer().add(ItemOrder.prefixOfPriority(priority), value);
+      return producer.add(ItemOrder.prefixOfPriority(priority), value);
     }
 
     @Override
     public QueueAddition addition(Bytes value, int priority) {
-      return storage.producer().addition(ItemOrder.prefixOfPriority(priority), value);
+      return producer.addition(ItemOrder.prefixOfPriority(priority), value);
     }
   }
 
@@ -92,12 +98,12 @@ public abstract sealed class StoreQueue implements ItemQueue
 
     @Override
     public Revision add(Bytes value, Duration delay) {
-      return storage.producer().add(prefix(delay), value);
+      return producer.add(prefix(delay), value);
     }
 
     @Override
     public QueueAddition addition(Bytes value, Duration delay) {
-      return storage.producer().addition(prefix(delay), value);
+      return producer.addition(prefix(delay), value);
     }
 
     private String prefix(Duration delay) {

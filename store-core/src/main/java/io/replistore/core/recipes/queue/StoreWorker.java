@@ -6,15 +6,20 @@ import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.recipes.queue.Waiter.Choice;
+import io.replistore.core.recipes.queue.Waiter.Worker;
 import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.recipes.request.RequestTimeouts;
+import io.replistore.core.recipes.session.BoundSession;
+import io.replistore.core.recipes.session.FailureStreak;
 import io.replistore.core.threads.DaemonPool;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Deadline;
+import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +28,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +43,7 @@ final class StoreWorker implements QueueWorker {
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
   /** After a failure, a slot waits only this long for an item, to report that it works again. */
-  private static final Duration PROBE = Duration.ofSeconds(1);
+  private static final Duration RECHECK = Duration.ofSeconds(1);
 
   /** How long closing waits for the handlers that it has interrupted. */
   private static final Duration LAST_WAIT = Duration.ofSeconds(2);
@@ -47,6 +53,7 @@ final class StoreWorker implements QueueWorker {
   private final WorkerOptions options;
   private final StoreConsumer consumer;
   private final WorkerHealth health;
+  private final Place place;
 
   /** Has a spare thread for each slot. A further slot is queued until a hung handler returns. */
   private final DaemonPool threads;
@@ -65,15 +72,15 @@ final class StoreWorker implements QueueWorker {
     this.handler = handler;
     this.options = options;
     this.consumer = new StoreConsumer(storage);
-    this.health = new WorkerHealth(storage.sessions().registry().blocked(), storage.name(), slots);
+    this.health =
+        new WorkerHealth(storage.sessions().registry().blocked(), storage.name(), options);
+    this.place = new Place(storage, /* isOfWorker= */ true);
     this.threads =
         new DaemonPool(
             "replistore-worker-" + storage.printableName(), 2 * slots, 2 * slots, () -> {});
   }
 
   static QueueWorker start(QueueStorage storage, QueueHandler handler, WorkerOptions options) {
-    storage.sessions().checkPermitted("worker");
-    storage.sessions().checkUsable();
     StoreWorker worker = new StoreWorker(storage, handler, options);
     for (int i = 0; i < options.concurrency(); i++) {
       worker.addSlot();
@@ -91,6 +98,7 @@ final class StoreWorker implements QueueWorker {
       return false;
     }
     consumer.close();
+    place.leave();
     health.close();
     slots.forEach(slot -> slot.wakeUp.release());
     threads.shutdown();
@@ -131,7 +139,7 @@ final class StoreWorker implements QueueWorker {
   }
 
   /** The loop of one thread. */
-  private final class Slot implements Runnable {
+  private final class Slot implements Runnable, HandlerCall.Owner {
     final Semaphore wakeUp = new Semaphore(0);
     final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final Backoff backoff = new Backoff();
@@ -152,11 +160,16 @@ final class StoreWorker implements QueueWorker {
             if (failure == null) {
               step();
             } else {
-              onFailure(failure); // here, because it may run out of memory too
+              onRequestFailed(failure); // here, because it may run out of memory too
               failure = null;
             }
           } catch (RuntimeException | Error e) {
             failure = e;
+            if (previous != null) {
+              previous.completeInBackground();
+            }
+          } catch (InterruptedException stray) {
+            log.debug("ignored an interrupt outside of a handler", stray);
           }
         }
         if (previous != null) {
@@ -171,41 +184,78 @@ final class StoreWorker implements QueueWorker {
       return previous != null && previous.isFinished();
     }
 
-    private void step() {
+    private void step() throws InterruptedException {
       if (previous != null && previous.isFinished() && isStopping.get()) {
         previous.complete();
         return;
       }
-      Optional<StoreClaim> next =
-          consumer.completeAndTake(previous, hasFailed ? PROBE : FOREVER, options.itemTimeout());
-      previous = next.orElse(null);
+      Choice choice = health.beginTurn(this);
+      try {
+        if (choice != Choice.SHARE && previous != null) {
+          previous.completeInBackground();
+        }
+        if (choice == null) {
+          health.awaitTurn();
+        } else {
+          previous = take(choice);
+          if (previous != null) {
+            process(previous);
+          }
+        }
+      } finally {
+        health.endTurn(this);
+      }
+    }
+
+    private @Nullable StoreClaim take(Choice choice) {
+      boolean isProbe = choice != Choice.SHARE;
+      Duration pause = isProbe ? health.nextPause(consumer.hasPeers(place)) : Duration.ZERO;
+      if (!pause.isZero()) {
+        pause(pause);
+      }
+      BoundSession current = storage.sessions().now();
+      if (!isProbe) {
+        place.join(current, RequestTimeouts.DEFAULT);
+      }
+      if (isStopping.get() || health.isProbing()) {
+        place.leave(); // It may have joined just after another thread had left.
+      }
+      Duration timeout = hasFailed ? RECHECK : isProbe ? FailureStreak.PAUSE_MAX : FOREVER;
+      Deadline deadline = Deadline.after(timeout, storage.ticker());
+      BooleanSupplier isOutdated = () -> health.isProbing() != isProbe;
+      Worker wish =
+          new Worker(
+              choice, place.prefix(), options.itemTimeout(), health::hasJustFailed, isOutdated);
+      StoreClaim next = consumer.takeFor(new Waiter(deadline, storage, wish), current, previous);
       if (hasFailed) {
         hasFailed = false;
         backoff.reset();
-        health.onWorking(this);
+        health.requests.onWorking();
+      } else if (next == null && deadline.isOver()) {
+        health.endProbing();
       }
-      next.ifPresent(this::process);
+      return next;
     }
 
     private void process(StoreClaim claim) {
       try {
-        HandlerCall current = new HandlerCall(storage, options, claim, this::onAbandoned);
+        HandlerCall current = new HandlerCall(storage, options, claim, this);
         call = current; // first, so that close() either sees the call or prevents it
         if (isStopping.get() || !claim.isHeld()) {
-          claim.giveBack();
+          claim.giveBack(Duration.ZERO, true);
         } else if (!current.run(handler)) {
           ended.join();
           health.onAbandonedHandlerReturned();
         }
       } catch (RuntimeException | Error e) {
-        claim.releaseInBackground(options.backoffMin(), e.getClass().getName());
+        claim.release(options.backoffMin(), e.getClass().getName(), false);
         throw e;
       } finally {
         call = null;
       }
     }
 
-    private void onFailure(Throwable cause) {
+    private void onRequestFailed(Throwable cause) {
       if (isStopping.get() && (cause instanceof IllegalStateException || !isCompleting())) {
         return; // the consumer was closed
       }
@@ -221,8 +271,12 @@ final class StoreWorker implements QueueWorker {
         return;
       }
       hasFailed = true;
-      health.onFailure(this, failure);
-      storage.sessions().registry().pauses().after(backoff.next(), wakeUp::release);
+      health.requests.onFailure(failure);
+      pause(backoff.next());
+    }
+
+    private void pause(Duration time) {
+      storage.sessions().registry().pauses().after(time, wakeUp::release);
       wakeUp.acquireUninterruptibly();
       Thread.interrupted(); // only a handler can be interrupted; a stray one would fail every take
     }
@@ -232,8 +286,25 @@ final class StoreWorker implements QueueWorker {
           && storage.sessions().next().isCompletedExceptionally();
     }
 
-    private void onAbandoned() {
+    @Override
+    public void onSuccess() {
+      health.onItemSucceeded();
+    }
+
+    @Override
+    public boolean onFailure(StoreClaim claim, Throwable cause) {
+      boolean keepsFailing = health.onItemFailed(claim.id(), claim.deliveries(), cause);
+      if (keepsFailing) {
+        place.leave();
+      }
+      // Without a peer that works, bad items could never become dead letters.
+      return keepsFailing && consumer.hasPeers(place);
+    }
+
+    @Override
+    public void onAbandoned() {
       health.onHandlerAbandoned();
+      health.endTurn(this);
       end();
       if (!isStopping.get()) {
         addSlot();
@@ -257,7 +328,10 @@ final class StoreWorker implements QueueWorker {
     }
 
     private void end() {
-      slots.remove(this);
+      if (slots.remove(this) && slots.isEmpty() && isStopping.get()) {
+        CompletableFuture<?> unused =
+            Futures.of(() -> storage.store().async().txn(storage.keys().cleanUp()));
+      }
       ended.complete(true);
     }
   }

@@ -20,7 +20,6 @@ import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.RecipeStores;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
-import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
@@ -50,19 +49,12 @@ class ClaimerTest {
         new SharedSession(RecipeStores.of(fixture.store), new Recipes(context));
     final QueueStorage storage =
         new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
-    final QueueFollower follower = QueueFollower.join(storage);
-    final Item item = follower.check(new ConsumerThreads(), index -> index.first(0)).orElseThrow();
+    final QueueState state = QueueState.join(storage);
+    final Item item = state.first(() -> {}, false).orElseThrow();
 
     boolean claims() {
-      return new Claimer(
-              storage,
-              follower.monitor(),
-              sessions.now(),
-              RequestTimeouts.DEFAULT,
-              item,
-              Piggyback.NONE)
-          .claim()
-          .isPresent();
+      return new Claimer(storage, state, sessions.now(), RequestTimeouts.DEFAULT, item).claim(null)
+          != null;
     }
   }
 

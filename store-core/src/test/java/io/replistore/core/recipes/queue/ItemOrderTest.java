@@ -144,7 +144,7 @@ class ItemOrderTest extends QueueFixture {
   @Test
   void malformedKeys_areIgnored() {
     store.kv().put("/coordination/priority-queue/p/item/x", "");
-    store.kv().put("/coordination/priority-queue/p/item/wrong!!-mark", "");
+    store.kv().put("/coordination/priority-queue/p/item/wrong!!-id", "");
     SharedPriorityQueue jobs = store.coordination().priorityQueue("p");
     jobs.add("a", 1);
 
@@ -155,9 +155,8 @@ class ItemOrderTest extends QueueFixture {
 
   @Test
   void malformedKeys_ofADelayQueue_areIgnored() {
-    for (String mark :
-        List.of("x", "123e4567-e89b-12d3-a456-426614174000", "01234567012345670-x")) {
-      store.kv().put("/coordination/delay-queue/d/item/" + mark, "");
+    for (String id : List.of("x", "123e4567-e89b-12d3-a456-426614174000", "01234567012345670-x")) {
+      store.kv().put("/coordination/delay-queue/d/item/" + id, "");
     }
     SharedDelayQueue reminders = store.coordination().delayQueue("d");
     reminders.add("now", Duration.ZERO);

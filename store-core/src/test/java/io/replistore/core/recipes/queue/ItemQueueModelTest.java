@@ -85,7 +85,8 @@ class ItemQueueModelTest {
                   ItemOrder.PRIORITY,
                   "q",
                   QueueOptions.DEFAULT,
-                  KNOWN_ITEMS_MAX));
+                  KNOWN_ITEMS_MAX,
+                  null));
       consumer = queue.consumer();
     }
   }

@@ -15,7 +15,6 @@ import io.replistore.core.recipes.Attempt;
 import io.replistore.core.recipes.OtherProcess;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.RecipeContract;
-import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
@@ -45,7 +44,8 @@ class LongQueueTest extends QueueFixture {
         order,
         "q",
         QueueOptions.DEFAULT,
-        KNOWN_ITEMS_MAX);
+        KNOWN_ITEMS_MAX,
+        null);
   }
 
   private void addMany() {
@@ -98,8 +98,7 @@ class LongQueueTest extends QueueFixture {
     AtomicReference<Runnable> whileReading = new AtomicReference<>(() -> {});
     QueueStorage observed = observed(whileReading);
     QueueConsumer reader = new StoreQueue.Fifo(observed).consumer();
-    QueueFollower follower = QueueFollower.join(observed);
-    QueueMonitor monitor = follower.monitor();
+    QueueState state = QueueState.join(observed);
     addMany();
     for (int i = 0; i < KNOWN_ITEMS_MAX; i++) {
       assertThat(reader.poll()).isPresent();
@@ -108,10 +107,8 @@ class LongQueueTest extends QueueFixture {
     whileReading.set(
         () -> {
           Revision added = queue.add("new");
-          RecipeContract.eventually(
-              () -> monitor.get(() -> !monitor.index().revision().isBefore(added)));
-          waiting.set(
-              Attempt.of(() -> follower.awaitRevision(new ConsumerThreads(), added, TIMEOUT)));
+          state.awaitBriefly(added);
+          waiting.set(Attempt.of(() -> state.awaitRevision(added, TIMEOUT, () -> {})));
           waiting.get().awaitWaiting();
           assertThat(waiting.get().isWaiting()).isTrue();
         });
@@ -157,23 +154,14 @@ class LongQueueTest extends QueueFixture {
     for (int i = 0; i < KNOWN_ITEMS_MAX; i++) {
       assertThat(small.poll()).isPresent();
     }
-    QueueFollower follower = QueueFollower.join(storage);
-    QueueWaiter turn = waiter(storage, follower);
 
-    clock.advance(TIMEOUT);
-
-    assertThat(follower.next(turn, RequestTimeouts.DEFAULT)).isInstanceOf(ConsumerStep.Take.class);
+    assertThat(next(storage, Duration.ZERO, RequestTimeouts.DEFAULT)).isPresent();
   }
 
-  private QueueWaiter waiter(QueueStorage part, QueueFollower follower) {
-    return new QueueWaiter(
-        part,
-        follower.monitor(),
-        new ConsumerThreads(),
-        part.sessions().now(),
-        Deadline.after(TIMEOUT, clock),
-        Patience.OF_CONSUMER,
-        Piggyback.NONE);
+  private Optional<Item> next(QueueStorage part, Duration timeout, RequestTimeouts timing) {
+    QueueState state = QueueState.join(part);
+    Waiter waiter = new Waiter(Deadline.after(timeout, clock), part, null);
+    return state.next(waiter, part.sessions().now(), timing, () -> {}, () -> false);
   }
 
   @Test
@@ -187,12 +175,12 @@ class LongQueueTest extends QueueFixture {
     QueueStorage slow = storageOver(reading(stream -> stream.peek(slowly)), ItemOrder.FIFO);
     QueueConsumer reader = new StoreQueue.Fifo(slow).consumer();
     for (int i = 0; i < MANY; i++) { // without stamps, so that all have to be read
-      String mark = "old " + i;
+      String id = "old " + i;
       store
           .txn()
           .then(
-              Op.put(slow.keys().item(mark), Bytes.empty()),
-              Op.put(slow.keys().value(mark), Bytes.utf8("item " + i)))
+              Op.put(slow.keys().item(id), Bytes.empty()),
+              Op.put(slow.keys().value(id), Bytes.utf8("item " + i)))
           .commit();
     }
 
@@ -206,16 +194,14 @@ class LongQueueTest extends QueueFixture {
   void take_timeoutWhileAnotherCallReadsTheQueue_givesUp() {
     AtomicReference<Runnable> whileReading = new AtomicReference<>(() -> {});
     QueueStorage observed = observed(whileReading);
-    QueueFollower follower = QueueFollower.join(observed);
-    QueueWaiter turn = waiter(observed, follower);
-    AtomicReference<ConsumerStep> step = new AtomicReference<>();
+    AtomicReference<Optional<Item>> item = new AtomicReference<>();
     RequestTimeouts hurried = () -> Optional.of(Duration.ofNanos(1));
     addMany();
-    whileReading.set(() -> step.set(Attempt.of(() -> follower.next(turn, hurried)).value()));
+    whileReading.set(() -> item.set(Attempt.of(() -> next(observed, TIMEOUT, hurried)).value()));
 
     assertThat(new StoreQueue.Fifo(observed).consumer().poll()).isPresent();
 
-    assertThat(step.get()).isInstanceOf(ConsumerStep.Abandon.class);
+    assertThat(item.get()).isEmpty();
   }
 
   @Test

@@ -206,7 +206,9 @@ class QueueFaultTest extends ScriptedFixture {
     assertCloses();
   }
 
-  private static void completeAsAWorker(Claim claim) {
+  /** The first attempt fails. */
+  private void completeAsAWorker(Claim claim) {
+    script.reject("async.txn", new NoLeaderException());
     ((StoreClaim) claim).finish();
     ((StoreClaim) claim).completeInBackground();
   }

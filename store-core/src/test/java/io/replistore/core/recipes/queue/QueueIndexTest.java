@@ -34,18 +34,16 @@ class QueueIndexTest {
     store.close();
   }
 
-  private Revision add(String mark) {
-    return store.kv().put(keys.item(mark), Bytes.empty()).revision();
+  private Revision add(String id) {
+    return store.kv().put(keys.item(id), Bytes.empty()).revision();
   }
 
-  private void delay(String mark, long endMillis) {
-    store.kv().put(keys.item(mark), Deliveries.NONE.next().releasedUntil(endMillis).toBytes());
+  private void delay(String id, long endMillis) {
+    store.kv().put(keys.item(id), Deliveries.NONE.next().releasedUntil(endMillis).toBytes());
   }
 
   private List<String> free() {
-    return StreamSupport.stream(index.free().spliterator(), false)
-        .map(QueueIndex.Item::mark)
-        .toList();
+    return StreamSupport.stream(index.free().spliterator(), false).map(Item::id).toList();
   }
 
   private void relist() {
@@ -132,10 +130,10 @@ class QueueIndexTest {
   @Test
   void line_consumerWhoseClaimFails_keepsItsPlace() {
     Stream.of("z", "y", "x").forEach(place -> store.kv().put(keys.line(place), Bytes.empty()));
-    index.line().leave("z");
-    assertThat(index.line().places()).containsExactly("y", "x");
-    index.line().stay("z");
+    index.line().setLeaving("z", true);
+    assertThat(index.line().consumers()).toIterable().containsExactly("y", "x");
+    index.line().setLeaving("z", false);
     store.kv().delete(keys.line("y"));
-    assertThat(index.line().places()).containsExactly("z", "x");
+    assertThat(index.line().consumers()).toIterable().containsExactly("z", "x");
   }
 }

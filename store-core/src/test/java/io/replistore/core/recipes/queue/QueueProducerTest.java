@@ -40,13 +40,13 @@ class QueueProducerTest extends QueueFixture {
   }
 
   /** What a bounded add of 0.4.0 writes, after it has seen the current state. */
-  private void addAsPreviousRelease(String mark) {
+  private void addAsPreviousRelease(String id) {
     Revision seen =
         store.kv().get(keys.added()).find().map(KeyValue::modRevision).orElse(Revision.ZERO);
     store
         .txn()
         .when(Compare.modRevision(keys.added()).isEqualTo(seen))
-        .then(Op.put(keys.item(mark), Bytes.empty()), Op.put(keys.value(mark), Bytes.empty()))
+        .then(Op.put(keys.item(id), Bytes.empty()), Op.put(keys.value(id), Bytes.empty()))
         .then(Op.put(keys.added(), Bytes.empty()))
         .commit();
   }

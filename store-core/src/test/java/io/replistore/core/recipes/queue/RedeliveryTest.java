@@ -30,7 +30,8 @@ class RedeliveryTest extends QueueFixture {
         ItemOrder.FIFO,
         "q",
         QueueOptions.DEFAULT,
-        knownItemsMax);
+        knownItemsMax,
+        null);
   }
 
   private KeyValue onlyItem() {
@@ -85,20 +86,14 @@ class RedeliveryTest extends QueueFixture {
   void staleIndex_cannotClaimADelayedItem() {
     queue.add("a");
     QueueStorage storage = otherProcess(4);
-    QueueMonitor stale = new QueueMonitor(storage, () -> {});
-    stale.index().put(onlyItem(), 0);
+    QueueState state = QueueState.join(storage);
+    Item stale = state.first(() -> {}, false).orElseThrow();
     consumer.poll().orElseThrow().release(SECOND);
 
     Claimer claimer =
-        new Claimer(
-            storage,
-            stale,
-            storage.sessions().now(),
-            RequestTimeouts.DEFAULT,
-            stale.index().first(0).orElseThrow(),
-            Piggyback.NONE);
+        new Claimer(storage, state, storage.sessions().now(), RequestTimeouts.DEFAULT, stale);
 
-    assertThat(claimer.claim()).isEmpty();
+    assertThat(claimer.claim(null)).isNull();
   }
 
   @Test
@@ -128,24 +123,24 @@ class RedeliveryTest extends QueueFixture {
   @Test
   void deadLetter_isNoCompletionInTheHistory() {
     queue.add("a");
-    String mark = KEYS.mark(onlyItem().key());
+    String id = KEYS.id(onlyItem().key());
     Claim claim =
         store.coordination().queue("q", o -> o.deliveriesMax(1)).consumer().poll().orElseThrow();
 
     claim.release();
 
-    assertThat(otherProcess(4).isCompleted(mark, ((StoreClaim) claim).since())).isFalse();
+    assertThat(otherProcess(4).isCompleted(id, ((StoreClaim) claim).since())).isFalse();
   }
 
   @Test
   void completionWithTheThreeDeletesOfOlderVersions_leavesNoKey() {
     queue.add("a");
     consumer.poll().orElseThrow().release(SECOND);
-    String mark = KEYS.mark(onlyItem().key());
+    String id = KEYS.id(onlyItem().key());
 
     store
         .txn()
-        .then(Op.delete(KEYS.item(mark)), Op.delete(KEYS.value(mark)), Op.delete(KEYS.claim(mark)))
+        .then(Op.delete(KEYS.item(id)), Op.delete(KEYS.value(id)), Op.delete(KEYS.claim(id)))
         .commit();
 
     assertThat(keys()).isZero();

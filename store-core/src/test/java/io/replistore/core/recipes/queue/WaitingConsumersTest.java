@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +88,7 @@ class WaitingConsumersTest {
 
   @Test
   void itemReleasedByAnotherProcess_oneWaiterTriesToClaimIt() {
-    store.kv().put("/coordination/queue/q/line/0000-00", "of one that does nothing");
+    store.kv().put("/coordination/queue/q/line/0000-00", "");
     List<Taking> waiting = begin(10);
     store.kv().put("/coordination/queue/q/value/1", "a");
     changes.set(0);
@@ -203,38 +204,22 @@ class WaitingConsumersTest {
         new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, fixture.clock));
     SessionSource sessions = new SharedSession(RecipeStores.of(store), new Recipes(context));
     QueueStorage storage = new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
-    QueueFollower follower = QueueFollower.join(storage);
     QueueIndex index = storage.newIndex();
     ItemAssigner assigner =
         new ItemAssigner(
-            index, new Isolation(index, follower.monitor().held()), fixture.clock, () -> {});
-    List<QueueWaiter> two = new ArrayList<>();
-    for (int i = 0; i < 2; i++) {
-      Deadline deadline = Deadline.after(Duration.ofHours(1), fixture.clock);
-      two.add(
-          new QueueWaiter(
-              storage,
-              follower.monitor(),
-              new ConsumerThreads(),
-              sessions.now(),
-              deadline,
-              Patience.OF_CONSUMER,
-              Piggyback.NONE));
-    }
+            index, new HeldClaims(storage.keys(), index), fixture.clock, "self", () -> {});
+
+    Deadline deadline = Deadline.after(Duration.ofHours(1), fixture.clock);
+    List<Waiter> two = Stream.generate(() -> new Waiter(deadline, storage, null)).limit(2).toList();
     Revision added = queue.add("a");
     QueueIndex read = storage.newIndex();
     store.kv().range(storage.keys().followed()).keyValues().forEach(entry -> read.put(entry, 0));
 
-    follower
-        .monitor()
-        .run(
-            () -> {
-              assertThat(two).allSatisfy(turn -> assertThat(assigner.next(turn)).isNull());
-              index.reset(read, added);
-              assigner.match();
-              assertThat(assigner.next(two.get(1))).isNull();
-              assigner.leave(two.get(0));
-              assertThat(assigner.next(two.get(1))).isNotNull();
-            });
+    assertThat(two).allSatisfy(waiter -> assertThat(assigner.next(waiter)).isNull());
+    index.reset(read, added);
+    assigner.match();
+    assertThat(assigner.next(two.get(1))).isNull();
+    assigner.leave(two.get(0));
+    assertThat(assigner.next(two.get(1))).isNotNull();
   }
 }

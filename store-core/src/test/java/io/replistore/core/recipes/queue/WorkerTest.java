@@ -4,12 +4,14 @@ import static io.replistore.core.recipes.RecipeContract.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueHandler;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SharedPriorityQueue;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.api.error.InvalidArgumentException;
@@ -27,8 +29,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +92,29 @@ class WorkerTest extends ScriptedFixture {
   }
 
   private void awaitIdle() {
-    eventually(() -> keys("queue/work/line").size() == 1 && keys("queue/work/claim").isEmpty());
+    awaitIdle(1);
+  }
+
+  private void awaitIdle(int places) {
+    eventually(
+        () ->
+            keys("queue/work/line").size() == places
+                && keys("queue/work/claim").isEmpty()
+                && Thread.getAllStackTraces().values().stream()
+                    .anyMatch(WorkerTest::waitsForAnItem));
+  }
+
+  private static boolean waitsForAnItem(StackTraceElement[] stack) {
+    return Stream.of(stack)
+        .anyMatch(
+            frame ->
+                frame.getMethodName().equals("sleep")
+                    && frame.getClassName().equals(QueueState.class.getName()));
+  }
+
+  /** A worker's first write is its place in the line. */
+  private void passPlace() {
+    script.pass("txn.commit");
   }
 
   private DeadLetter deadLetter() {
@@ -105,7 +132,9 @@ class WorkerTest extends ScriptedFixture {
     awaitIdle();
     assertThat(begun).containsExactly("a", "b", "c");
     assertThat(queue.size()).isZero();
-    assertThat(script.count("txn.commit")).as("three claims and a place in the line").isEqualTo(4);
+    assertThat(script.count("txn.commit"))
+        .as("a place, three claims and the last completion")
+        .isEqualTo(5);
     worker.close();
     assertNoLeaks();
   }
@@ -194,6 +223,7 @@ class WorkerTest extends ScriptedFixture {
   @Test
   void claimsAreRejected_healthShowsItUntilOneSucceeds() {
     add("a");
+    passPlace();
     script.reject("txn.commit", new NoSpaceException(2, 1));
     start(1, o -> o, claim -> gate.join());
     eventually(() -> !registry.blocked().isEmpty());
@@ -236,6 +266,7 @@ class WorkerTest extends ScriptedFixture {
   @Test
   void handlerThrowsBecauseItsCompletionFailed_theItemIsRedelivered() {
     add("a");
+    passPlace();
     script.pass("txn.commit");
     script.reject("txn.commit", new NoLeaderException());
     start(5, o -> o, Claim::complete);
@@ -265,7 +296,7 @@ class WorkerTest extends ScriptedFixture {
           throw new NoLeaderException();
         });
     gate.complete(true);
-    eventually(() -> script.count("txn.commit") == 2);
+    eventually(() -> script.count("txn.commit") == 3);
 
     worker.close();
     closed.complete(true);
@@ -285,6 +316,7 @@ class WorkerTest extends ScriptedFixture {
   @Test
   void combinedWriteFails_noItemRepeats() {
     add("a", "b", "c");
+    passPlace();
     script.pass("txn.commit");
     script.reject("txn.commit", new NoLeaderException());
     script.loseResponse("txn.commit");
@@ -299,6 +331,7 @@ class WorkerTest extends ScriptedFixture {
   @Test
   void nextItemGoesElsewhere_thePreviousIsStillCompleted() {
     add("a", "b");
+    passPlace();
     script.pass("txn.commit");
     script.before("txn.commit", () -> queue.consumer().poll().orElseThrow().complete());
     start(1, o -> o, claim -> {});
@@ -344,7 +377,7 @@ class WorkerTest extends ScriptedFixture {
   }
 
   @Test
-  void close_afterTheDrainTimeout_returnsTheItemsWithoutABackoff() {
+  void close_afterTheDrainTimeout_returnsTheItemsWithoutABackoffOrADelivery() {
     add("polite", "deaf");
     QueueWorker worker =
         start(
@@ -361,8 +394,9 @@ class WorkerTest extends ScriptedFixture {
     worker.close();
 
     QueueConsumer next = queue.consumer();
-    assertThat(next.poll().map(Claim::utf8)).contains("polite");
-    assertThat(next.poll().map(Claim::utf8)).contains("deaf");
+    for (String value : List.of("polite", "deaf")) {
+      assertThat(next.poll().map(claim -> claim.utf8() + claim.deliveries())).contains(value + 1);
+    }
   }
 
   @Test
@@ -409,5 +443,179 @@ class WorkerTest extends ScriptedFixture {
         .isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> queue.worker(claim -> {}, o -> o.backoff(LONG, SECOND)))
         .hasMessageContaining("backoffMax");
+  }
+
+  private static List<String> numbered(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
+  }
+
+  private static void rejectBad(Claim claim) {
+    if (claim.utf8().startsWith("bad")) {
+      throw new IllegalStateException("a bad item");
+    }
+  }
+
+  /** The place of a worker on another instance that never claims anything. */
+  private void addBusyWorker(String instance) {
+    store.kv().put("/coordination/queue/work/line/" + instance, instance);
+  }
+
+  @Test
+  void shortRunOfBadItems_theGoodOnesFollowInOrder_withoutAPause() {
+    List<String> all = new ArrayList<>(numbered("bad", 30));
+    all.addAll(numbered("good", 5));
+    all.forEach(queue::add);
+
+    start(5, o -> o, WorkerTest::rejectBad);
+
+    eventually(() -> queue.size() == 30 && registry.blocked().isEmpty());
+    assertThat(begun).isEqualTo(all);
+  }
+
+  @Test
+  void longRunOfBadItems_doesNotStallTheGoodOnes() {
+    numbered("bad", 300).forEach(queue::add);
+    numbered("good", 20).forEach(queue::add);
+
+    start(5, o -> o, WorkerTest::rejectBad);
+
+    eventually(() -> queue.size() == 300);
+  }
+
+  @Test
+  void onlyBadItems_becomeDeadLetters_andTheAlarmEnds() {
+    numbered("bad", 4).forEach(queue::add);
+    start(1, o -> o, WorkerTest::rejectBad);
+
+    eventually(() -> queue.deadLetters().size() == 4);
+    assertThat(registry.blocked().describe()).contains("its handler keeps failing", "a bad item");
+    assertThat(keys("queue/work/line")).isEmpty();
+
+    advanceUntil(() -> registry.blocked().isEmpty() && keys("queue/work/line").size() == 1);
+  }
+
+  @Test
+  void oneBadItem_raisesNoAlarm() {
+    add("bad");
+    start(5, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
+
+    advanceUntil(() -> queue.size() == 0);
+
+    assertThat(begun).hasSize(5);
+    assertThat(registry.blocked().describe()).isEmpty();
+  }
+
+  @Test
+  void anotherWorkerExists_theLastDeliveryIsLeftToIt_untilItIsGone() {
+    addBusyWorker("other");
+    add("bad");
+    start(3, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
+    advanceUntil(() -> begun.size() == 2);
+    awaitIdle(2);
+    clock.advance(Duration.ofMinutes(1));
+    awaitIdle(2);
+    assertThat(begun).hasSize(2);
+
+    store.kv().delete("/coordination/queue/work/line/other");
+
+    eventually(() -> queue.deadLetters().size() == 1);
+  }
+
+  @Test
+  void anotherWorkerExists_aWorkerThatKeepsFailingCostsNoDelivery() {
+    addBusyWorker("other");
+    numbered("bad", 10).forEach(queue::add);
+    start(1, o -> o, WorkerTest::rejectBad);
+
+    advanceUntil(() -> begun.size() >= 10);
+
+    assertThat(queue.deadLetters().size()).as("those before it kept failing").isEqualTo(2);
+  }
+
+  @Test
+  void otherInstancesAreBusy_theirShareIsTakenOverWithinTwoSeconds() {
+    numbered("busy", 9).forEach(this::addBusyWorker);
+    start(1, o -> o, claim -> {});
+    awaitIdle(10);
+    numbered("item", 60).forEach(queue::add);
+    awaitIdle(10);
+    assertThat(begun).hasSizeLessThan(30);
+
+    clock.advance(ItemAssigner.TAKEOVER.multipliedBy(4));
+
+    eventually(() -> queue.size() == 0);
+  }
+
+  @Test
+  void backlog_anUrgentItemDoesNotWaitForItsBusyInstance() {
+    SharedPriorityQueue ranked = recipes.priorityQueue("work");
+    numbered("busy", 9)
+        .forEach(
+            name -> store.kv().put(ItemOrder.PRIORITY.keys("work").line(name), Bytes.utf8(name)));
+    numbered("low", 3).forEach(value -> ranked.add(value, 2));
+    workers.add(
+        ranked.worker(
+            claim -> {
+              begun.add(claim.utf8());
+              gate.join();
+            }));
+    advanceUntil(() -> begun.size() == 1);
+    clock.advance(ItemAssigner.TAKEOVER.multipliedBy(4));
+    numbered("urgent", 10).forEach(value -> ranked.add(value, 1));
+
+    gate.complete(true);
+
+    eventually(() -> ranked.size() == 0);
+    assertThat(begun.subList(1, 11)).allMatch(value -> value.startsWith("urgent"));
+  }
+
+  @Test
+  void clockJumpsPastTheItemTimeout_aHealthyHandlerIsNotInterrupted() {
+    add("a");
+    Thread test = Thread.currentThread();
+    AtomicBoolean isAdvancing = new AtomicBoolean();
+    start(
+        1,
+        o -> o,
+        claim ->
+            eventually(() -> isAdvancing.get() && test.getState() == Thread.State.TIMED_WAITING));
+    eventually(() -> begun.size() == 1);
+
+    isAdvancing.set(true);
+    clock.advance(Duration.ofHours(1));
+
+    eventually(() -> queue.size() == 0);
+    assertThat(queue.deadLetters().size()).isZero();
+  }
+
+  @Test
+  void handlerCompletesInItsOwnTransaction_theWorkerDoesNotRepeatThat() {
+    start(
+        1,
+        o -> o,
+        claim -> {
+          script.holdSignals();
+          store.txn().when(claim.guard()).then(claim.completion()).commit();
+        });
+    awaitIdle();
+
+    add("a");
+
+    eventually(() -> queue.size() == 0);
+    awaitIdle();
+    assertThat(script.count("txn.commit")).as("the place and the claim").isEqualTo(2);
+  }
+
+  @Test
+  void boundedQueue_keepsItsCountWhileAWorkerRuns_andNoKeyAfterwards() {
+    QueueWorker worker = start(1, o -> o, claim -> {});
+    store.coordination().queue("work", o -> o.sizeMax(5)).add("a");
+    eventually(() -> queue.size() == 0);
+    awaitIdle();
+    assertThat(store.kv().get("/coordination/queue/work/added").exists()).isTrue();
+
+    worker.close();
+
+    eventually(() -> keys("queue/work").isEmpty());
   }
 }

@@ -12,7 +12,6 @@ import io.replistore.api.coordination.QueueAddition;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SharedQueue;
-import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.ServiceInstance;
@@ -68,7 +67,7 @@ public final class RecipesGuide {
           .txn()
           .when(claim.guard())
           .then(Op.put("/invoices/" + claim.utf8(), "sent"))
-          .then(claim.completion().toArray(Op[]::new))
+          .then(claim.completion())
           .commit();
     } // closing a claim that was not completed returns the item to the queue
     System.out.println(store.kv().get("/invoices/order-1").utf8() + ", left: " + orders.size());
@@ -78,9 +77,9 @@ public final class RecipesGuide {
     QueueAddition mail = mails.addition("order 7 is paid");
     return store
         .txn()
-        .when(mail.guard().toArray(Compare[]::new))
+        .when(mail.guard())
         .then(Op.put("/orders/7", "paid"))
-        .then(mail.operations().toArray(Op[]::new))
+        .then(mail.operations())
         .commit()
         .succeeded(); // false if the queue may be full: retry with a new addition
   }

@@ -59,9 +59,9 @@ class OrderController {
           store
               .txn()
               .when(held.guard(), Compare.notExists(idempotencyKey))
-              .when(payment.guard().toArray(Compare[]::new))
+              .when(payment.guard())
               .then(Op.put(idempotencyKey, "", o -> o.ttl(flags.idempotencyTtl())))
-              .then(payment.operations().toArray(Op[]::new))
+              .then(payment.operations())
               .orElse(Op.get(idempotencyKey))
               .commit();
       if (result.succeeded()) {

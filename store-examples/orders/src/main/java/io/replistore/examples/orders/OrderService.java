@@ -28,7 +28,7 @@ public class OrderService {
     return shared.queue("payments", o -> o.sizeMax(10_000).deliveriesMax(3));
   }
 
-  /** Spring closes the worker before the store, because it depends on the store. */
+  /** As a bean, the worker claims items only while the application runs. */
   @Bean
   QueueWorker paymentWorker(SharedQueue unpaid, Payments payments) {
     return unpaid.worker(payments::charge, o -> o.concurrency(4));

@@ -2,7 +2,6 @@ package io.replistore.examples.orders;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Claim;
-import io.replistore.api.kv.Op;
 import org.springframework.stereotype.Component;
 
 /** Moves orders from the queue to the outbox. A declined one is retried, and then a dead letter. */
@@ -28,7 +27,7 @@ class Payments {
         .txn()
         .when(claim.guard())
         .then(shipments.addition(order, claim.added()))
-        .then(claim.completion().toArray(Op[]::new))
+        .then(claim.completion())
         .commit();
   }
 }

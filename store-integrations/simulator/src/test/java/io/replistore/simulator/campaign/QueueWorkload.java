@@ -19,7 +19,6 @@ import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.core.value.Outcome;
 import io.replistore.simulator.Fault;
@@ -28,6 +27,7 @@ import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +60,11 @@ final class QueueWorkload extends RecipeWorkload {
 
     /** By the revision that added it, which a redrive changes. */
     final Map<Revision, Stay> stays = new HashMap<>();
+
+    /**
+     * The tokens of the claims that a worker may have given back: it was closing, or kept failing.
+     */
+    final Set<Long> spared = new HashSet<>();
 
     Outcome added = Outcome.UNKNOWN;
     long dueMillis;
@@ -166,12 +171,7 @@ final class QueueWorkload extends RecipeWorkload {
     QueueAddition addition;
     do {
       addition = queue.addition(item.name);
-    } while (!store
-        .txn()
-        .when(addition.guard().toArray(Compare[]::new))
-        .then(addition.operations().toArray(Op[]::new))
-        .commit()
-        .succeeded());
+    } while (!store.txn().when(addition.guard()).then(addition.operations()).commit().succeeded());
   }
 
   private void consume(ReplicatedStore store, ItemQueue queue) {
@@ -210,6 +210,7 @@ final class QueueWorkload extends RecipeWorkload {
   private void handle(ReplicatedStore store, Claim claim) {
     Item item = items.get(claim.utf8());
     check(item != null, "an unknown item: " + claim.utf8());
+    item.spared.add(claim.token().value());
     defect.accept(store);
     boolean[] isLeftToWorker = {false};
     attempt(
@@ -301,11 +302,14 @@ final class QueueWorkload extends RecipeWorkload {
     Map<Long, Long> deliveries = item.stay(claim).deliveries;
     deliveries.put(claim.token().value(), claim.deliveries());
     long previous = 0;
-    for (long count : deliveries.values()) {
+    boolean isGivenBack = false;
+    for (Map.Entry<Long, Long> delivery : deliveries.entrySet()) {
+      long count = delivery.getValue();
       check(
-          count > previous && count <= deliveriesMax,
+          count >= previous + (isGivenBack ? 0 : 1) && count <= deliveriesMax,
           item.name + " has the delivery counts " + deliveries.values());
       previous = count;
+      isGivenBack = item.spared.contains(delivery.getKey());
     }
   }
 
@@ -365,7 +369,7 @@ final class QueueWorkload extends RecipeWorkload {
         .txn()
         .when(claim.guard())
         .then(Op.put("/done/" + item.name, claim.token().toString()))
-        .then(claim.completion().toArray(Op[]::new))
+        .then(claim.completion())
         .commit()
         .succeeded();
   }

@@ -15,6 +15,7 @@ import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.job.ownership.JobSite;
 import io.replistore.core.recipes.job.ownership.JobThreads;
 import io.replistore.core.recipes.job.schedule.JobStore;
+import io.replistore.core.recipes.session.ManagedWork;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.ArrayList;
@@ -69,6 +70,18 @@ public final class PlainJobs {
     Objects.requireNonNull(options, "options");
     sessions.checkPermitted("schedule");
     sessions.checkUsable();
+    return ManagedWork.start(
+            () -> start(recipes, sessions, name, schedule, handler, options)::close)
+        ::close;
+  }
+
+  private ScheduledJob start(
+      SessionRecipes recipes,
+      SessionSource sessions,
+      String name,
+      Schedule schedule,
+      JobHandler handler,
+      JobOptions options) {
     Instance instance = acquire(recipes, sessions, name);
     PlainJob job;
     try {

@@ -8,13 +8,14 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.core.recipes.Attempt;
+import io.replistore.core.recipes.queue.QueueFixture.Taking;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** When plain consumers keep suspects apart, and that this cannot stall them. */
-class IsolationTest extends QueueFixture {
+class PoisonMessagesTest extends QueueFixture {
   private final SharedQueue limited = store.coordination().queue("q", o -> o.deliveriesMax(2));
   private final QueueConsumer careful = limited.consumer();
 
@@ -58,7 +59,7 @@ class IsolationTest extends QueueFixture {
     taking(careful).claim();
     Taking waiting = heldBack();
 
-    clock.advance(Patience.OF_CONSUMER.limit());
+    clock.advance(PoisonMessages.CONSUMER_TIMEOUT);
 
     assertThat(waiting.claim().utf8()).isEqualTo("a");
     assertThat(taking(careful).claim().utf8()).isEqualTo("b");
