@@ -19,6 +19,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicBatch;
@@ -111,11 +112,14 @@ final class Extremes {
         config -> config.limits(StoreLimits.builder().requestBytesMax(8 << 20).build()));
     SimulatedMember victim = operator.follower();
     victim.disk().slowDownReads(Duration.ofMillis(100));
-    // The slow lookups of the small puts keep the transaction open after its first parts are
-    // written.
-    Op[] large = puts(0, 20, LARGE, o -> o);
-    Op[] small = puts(20, 60, Bytes.empty(), o -> o);
-    operator.on(cluster.leader(), store -> store.txn().then(large).then(small).commit());
+    // The slow reads at its end keep the transaction open after its first parts are written.
+    List<Op> ops = new ArrayList<>(List.of(puts(0, 20, LARGE, o -> o)));
+    IntStream.range(0, 40).forEach(i -> ops.add(Op.get("/absent/" + i)));
+    operator.on(
+        victim,
+        store -> {
+          var unused = store.async().txn(TxnRequest.when().then(ops));
+        });
     for (int left = 500;
         left > 0 && !victim.call(() -> StoreInternals.hasPartialBatch(victim.store()));
         left--) {
@@ -131,7 +135,7 @@ final class Extremes {
         victim,
         store ->
             assertThat(store.kv().range(ALL, RangeOptions::serializable).keyValues().size())
-                .isIn(0, 60));
+                .isIn(0, 20));
   }
 
   /** A listener blocks while more events arrive than all watchers may queue. It misses none. */
