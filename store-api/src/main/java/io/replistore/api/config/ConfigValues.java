@@ -18,9 +18,8 @@ import java.util.function.Function;
  * InvalidArgumentException} with its name; if the reader lets that exception through, the
  * configuration is invalid.
  *
- * <p>A value that cannot be parsed with its trailing LF or CRLF, as {@code echo} writes it, is
- * parsed without it. So is one that yields a {@code Boolean}, because {@link Boolean#parseBoolean}
- * rejects nothing. Text and the input of a codec are never changed.
+ * <p>Numbers, flags and durations are read in any letter case, and without the white space around
+ * them. Text and the input of a codec are never changed.
  */
 public interface ConfigValues {
   /** The names of all values, in the order of their UTF-8 encodings. */
@@ -42,71 +41,72 @@ public interface ConfigValues {
     }
   }
 
-  /** The value parsed from text by {@code parser}; {@code otherwise} if there is none. */
+  /**
+   * The value parsed from text by {@code parser}; {@code otherwise} if there is none. If the parser
+   * throws, it is called again without the white space around the value, such as the newline that
+   * {@code echo} adds. So is a parser that returns a {@code Boolean}, because {@link
+   * Boolean#parseBoolean} rejects nothing.
+   */
   default <V> V parse(String name, Function<? super String, ? extends V> parser, V otherwise) {
     Optional<Bytes> found = find(name);
     if (found.isEmpty()) {
       return otherwise;
     }
     try {
-      return parseLine(Codec.utf8().decode(found.get()), parser);
+      return TypedText.parse(Codec.utf8().decode(found.get()), parser);
     } catch (RuntimeException e) {
       throw new InvalidArgumentException(name, found.get().toString(), "cannot be read");
     }
   }
 
-  private static <V> V parseLine(String text, Function<? super String, ? extends V> parser) {
-    if (!text.endsWith("\n")) {
-      return parser.apply(text);
-    }
-    String line = text.substring(0, text.length() - (text.endsWith("\r\n") ? 2 : 1));
-    V value;
+  private <V> V parseAs(String form, String name, Function<String, V> parser, V otherwise) {
     try {
-      value = parser.apply(text);
-    } catch (RuntimeException e) {
-      return parser.apply(line);
-    }
-    try {
-      return value instanceof Boolean ? parser.apply(line) : value;
-    } catch (RuntimeException e) {
-      return value; // The parser requires the newline.
+      return parse(name, parser, otherwise);
+    } catch (InvalidArgumentException e) {
+      throw new InvalidArgumentException(name, e.actual(), "cannot be read as " + form);
     }
   }
 
   /** The value as text; {@code otherwise} if there is none. */
   default String text(String name, String otherwise) {
-    return parse(name, text -> text, otherwise);
-  }
-
-  /** The value parsed by {@link Integer#parseInt}; {@code otherwise} if there is none. */
-  default int integer(String name, int otherwise) {
-    return parse(name, Integer::valueOf, otherwise);
-  }
-
-  /** The value parsed by {@link Long#parseLong}; {@code otherwise} if there is none. */
-  default long number(String name, long otherwise) {
-    return parse(name, Long::valueOf, otherwise);
+    return parseAs("UTF-8 text", name, text -> text, otherwise);
   }
 
   /**
-   * The value, which must be exactly {@code true} or {@code false}; {@code otherwise} if absent.
+   * The value as a whole number, such as {@code 200} or {@code 0xFF}; {@code otherwise} if there is
+   * none.
+   */
+  default int integer(String name, int otherwise) {
+    return parseAs(
+        "a 32-bit integer, such as 200",
+        name,
+        text -> Math.toIntExact(TypedText.number(text)),
+        otherwise);
+  }
+
+  /** As {@link #integer}, in the range of a {@code long}. */
+  default long number(String name, long otherwise) {
+    return parseAs("a 64-bit integer, such as 200", name, TypedText::number, otherwise);
+  }
+
+  /**
+   * The value as {@code true} or {@code false}, {@code on} or {@code off}, {@code yes} or {@code
+   * no}, or {@code 1} or {@code 0}; {@code otherwise} if there is none.
    */
   default boolean flag(String name, boolean otherwise) {
-    return parse(name, ConfigValues::parseFlag, otherwise);
-  }
-
-  private static boolean parseFlag(String text) {
-    if (!text.equals("true") && !text.equals("false")) {
-      throw new IllegalArgumentException(text);
-    }
-    return text.equals("true");
+    return parseAs("a flag, such as true or false", name, TypedText::flag, otherwise);
   }
 
   /**
-   * The value parsed by {@link Duration#parse}, such as {@code PT1.5S}; {@code otherwise} if there
-   * is none.
+   * The value as a duration, such as {@code 30s} or {@code PT1.5S}; {@code otherwise} if there is
+   * none. The units are {@code ns}, {@code us}, {@code ms}, {@code s}, {@code m}, {@code h} and
+   * {@code d}. Every number except 0 needs a unit, because {@code 30} could mean any of them.
    */
   default Duration duration(String name, Duration otherwise) {
-    return parse(name, Duration::parse, otherwise);
+    return parseAs(
+        "a duration, such as 500ms, 30s, 5m, 2h, 1d or PT1.5S",
+        name,
+        TypedText::duration,
+        otherwise);
   }
 }

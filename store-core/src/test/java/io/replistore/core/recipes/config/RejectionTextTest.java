@@ -27,7 +27,8 @@ class RejectionTextTest {
       ConfigView<Integer> view =
           store.coordination().config("/c/", values -> values.integer("pin", 0));
 
-      assertThatThrownBy(view::value).hasMessageEndingWith("pin cannot be read");
+      assertThatThrownBy(view::value)
+          .hasMessageEndingWith("pin cannot be read as a 32-bit integer, such as 200");
     }
   }
 }
