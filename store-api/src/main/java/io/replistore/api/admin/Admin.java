@@ -2,14 +2,19 @@ package io.replistore.api.admin;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
+import io.replistore.api.config.ConfigEdit;
+import io.replistore.api.config.ConfigValues;
+import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.ConfigRejectedException;
+import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -23,7 +28,7 @@ import java.util.function.UnaryOperator;
  *
  * <p><b>Operations</b> are linearizable, and are logged with the {@linkplain AdminOptions#user
  * user}. Each names exactly what a view has shown, so it is safe to repeat after an unknown
- * outcome.
+ * outcome. The exception is {@link #revert(Bytes, Revision)}.
  *
  * <p><b>Ages</b> are lower bounds, usually within 1 s or 3 %. They omit time in which the store was
  * stopped. A client of etcd, or of a gateway before 0.5.0, counts only from its own start.
@@ -131,8 +136,89 @@ public interface Admin {
   List<ConfigChange> history(Bytes prefix);
 
   /**
+   * As {@link #history(Bytes)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.6.0
+   */
+  default List<ConfigChange> history(String prefix) {
+    return history(Bytes.utf8(prefix));
+  }
+
+  /**
+   * The stored values of a configuration, valid or not. Pass their revision to {@link #change}.
+   *
+   * @since 0.6.0
+   */
+  default ConfigVersion<ConfigValues> values(Bytes prefix) {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot show a configuration");
+  }
+
+  /**
+   * As {@link #values(Bytes)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.6.0
+   */
+  default ConfigVersion<ConfigValues> values(String prefix) {
+    return values(Bytes.utf8(prefix));
+  }
+
+  /**
+   * The values that a {@link #revert} to the version at {@code revision} would leave.
+   *
+   * @throws InvalidArgumentException if the history has no such version
+   * @since 0.6.0
+   */
+  default ConfigValues values(Bytes prefix, Revision revision) {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot show a configuration");
+  }
+
+  /**
+   * As {@link #values(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.6.0
+   */
+  default ConfigValues values(String prefix, Revision revision) {
+    return values(Bytes.utf8(prefix), revision);
+  }
+
+  /**
+   * Changes values of a configuration atomically, unless any of its values has changed after {@code
+   * seen}. The views of that configuration on this instance validate the result, and the history
+   * names the {@linkplain AdminOptions#user user}. With the default limits, a change can have 4,000
+   * values. On a member it also works in a full store.
+   *
+   * <p>If the store already has the resulting values, the call writes nothing and succeeds.
+   *
+   * @param seen the revision of the {@link #values(Bytes) values} that the operator saw
+   * @param edit records the edits; it is called again if a concurrent write interferes
+   * @return a revision at which the store had the resulting values
+   * @throws GuardFailedException if the configuration has changed after {@code seen}, or a
+   *     condition of the edit does not hold; nothing has changed
+   * @throws ConfigRejectedException if a view rejects the result; nothing has changed
+   * @throws InvalidArgumentException if this instance has no open view to validate the result
+   * @since 0.6.0
+   */
+  default Revision change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " cannot change a configuration");
+  }
+
+  /**
+   * As {@link #change(Bytes, Revision, Consumer)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.6.0
+   */
+  default Revision change(String prefix, Revision seen, Consumer<ConfigEdit> edit) {
+    return change(Bytes.utf8(prefix), seen, edit);
+  }
+
+  /**
    * Restores all values of a version in the {@link #history}, atomically and as a new change. The
-   * views of that configuration on this instance validate them first.
+   * views of that configuration on this instance validate them first. A value that had a TTL or a
+   * lease is not brought back, because it would never expire.
+   *
+   * <p>This call also undoes changes that the operator has not seen, so it is not safe to repeat.
+   * Prefer {@link #revert(Bytes, Revision, Revision)}.
    *
    * @return the revision from which the store has these values
    * @throws ConfigRejectedException if a view rejects them; nothing has changed
@@ -140,6 +226,59 @@ public interface Admin {
    *     open view to validate it
    */
   Revision revert(Bytes prefix, Revision revision);
+
+  /**
+   * As {@link #revert(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.6.0
+   */
+  default Revision revert(String prefix, Revision revision) {
+    return revert(Bytes.utf8(prefix), revision);
+  }
+
+  /**
+   * As {@link #revert(Bytes, Revision)}, under the condition of a {@link #change}.
+   *
+   * @param seen the revision of the values, or of the newest version, that the operator saw
+   * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing has
+   *     changed
+   * @since 0.6.0
+   */
+  default Revision revert(Bytes prefix, Revision revision, Revision seen) {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot revert conditionally");
+  }
+
+  /**
+   * As {@link #revert(Bytes, Revision, Revision)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.6.0
+   */
+  default Revision revert(String prefix, Revision revision, Revision seen) {
+    return revert(Bytes.utf8(prefix), revision, seen);
+  }
+
+  /**
+   * Permanently erases the old versions of a configuration, for example after a secret was rotated.
+   * If a view rejects the stored values, the version that it uses instead stays until they are
+   * corrected. The store's own revisions have the old values until the next compaction.
+   *
+   * @param seen the revision of the values, or of the newest version, that the operator saw
+   * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing was
+   *     erased
+   * @since 0.6.0
+   */
+  default void eraseHistory(Bytes prefix, Revision seen) {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot erase a history");
+  }
+
+  /**
+   * As {@link #eraseHistory(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.6.0
+   */
+  default void eraseHistory(String prefix, Revision seen) {
+    eraseHistory(Bytes.utf8(prefix), seen);
+  }
 
   /**
    * What the keys below {@code prefix} use of the quota. The cost is bounded, whatever their

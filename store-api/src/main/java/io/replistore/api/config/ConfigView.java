@@ -24,11 +24,12 @@ import java.util.function.Consumer;
  * also raises {@link io.replistore.api.cluster.Alarm#CONFIG_REJECTED} until the view is closed. The
  * changes of one transaction are always seen together.
  *
- * <p><b>Restarts.</b> A view that rejects the content saves a copy of the last valid content under
- * {@code /coordination/config/}, which is deleted once the content is corrected. A view that opens
- * on invalid content uses the newest configuration that its reader accepts, from these copies or
- * from the last 100 changes in the history. If there is none, {@link #current} throws: the defaults
- * never replace stored values. A view of a read-only store uses copies, but cannot save them.
+ * <p><b>Restarts.</b> While a view rejects the content, the history keeps the last valid version. A
+ * view that opens on invalid content uses the newest version that its reader accepts, from the
+ * history or from the last 100 puts that are not compacted. If there is none, {@link #current}
+ * throws: the defaults never replace stored values. A client that may not write the history keeps
+ * the last valid version in the key that equals the prefix. A view that may write neither relies on
+ * other views.
  *
  * <p><b>Without a leader.</b> The configuration is available as soon as the view has been created.
  * It is read from the local data of this member, so it may be stale, but an application can start
@@ -39,10 +40,11 @@ import java.util.function.Consumer;
  * can also be put directly, but that is not validated: invalid content is then rejected by every
  * view that reads it.
  *
- * <p><b>History.</b> Views record the last 20 versions, including direct writes, under {@code
- * /coordination-history/}; see {@link io.replistore.api.admin.Admin#history}. They do so in the
- * background, and work without it if they may not write there. They also log keys that no view on
- * this instance reads.
+ * <p><b>History.</b> Views record the {@linkplain ConfigOptions#historyVersions(int) last 20
+ * versions}, including direct writes, under {@code /coordination-history/}; see {@link
+ * io.replistore.api.admin.Admin#history}. One view records each change in the background, within 3
+ * seconds. Views work without the history if they may not write there. They also log keys that no
+ * view on this instance reads.
  *
  * <p><b>Threads.</b> Thread-safe; {@link #current} takes no lock. A view is not garbage collected
  * while it is open: end it with {@link #close}, or by closing the store.

@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.AdminOptions;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.IndeterminateException;
@@ -101,9 +102,8 @@ public interface Coordination extends SessionRecipes {
   /**
    * The configuration that {@code reader} creates from the keys that begin with {@code prefix}; see
    * {@link ConfigView}. It is read from the local data of this member before this returns. The
-   * caller must close the view. Like a key space it works directly on these keys. It has a key
-   * under {@code /coordination/} only to keep the last valid content while newer content is
-   * rejected.
+   * caller must close the view. Like a key space it works directly on these keys. Its history is
+   * under {@code /coordination-history/}.
    *
    * @throws InvalidArgumentException if {@code prefix} is empty
    * @throws StoreClosedException if the store is closed
@@ -113,6 +113,30 @@ public interface Coordination extends SessionRecipes {
   /** As {@link #config(Bytes, ConfigReader)}, for the UTF-8 encoding of {@code prefix}. */
   default <T> ConfigView<T> config(String prefix, ConfigReader<T> reader) {
     return config(Bytes.utf8(prefix), reader);
+  }
+
+  /**
+   * As {@link #config(Bytes, ConfigReader)}, with options.
+   *
+   * @since 0.6.0
+   */
+  default <T> ConfigView<T> config(
+      Bytes prefix, ConfigReader<T> reader, UnaryOperator<ConfigOptions> options) {
+    if (!options.apply(ConfigOptions.DEFAULT).equals(ConfigOptions.DEFAULT)) {
+      throw new UnsupportedOperationException(
+          getClass().getName() + " has no configuration options");
+    }
+    return config(prefix, reader);
+  }
+
+  /**
+   * As {@link #config(String, ConfigReader)}, with options.
+   *
+   * @since 0.6.0
+   */
+  default <T> ConfigView<T> config(
+      String prefix, ConfigReader<T> reader, UnaryOperator<ConfigOptions> options) {
+    return config(Bytes.utf8(prefix), reader, options);
   }
 
   /**

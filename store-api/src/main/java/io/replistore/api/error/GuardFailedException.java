@@ -18,4 +18,14 @@ public final class GuardFailedException extends RequestException {
   public GuardFailedException(String subject) {
     super("a condition of the write to " + subject + " does not hold; nothing was changed");
   }
+
+  /**
+   * Reports a failed condition, and what to do about it.
+   *
+   * @param reason what differs from the caller's expectation
+   * @since 0.6.0
+   */
+  public GuardFailedException(String reason, String remedy) {
+    super(reason + "; nothing was changed; " + remedy);
+  }
 }

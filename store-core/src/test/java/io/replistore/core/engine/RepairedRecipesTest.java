@@ -207,7 +207,12 @@ class RepairedRecipesTest {
 
     assertThat(config.rejected()).isPresent();
     assertThat(config.current().value()).isEqualTo(1);
-    assertThat(store.kv().range(KeyRange.prefix("/coordination/config/")).count()).isOne();
+    assertThat(
+            store
+                .kv()
+                .range(KeyRange.prefix("/coordination-history/config/%2Fc%2F/valid/"))
+                .count())
+        .isOne();
   }
 
   @Test

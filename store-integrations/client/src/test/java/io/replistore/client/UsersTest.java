@@ -12,6 +12,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.Coordination;
@@ -110,6 +111,26 @@ class UsersTest {
     config.await(admin.revert(config.prefix(), made)).join();
     assertThat(config.value()).isEqualTo(7);
     assertThat(client.kv().range(KeyRange.prefix("/coordination/")).count()).isZero();
+  }
+
+  @Test
+  void userWithoutAccessToTheHistory_keepsTheValidVersionWithItsValues() {
+    start(Server.Kind.GATEWAY);
+    ReplicatedStore client = open(server.config().user("app", Users.PASSWORD::toCharArray));
+    client.cluster().awaitReady(Duration.ofMinutes(1));
+    ConfigReader<Integer> reader = values -> values.integer("n", 0);
+    try (ConfigView<Integer> config = client.coordination().config("/app/", reader)) {
+      config.change(edit -> edit.put("n", "7"));
+      config.await(client.kv().put("/app/n", "seven").revision()).join();
+    }
+    ReplicatedStore root = open(server.config().user("root", Users.PASSWORD::toCharArray));
+    root.cluster().awaitReady(Duration.ofMinutes(1));
+    root.kv().compact(root.kv().get("/app/").revision());
+
+    assertThat(client.coordination().config("/app/", reader).value()).isEqualTo(7);
+    assertThat(client.kv().range(KeyRange.prefix("/coordination/")).count()).isZero();
+    client.kv().put("/app/n", "8");
+    await().until(() -> client.kv().get("/app/").utf8().isEmpty());
   }
 
   @Test

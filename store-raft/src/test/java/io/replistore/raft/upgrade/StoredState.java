@@ -166,10 +166,12 @@ enum StoredState {
 
         long changed = view.change(edit -> edit.put("turn", turn.value())).revision().value();
         kv.put("c/turn", "invalid");
+        String copies =
+            turn.upgraded() ? "/coordination-history/config/c%2F/valid/" : "/coordination/config/";
         await()
             .until(
                 () ->
-                    kv.range(KeyRange.prefix("/coordination/config/")).keyValues().stream()
+                    kv.range(KeyRange.prefix(copies)).keyValues().stream()
                         .anyMatch(copy -> copy.modRevision().value() > changed));
       }
     }

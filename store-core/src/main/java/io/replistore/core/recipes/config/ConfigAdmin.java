@@ -8,12 +8,16 @@ import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
+import io.replistore.api.config.ConfigEdit;
+import io.replistore.api.config.ConfigValues;
+import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.admin.AdminScope;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.RecipeKind;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,22 +26,30 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Lists configurations and their versions. Access to a history is that to the values. */
+/** Lists and changes configurations. Access to a history is that to the values. */
 public record ConfigAdmin(AdminScope scope) {
   private static final int UNREAD_MAX = 100;
+  private static final long FLUSH_MILLIS_MAX = 1_000;
 
   public Page<ConfigStatus> configurations(PageOptions page) {
     List<StoreConfig<?>> views = views();
     String start = new HistoryKeys(Bytes.utf8(page.prefix())).name();
-    Bytes after = page.after().isEmpty() ? Bytes.empty() : HistoryKeys.named(page.after()).head();
+    Bytes after =
+        page.after().isEmpty() ? Bytes.empty() : HistoryKeys.named(page.after()).all().start();
     Page<HistoryKeys> recorded = recorded(page.prefix(start));
     NavigableMap<Bytes, HistoryKeys> found = new TreeMap<>();
     Stream.concat(
             recorded.items().stream(), views.stream().map(view -> new HistoryKeys(view.prefix())))
         .filter(keys -> keys.name().startsWith(start) && scope.mayRead(keys.values()))
-        .forEach(keys -> found.put(keys.head(), keys));
+        .forEach(keys -> found.put(keys.all().start(), keys));
     Collection<HistoryKeys> rest = found.tailMap(after, false).values();
     List<HistoryKeys> shown = rest.stream().limit(page.limit()).toList();
     boolean hasMore = recorded.next().isPresent() || rest.size() > shown.size();
@@ -63,7 +75,7 @@ public record ConfigAdmin(AdminScope scope) {
   private Optional<ConfigStatus> status(HistoryKeys keys, List<StoreConfig<?>> all) {
     ConfigHistory history;
     try {
-      history = read(keys, storedIfPermitted(keys));
+      history = read(keys, keys.readIfPermitted(scope.store().kv(), o -> o.serializable()));
     } catch (NotPermittedException e) {
       return Optional.empty();
     } catch (ResponseTooLargeException e) {
@@ -79,10 +91,7 @@ public record ConfigAdmin(AdminScope scope) {
             valid.size() < views.size()
                 ? Optional.empty()
                 : valid.stream().map(history::versionOf).min(Comparator.naturalOrder()),
-            views.stream()
-                .flatMap(view -> view.rejected().stream())
-                .map(why -> RejectionText.of(why.cause()))
-                .findFirst(),
+            views.stream().flatMap(view -> view.reason().stream()).findFirst(),
             views.stream()
                 .limit(1)
                 .flatMap(
@@ -97,37 +106,82 @@ public record ConfigAdmin(AdminScope scope) {
   }
 
   public List<ConfigChange> history(Bytes prefix) {
-    HistoryKeys keys = keysOf(prefix);
-    scope.checkRead("history", keys.values());
-    return read(keys, stored(keys)).steps().stream().map(ConfigHistory.Step::describe).toList();
+    return historyOf(prefix).steps().stream().map(ConfigHistory.Step::describe).toList();
   }
 
-  public Revision revert(Bytes prefix, Revision revision) {
+  public ConfigVersion<ConfigValues> values(Bytes prefix) {
+    HistoryKeys keys = keysOf(prefix);
+    scope.checkRead("values", keys.values());
+    StoredValues now = read(keys, List.of()).now();
+    return new ConfigVersion<>(now.content(), now.revision());
+  }
+
+  public ConfigValues values(Bytes prefix, Revision revision) {
+    return historyOf(prefix).revertedTo(revision);
+  }
+
+  private ConfigHistory historyOf(Bytes prefix) {
+    HistoryKeys keys = keysOf(prefix);
+    scope.checkRead("history", keys.values());
+    flush(prefix);
+    return read(keys, keys.read(scope.store().kv(), "history", o -> o.serializable()));
+  }
+
+  public Revision change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
+    return operate("change", prefix, "", Optional.of(seen), editor -> editor.change(edit));
+  }
+
+  public Revision revert(Bytes prefix, Revision revision, Optional<Revision> seen) {
+    return operate(
+        "revert", prefix, " revision=" + revision.value(), seen, editor -> editor.revert(revision));
+  }
+
+  public void eraseHistory(Bytes prefix, Revision seen) {
+    operate("eraseHistory", prefix, "", Optional.of(seen), ConfigEditor::eraseHistory);
+  }
+
+  private Revision operate(
+      String operation,
+      Bytes prefix,
+      String arguments,
+      Optional<Revision> seen,
+      Function<ConfigEditor, Revision> action) {
     HistoryKeys keys = keysOf(prefix);
     return scope.logged(
-        "revert",
-        "prefix=" + MessageText.quoted(prefix.utf8()) + " revision=" + revision.value(),
+        operation,
+        "prefix="
+            + MessageText.quoted(prefix.utf8())
+            + arguments
+            + seen.map(revision -> " seen=" + revision.value()).orElse(""),
         () -> {
-          scope.checkWrite("revert", keys.values());
-          return new ConfigReverter(scope, keys, withPrefix(views(), prefix)).revert(revision);
+          scope.checkWrite(operation, keys.values());
+          flush(prefix);
+          return action.apply(new ConfigEditor(scope, keys, withPrefix(views(), prefix), seen));
         });
+  }
+
+  /**
+   * Lets the views on this instance record what they have seen. They take turns, so that one
+   * writes.
+   */
+  private void flush(Bytes prefix) {
+    CompletableFuture<?> flushed = CompletableFuture.completedFuture(true);
+    for (HistoryRecorder recorder :
+        withPrefix(views(), prefix).stream().flatMap(view -> view.recorder().stream()).toList()) {
+      flushed = flushed.thenCompose(done -> recorder.flush());
+    }
+    try {
+      flushed.get(FLUSH_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      // Without a quorum, the history shows the unrecorded changes as one version.
+    } catch (InterruptedException e) {
+      throw BlockingWaits.interrupted(e);
+    }
   }
 
   private static HistoryKeys keysOf(Bytes prefix) {
     StoreConfig.checkPrefix(prefix);
     return new HistoryKeys(prefix);
-  }
-
-  private List<KeyValue> stored(HistoryKeys keys) {
-    return keys.read(scope.store().kv(), "history", o -> o.serializable());
-  }
-
-  private List<KeyValue> storedIfPermitted(HistoryKeys keys) {
-    try {
-      return stored(keys);
-    } catch (NotPermittedException e) {
-      return List.of();
-    }
   }
 
   private ConfigHistory read(HistoryKeys keys, List<KeyValue> stored) {

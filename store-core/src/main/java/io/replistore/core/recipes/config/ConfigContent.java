@@ -13,26 +13,45 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values below a prefix.
  *
  * @param values by name; never modified. The entry with the empty name is not a value
+ * @param isLeased whether the value with a name has a lease or a TTL; not compared
  */
-record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues {
+record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLeased)
+    implements ConfigValues {
   static final ConfigContent EMPTY = new ConfigContent(new TreeMap<>());
+
+  ConfigContent(NavigableMap<Bytes, Bytes> values) {
+    this(values, name -> false);
+  }
 
   /** The values in {@code entries}. The key that equals the prefix is not a value. */
   static ConfigContent of(Bytes prefix, List<KeyValue> entries) {
     TreeMap<Bytes, Bytes> values = new TreeMap<>();
     entries.forEach(entry -> values.put(name(prefix, entry.key()), entry.value()));
-    return new ConfigContent(values);
+    Set<Bytes> leased =
+        entries.stream()
+            .filter(ConfigContent::hasLease)
+            .map(entry -> name(prefix, entry.key()))
+            .collect(Collectors.toSet());
+    return new ConfigContent(values, leased::contains);
   }
 
   /** The values in {@code snapshot}, which are not copied. */
   static ConfigContent of(Bytes prefix, ViewSnapshot snapshot) {
     return new ConfigContent(
-        snapshot.asMap(prefix::concat, key -> name(prefix, key), KeyValue::value));
+        snapshot.asMap(prefix::concat, key -> name(prefix, key), KeyValue::value),
+        name -> hasLease(snapshot.asMap().get(prefix.concat(name))));
+  }
+
+  private static boolean hasLease(@Nullable KeyValue entry) {
+    return entry != null && !entry.lease().isNone();
   }
 
   static Bytes name(Bytes prefix, Bytes key) {
@@ -65,6 +84,18 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues 
     return named;
   }
 
+  /** The value of the key that equals the prefix. */
+  Bytes unnamed() {
+    return values.getOrDefault(Bytes.empty(), Bytes.empty());
+  }
+
+  /**
+   * Whether a user has stored something in the key that equals the prefix, such as a whole file.
+   */
+  boolean hasUnnamedValue() {
+    return !unnamed().isEmpty() && KeptVersion.decode(unnamed()).isEmpty();
+  }
+
   boolean isEmpty() {
     return values.keySet().stream().allMatch(Bytes::isEmpty);
   }
@@ -84,12 +115,29 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues 
     values.keySet().stream()
         .filter(name -> !name.isEmpty())
         .filter(name -> Bytes.utf8(name.utf8()).equals(name)) // find() takes only UTF-8 names
-        .forEach(name -> names.add(name.utf8()));
+        .map(Bytes::utf8)
+        .filter(name -> !HistoryKeys.isRecord(name))
+        .forEach(names::add);
     return names;
   }
 
   @Override
   public Optional<Bytes> find(String name) {
     return name.isEmpty() ? Optional.empty() : Optional.ofNullable(values.get(Bytes.utf8(name)));
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ConfigContent that && values.equals(that.values);
+  }
+
+  @Override
+  public int hashCode() {
+    return values.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "ConfigContent[values=" + values + "]";
   }
 }

@@ -5,11 +5,13 @@ import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.core.recipes.view.DiffableSnapshot;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** How two versions of a configuration differ, in the order of the names. */
@@ -19,7 +21,10 @@ record ConfigDiff(List<Edit> edits) {
   /** Three lengths and two flags. */
   static final int BYTES_PER_EDIT = 14;
 
-  record Edit(Bytes name, Optional<Bytes> before, Optional<Bytes> after) {}
+  /** Replaces the flag of an old value that had a lease. To 0.5.0, every flag but 0 is true. */
+  private static final int LEASED = 2;
+
+  record Edit(Bytes name, Optional<Bytes> before, boolean wasLeased, Optional<Bytes> after) {}
 
   /** Two snapshots of a view share what has not changed, which is not visited. */
   static ConfigDiff between(StoredValues before, StoredValues after) {
@@ -43,7 +48,13 @@ record ConfigDiff(List<Edit> edits) {
     return new ConfigDiff(
         names
             .filter(name -> !name.isEmpty())
-            .map(name -> new Edit(name, value(before, name), value(after, name)))
+            .map(
+                name ->
+                    new Edit(
+                        name,
+                        value(before, name),
+                        before.isLeased().test(name),
+                        value(after, name)))
             .filter(edit -> !edit.before().equals(edit.after()))
             .toList());
   }
@@ -53,19 +64,15 @@ record ConfigDiff(List<Edit> edits) {
   }
 
   ConfigContent undo(ConfigContent after) {
-    return after.with(
-        edits.stream().collect(Collectors.toMap(Edit::name, Edit::before, (a, b) -> b)));
-  }
-
-  /** The size of the encoded edits. */
-  long bytes() {
-    long bytes = 0;
+    Map<Bytes, Optional<Bytes>> old = new HashMap<>();
+    Map<Bytes, Boolean> leased = new HashMap<>();
     for (Edit edit : edits) {
-      bytes += BYTES_PER_EDIT + edit.name().length();
-      bytes += edit.before().map(Bytes::length).orElse(0);
-      bytes += edit.after().map(Bytes::length).orElse(0);
+      old.put(edit.name(), edit.before());
+      leased.put(edit.name(), edit.wasLeased());
     }
-    return bytes;
+    Predicate<Bytes> stillLeased = after.isLeased();
+    return new ConfigContent(
+        after.with(old).values(), name -> leased.getOrDefault(name, stillLeased.test(name)));
   }
 
   List<ConfigChange.Edit> describe() {
@@ -74,9 +81,17 @@ record ConfigDiff(List<Edit> edits) {
         .toList();
   }
 
-  Bytes encode() {
-    Fields out = new Fields();
-    edits.forEach(edit -> out.add(edit.name()).add(edit.before()).add(edit.after()));
+  Bytes encode(Fields.Layout layout) {
+    Fields out = new Fields(layout);
+    for (Edit edit : edits) {
+      out.add(edit.name());
+      if (edit.wasLeased()) {
+        out.addByte(LEASED).add(edit.before().orElseThrow());
+      } else {
+        out.add(edit.before());
+      }
+      out.add(edit.after());
+    }
     return out.toBytes();
   }
 
@@ -86,7 +101,9 @@ record ConfigDiff(List<Edit> edits) {
         in -> {
           List<Edit> edits = new ArrayList<>();
           while (in.hasRemaining()) {
-            edits.add(new Edit(Fields.read(in), Fields.readOptional(in), Fields.readOptional(in)));
+            Bytes name = Fields.read(in);
+            boolean wasLeased = in.get(in.position()) == LEASED;
+            edits.add(new Edit(name, Fields.readOptional(in), wasLeased, Fields.readOptional(in)));
           }
           return new ConfigDiff(edits);
         });

@@ -3,10 +3,13 @@ package io.replistore.core.recipes.config;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.admin.AdminOptions;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.request.RecipeStore;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.threads.CoalescingTask;
@@ -14,14 +17,17 @@ import io.replistore.core.time.LogThrottle;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the history recorders of an instance share: the schedule of the sweeps, and the warning. */
+/** What the history recorders of an instance share: their order, the sweeps and the warnings. */
 final class ConfigHistories {
   private static final Logger log = LoggerFactory.getLogger(ConfigHistories.class);
 
@@ -30,9 +36,13 @@ final class ConfigHistories {
 
   private final RecipeContext context;
   private final LogThrottle warnings;
+  private final LogThrottle lossWarnings;
   private final CoalescingTask sweeps;
   private final Map<RecipeStore, SessionSource> due = new ConcurrentHashMap<>();
-  private final Map<HistoryRecorder, SessionSource> open = new ConcurrentHashMap<>();
+
+  /** By namespace and prefix, oldest first. */
+  @GuardedBy("this")
+  private final Map<List<Bytes>, Set<HistoryRecorder>> open = new HashMap<>();
 
   @GuardedBy("this")
   private final Map<RecipeStore, Long> sweptNanos = new HashMap<>();
@@ -46,6 +56,7 @@ final class ConfigHistories {
   private ConfigHistories(RecipeContext context) {
     this.context = context;
     this.warnings = new LogThrottle(context.ticker()::nanos, INTERVAL);
+    this.lossWarnings = new LogThrottle(context.ticker()::nanos, Duration.ofMinutes(1));
     this.sweeps = new CoalescingTask(context.listeners(), this::sweepDue);
   }
 
@@ -56,7 +67,8 @@ final class ConfigHistories {
   }
 
   /** The recorder for a new view; empty if that cannot write a history. */
-  Optional<HistoryRecorder> open(SessionSource sessions, Bytes prefix, StoredValues local) {
+  Optional<HistoryRecorder> open(
+      SessionSource sessions, Bytes prefix, ConfigOptions options, StoredValues local) {
     HistoryKeys keys = new HistoryKeys(prefix);
     if (keys.overlapValues() || isReadOnly(sessions)) {
       return Optional.empty();
@@ -67,14 +79,29 @@ final class ConfigHistories {
             sessions.store().withReserve().async(),
             keys,
             context.limits(),
+            options.historyVersions(),
             new Fingerprint.Cache());
-    // Changes also start sweeps, because views may be too short-lived for the timer.
-    HistoryRecorder recorder =
-        new HistoryRecorder(
-            writer, local, context, () -> requestSweep(sessions), failure -> warn(prefix, failure));
-    open.put(recorder, sessions);
-    updateTimer();
+    HistoryRecorder recorder = new HistoryRecorder(writer, local, sessions, this);
+    synchronized (this) {
+      open.computeIfAbsent(idOf(recorder), id -> new LinkedHashSet<>()).add(recorder);
+      updateTimer();
+    }
     return Optional.of(recorder);
+  }
+
+  private static List<Bytes> idOf(HistoryRecorder recorder) {
+    return List.of(recorder.sessions().store().prefix(), recorder.prefix());
+  }
+
+  /** True for at most one recorder of a configuration in the cluster, except during a failover. */
+  boolean isFirstOnLeader(HistoryRecorder recorder) {
+    Cluster cluster = recorder.sessions().store().cluster();
+    return isFirst(recorder) && cluster.leader().equals(Optional.of(cluster.self()));
+  }
+
+  private synchronized boolean isFirst(HistoryRecorder recorder) {
+    Set<HistoryRecorder> peers = open.get(idOf(recorder));
+    return peers != null && peers.iterator().next() == recorder;
   }
 
   private static boolean isReadOnly(SessionSource sessions) {
@@ -88,8 +115,11 @@ final class ConfigHistories {
 
   void close(HistoryRecorder recorder) {
     recorder.close();
-    open.remove(recorder);
-    updateTimer();
+    synchronized (this) {
+      open.computeIfPresent(
+          idOf(recorder), (id, peers) -> peers.remove(recorder) && peers.isEmpty() ? null : peers);
+      updateTimer();
+    }
   }
 
   private synchronized void updateTimer() {
@@ -102,17 +132,20 @@ final class ConfigHistories {
   }
 
   private void onTimer() {
-    open.values().forEach(this::requestSweep);
+    List<HistoryRecorder> recorders;
     synchronized (this) {
+      recorders = open.values().stream().flatMap(Set::stream).toList();
       if (timer != null) {
         timer.cancel(); // a view may have replaced the one that has fired
         timer = null;
       }
       updateTimer();
     }
+    recorders.forEach(recorder -> requestSweep(recorder.sessions()));
   }
 
-  private void requestSweep(SessionSource sessions) {
+  /** Changes also request sweeps, because views may be too short-lived for the timer. */
+  void requestSweep(SessionSource sessions) {
     synchronized (this) {
       long now = context.ticker().nanos();
       Long swept = sweptNanos.get(sessions.store());
@@ -136,7 +169,19 @@ final class ConfigHistories {
         });
   }
 
-  private synchronized void warn(Bytes prefix, StoreException failure) {
+  synchronized void onNotKept(HistoryKeys keys, StoreException failure) {
+    if (!RequestFailures.isFinal(failure) && lossWarnings.isDue()) {
+      log.warn(
+          "cannot save the last valid configuration, so it may not survive a compaction and a"
+              + " restart; fix the rejected values prefix={} history={} reason={}",
+          keys.prefix(),
+          keys.quotedDirectory(),
+          RejectionText.of(StoreException.describe(failure)));
+    }
+  }
+
+  synchronized void onNotRecorded(HistoryKeys keys, StoreException failure) {
+    Bytes prefix = keys.prefix();
     if (failure instanceof NotPermittedException) {
       // Roles need not include the history, so this is no fault.
       if (!isDenialLogged) {
@@ -144,9 +189,11 @@ final class ConfigHistories {
         log.info(
             "this client may not record configuration changes prefix={} grant={}",
             prefix,
-            new HistoryKeys(prefix).quotedDirectory());
+            keys.quotedDirectory());
       }
-    } else if (warnings.isDue()) {
+    } else if (!RequestFailures.isFinal(failure)
+        && !RequestFailures.isUnreached(failure)
+        && warnings.isDue()) {
       log.warn(
           "cannot record a configuration change, so it cannot be reverted unless another instance records it prefix={} reason={}",
           prefix,

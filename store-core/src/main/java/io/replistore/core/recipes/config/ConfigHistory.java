@@ -5,6 +5,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
 import java.util.ArrayList;
@@ -31,8 +32,7 @@ record ConfigHistory(StoredValues now, List<Step> steps) {
       KeyValueStore kv, HistoryKeys keys, List<KeyValue> stored, StoredValues now) {
     Map<Bytes, KeyValue> byKey =
         stored.stream().collect(Collectors.toMap(KeyValue::key, one -> one));
-    HistoryHead head =
-        Optional.ofNullable(byKey.get(keys.head())).flatMap(HistoryHead::decode).orElse(null);
+    HistoryHead head = keys.headIn(stored).flatMap(HistoryHead::decode).orElse(null);
     ConfigContent recorded = head == null ? null : contentOf(kv, keys, head, now).orElse(null);
     if (head == null || recorded == null) {
       return new ConfigHistory(
@@ -44,7 +44,7 @@ record ConfigHistory(StoredValues now, List<Step> steps) {
     List<Step> steps = new ArrayList<>();
     ConfigDiff unrecorded = ConfigDiff.between(recorded, now.content());
     if (!unrecorded.edits().isEmpty()) {
-      Revision revision = head.next(unrecorded, now, Authorship.UNKNOWN).revision();
+      Revision revision = head.next(unrecorded, 0, now, Authorship.UNKNOWN).revision();
       steps.add(new Step(revision, Authorship.UNKNOWN, unrecorded));
     }
     for (int i = head.versions().size() - 1; i >= 0; i--) {
@@ -95,14 +95,24 @@ record ConfigHistory(StoredValues now, List<Step> steps) {
         .orElse(read);
   }
 
-  Optional<ConfigContent> contentAt(Revision revision) {
+  /**
+   * The values after a revert to the version at {@code revision}. A value that had a lease would
+   * never expire, so it is not restored.
+   */
+  ConfigContent revertedTo(Revision revision) {
     ConfigContent content = now.content();
     for (Step step : steps) {
       if (step.revision().equals(revision)) {
-        return Optional.of(content);
+        return content.with(
+            ConfigDiff.between(content, now.content()).edits().stream()
+                .filter(ConfigDiff.Edit::wasLeased)
+                .collect(Collectors.toMap(ConfigDiff.Edit::name, edit -> Optional.empty())));
       }
       content = step.diff().undo(content);
     }
-    return Optional.empty();
+    throw new InvalidArgumentException(
+        "revision",
+        revision.toString(),
+        "must be one that the history of the configuration under " + now.prefix() + " lists");
   }
 }

@@ -11,19 +11,28 @@ import java.util.function.Supplier;
  * The state of a configuration view.
  *
  * @param number counts the states of a view. Revisions cannot order them: a repair may lower them
- * @param revision the revision of the newest content that was accepted or rejected
+ * @param stored the newest content that was accepted or rejected
  * @param valid the last valid configuration
  * @param rejected why the newest content is invalid; empty if it is valid
  * @param unread the names that the reader has ignored; none if it has rejected the content
  */
 record ConfigState<T>(
     long number,
-    Revision revision,
+    StoredValues stored,
     Optional<ValidContent<T>> valid,
     Optional<ConfigRejection> rejected,
     Supplier<Set<String>> unread) {
   static <T> ConfigState<T> nothing() {
-    return new ConfigState<>(0, Revision.ZERO, Optional.empty(), Optional.empty(), Set::of);
+    return new ConfigState<>(0, StoredValues.NONE, Optional.empty(), Optional.empty(), Set::of);
+  }
+
+  Revision revision() {
+    return stored.revision();
+  }
+
+  /** Why the newest content is invalid, without its values. */
+  Optional<String> reason() {
+    return rejected.map(rejection -> RejectionText.of(rejection.cause(), stored.content()));
   }
 
   Optional<ConfigVersion<T>> current() {
@@ -32,7 +41,7 @@ record ConfigState<T>(
 
   /** This state, but with the configuration object of {@code before} if the two are equal. */
   ConfigState<T> reusing(ConfigState<T> before) {
-    return new ConfigState<>(number, revision, valid.map(before::reuse), rejected, unread);
+    return new ConfigState<>(number, stored, valid.map(before::reuse), rejected, unread);
   }
 
   private ValidContent<T> reuse(ValidContent<T> next) {

@@ -1,5 +1,7 @@
 package io.replistore.core.recipes.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.replistore.api.Bytes;
 import io.replistore.api.error.InvalidArgumentException;
 import java.io.ByteArrayOutputStream;
@@ -8,14 +10,33 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Writes and reads the numbers and length-prefixed fields of fallbacks and histories. */
+/** Writes and reads the numbers and length-prefixed fields of a history. */
 final class Fields {
-  private static final byte LAYOUT = 1;
+  /** The encoding of a record, which its first byte names. */
+  enum Layout {
+    /** The only layout that 0.5.0 reads. */
+    BINARY(1),
+    /** Each byte is one character, so that applications can list all their keys as UTF-8 text. */
+    TEXT(2);
+
+    private final int marker;
+
+    Layout(int marker) {
+      this.marker = marker;
+    }
+
+    static Layout of(Bytes stored) {
+      return !stored.isEmpty() && stored.asReadOnlyBuffer().get() == BINARY.marker ? BINARY : TEXT;
+    }
+  }
+
+  private final Layout layout;
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  Fields() {
-    out.write(LAYOUT);
+  Fields(Layout layout) {
+    this.layout = layout;
+    out.write(layout.marker);
   }
 
   Fields add(long number) {
@@ -24,7 +45,11 @@ final class Fields {
   }
 
   Fields add(boolean flag) {
-    out.write(flag ? 1 : 0);
+    return addByte(flag ? 1 : 0);
+  }
+
+  Fields addByte(int value) {
+    out.write(value);
     return this;
   }
 
@@ -41,14 +66,20 @@ final class Fields {
   }
 
   Bytes toBytes() {
-    return Bytes.of(out.toByteArray());
+    return layout == Layout.TEXT
+        ? Bytes.utf8(out.toString(ISO_8859_1))
+        : Bytes.of(out.toByteArray());
   }
 
   /** Empty if {@code stored} has an unknown layout, or was overwritten with something else. */
   static <T> Optional<T> decode(Bytes stored, Function<ByteBuffer, T> reader) {
-    ByteBuffer in = stored.asReadOnlyBuffer();
+    Layout layout = Layout.of(stored);
+    ByteBuffer in =
+        layout == Layout.TEXT
+            ? ByteBuffer.wrap(stored.utf8().getBytes(ISO_8859_1))
+            : stored.asReadOnlyBuffer();
     try {
-      return in.get() == LAYOUT ? Optional.of(reader.apply(in)) : Optional.empty();
+      return in.get() == layout.marker ? Optional.of(reader.apply(in)) : Optional.empty();
     } catch (BufferUnderflowException | IndexOutOfBoundsException | InvalidArgumentException e) {
       return Optional.empty();
     }

@@ -31,7 +31,7 @@ record Fingerprint(BigInteger sum, long bytes) {
     if (value.isEmpty()) {
       return this;
     }
-    Bytes hex = Fallback.digest(ConfigContent.EMPTY.with(Map.of(name, value)));
+    Bytes hex = KeptVersion.digest(ConfigContent.EMPTY.with(Map.of(name, value)));
     return new Fingerprint(
         sum.add(new BigInteger(hex.utf8(), 16).multiply(BigInteger.valueOf(sign))),
         bytes + sign * (ConfigDiff.BYTES_PER_EDIT + name.length() + value.get().length()));

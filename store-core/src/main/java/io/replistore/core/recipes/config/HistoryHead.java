@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 record HistoryHead(
     Revision seenAt, Bytes digest, Optional<Bytes> copy, long emptySince, List<Version> versions) {
-  static final int VERSIONS_MAX = 20;
+
   private static final int DIFF_BYTES_MAX = 512 << 10;
   private static final int COPY_BYTES_MAX = 16 << 10;
 
@@ -48,12 +48,14 @@ record HistoryHead(
     return of(first, fingerprint, List.of(new Version(revision, 0, false, Authorship.UNKNOWN)), 0);
   }
 
-  private static HistoryHead of(
+  static HistoryHead of(
       StoredValues newest, Fingerprint fingerprint, List<Version> versions, long copyBytesMax) {
 
     Optional<Bytes> copy =
         fingerprint.bytes() <= copyBytesMax
-            ? Optional.of(ConfigDiff.between(newest.content(), ConfigContent.EMPTY).encode())
+            ? Optional.of(
+                ConfigDiff.between(newest.content(), ConfigContent.EMPTY)
+                    .encode(Fields.Layout.BINARY))
             : Optional.empty();
     return new HistoryHead(
         newest.revision(), fingerprint.digest(), copy, Authorship.NO_TIME, versions);
@@ -72,7 +74,7 @@ record HistoryHead(
   }
 
   /** The version that {@code diff} makes of the newest one, resulting in {@code now}. */
-  Version next(ConfigDiff diff, StoredValues now, Authorship author) {
+  Version next(ConfigDiff diff, long bytes, StoredValues now, Authorship author) {
     // A delete leaves no revision, except in the key that a validated change puts with it.
     Revision marked = now.modRevision(now.prefix());
     Revision deleted = marked.isAfter(seenAt) ? marked : now.revision();
@@ -84,22 +86,27 @@ record HistoryHead(
                         ? deleted
                         : now.modRevision(now.prefix().concat(edit.name())))
             .collect(Collectors.toSet());
-    return new Version(Collections.max(writes), diff.bytes(), writes.size() > 1, author);
+    return new Version(Collections.max(writes), bytes, writes.size() > 1, author);
   }
 
   /** Appends {@code version}, and drops the oldest ones that exceed the bounds. */
-  HistoryHead with(Version version, StoredValues now, Fingerprint fingerprint, StoreLimits limits) {
+  HistoryHead with(
+      Version version,
+      StoredValues now,
+      Fingerprint fingerprint,
+      StoreLimits limits,
+      int versionsMax) {
     int bytesMax =
         Math.min(DIFF_BYTES_MAX, Math.min(limits.valueBytesMax(), limits.requestBytesMax()) / 2);
     List<Version> kept = new ArrayList<>(versions);
     kept.add(version);
-    while (kept.size() > VERSIONS_MAX || kept.stream().mapToLong(Version::bytes).sum() > bytesMax) {
+    while (kept.size() > versionsMax || kept.stream().mapToLong(Version::bytes).sum() > bytesMax) {
       Version oldest = kept.remove(0);
       if (oldest.bytes() > 0) {
         kept.add(0, oldest.withoutDiff()); // a revert to it needs only the later diffs
       }
     }
-    return of(now, fingerprint, kept, Math.min(COPY_BYTES_MAX, bytesMax / 2));
+    return of(now, fingerprint, kept, Math.min(COPY_BYTES_MAX, bytesMax / 4));
   }
 
   HistoryHead withAuthors(Map<Revision, Authorship> authors) {
@@ -122,8 +129,8 @@ record HistoryHead(
     return new HistoryHead(seenAt, digest, copy, epochMillis, versions);
   }
 
-  Bytes encode() {
-    Fields out = new Fields().add(seenAt.value()).add(digest).add(copy).add(emptySince);
+  Bytes encode(Fields.Layout layout) {
+    Fields out = new Fields(layout).add(seenAt.value()).add(digest).add(copy).add(emptySince);
     for (Version version : versions) {
       Authorship author = version.author();
       out.add(version.revision().value()).add(version.bytes()).add(version.isMerged());

@@ -8,12 +8,15 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.internal.MessageText;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -21,13 +24,23 @@ import java.util.function.UnaryOperator;
  * /coordination/}, which most clients may read.
  *
  * <pre>
- *   /coordination-history/config/PREFIX/head        the {@link HistoryHead}
- *   /coordination-history/config/PREFIX/v/REVISION  the {@link ConfigDiff} of a version
+ *   /coordination-history/config/PREFIX/head.txt      the {@link HistoryHead}
+ *   /coordination-history/config/PREFIX/head          the same, in the binary layout
+ *   /coordination-history/config/PREFIX/v/REVISION    the {@link ConfigDiff} of a version
+ *   /coordination-history/config/PREFIX/valid/DIGEST  a {@link KeptVersion}
  * </pre>
+ *
+ * <p>A history that 0.5.0 has begun stays binary, so that a rollback keeps it. The text head has a
+ * key of its own, because 0.5.0 deletes the whole directory if it cannot read its head.
  */
 record HistoryKeys(Bytes prefix) {
   static HistoryKeys named(String name) {
     return new HistoryKeys(Bytes.of(name.getBytes(ISO_8859_1)));
+  }
+
+  /** Whether a configuration's value with that name is a key of another configuration's history. */
+  static boolean isRecord(String name) {
+    return ("/" + name).contains(RecipeKind.CONFIG_HISTORY.all().start().utf8());
   }
 
   /** Unlike UTF-8, this charset maps distinct prefixes to distinct names. */
@@ -63,12 +76,60 @@ record HistoryKeys(Bytes prefix) {
     }
   }
 
+  List<KeyValue> readIfPermitted(KeyValueStore kv, UnaryOperator<RangeOptions> options) {
+    try {
+      return kv.range(all(), options).keyValues();
+    } catch (NotPermittedException e) {
+      return List.of();
+    }
+  }
+
   String quotedDirectory() {
     return MessageText.quoted(all().start().utf8());
   }
 
-  Bytes head() {
-    return directory().key("head");
+  Bytes head(Fields.Layout layout) {
+    return directory().key(layout == Fields.Layout.TEXT ? "head.txt" : "head");
+  }
+
+  KeyRange heads() {
+    return KeyRange.prefix(head(Fields.Layout.BINARY));
+  }
+
+  /** The binary head takes precedence: if both exist, 0.5.0 has begun it later. */
+  Optional<KeyValue> headIn(List<KeyValue> stored) {
+    return stored.stream().filter(entry -> heads().contains(entry.key())).findFirst();
+  }
+
+  /** The condition that the head is still {@code read}. */
+  Compare isHead(Optional<KeyValue> read) {
+    return read.map(head -> Compare.modRevision(head.key()).isEqualTo(head.modRevision()))
+        .orElseGet(() -> Compare.modRevision(heads()).isEqualTo(Revision.ZERO));
+  }
+
+  RecipeKeys valid() {
+    return directory().inner("valid");
+  }
+
+  /** All keys except the {@link #valid} versions, which are in effect. */
+  KeyRange allButValid() {
+    return KeyRange.closedOpen(all().start(), valid().directory());
+  }
+
+  /** {@link #allButValid}, without the heads. */
+  KeyRange afterHeads() {
+    return KeyRange.closedOpen(Objects.requireNonNull(heads().endExclusive()), valid().directory());
+  }
+
+  /**
+   * Where releases up to 0.5.0 keep the valid versions. Most clients may read and write these keys.
+   */
+  KeyRange unprotected() {
+    return RecipeKind.CONFIG.keys(name()).all();
+  }
+
+  KeyRange diffs() {
+    return directory().inner("v").all();
   }
 
   Bytes diff(Revision revision) {

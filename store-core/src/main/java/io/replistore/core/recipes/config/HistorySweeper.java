@@ -1,12 +1,10 @@
 package io.replistore.core.recipes.config;
 
 import io.replistore.api.KeyValue;
-import io.replistore.api.Revision;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.core.duty.Duty;
 import io.replistore.core.duty.DutyKind;
@@ -55,24 +53,26 @@ record HistorySweeper(AdminScope scope) {
   }
 
   private void expire(HistoryKeys keys) {
-    Optional<KeyValue> stored = scope.store().kv().get(keys.head(), o -> o.serializable()).find();
+    if (scope.firstKeys(keys.allButValid(), 1).isEmpty()) {
+      return;
+    }
+    Optional<KeyValue> stored = keys.headIn(scope.stream(keys.heads()).toList());
     HistoryHead head = stored.flatMap(HistoryHead::decode).orElse(null);
     long now = scope.sessions().context().ticker().epochMillis();
     Op step;
     if (head != null && head.emptySince() == Authorship.NO_TIME) {
-      step = Op.put(keys.head(), head.withEmptySince(now).encode(), o -> o.keepLease());
+      KeyValue old = stored.orElseThrow();
+      step =
+          Op.put(
+              old.key(),
+              head.withEmptySince(now).encode(Fields.Layout.of(old.value())),
+              o -> o.keepLease());
     } else if (head == null || now - head.emptySince() >= RETENTION.toMillis()) {
-      step = Op.delete(keys.all());
+      step = Op.delete(keys.allButValid());
     } else {
       return;
     }
-    Revision read = stored.map(KeyValue::modRevision).orElse(Revision.ZERO);
-    scope
-        .store()
-        .withReserve()
-        .txn()
-        .when(Compare.modRevision(keys.head()).isEqualTo(read))
-        .then(step)
-        .commit();
+
+    scope.store().withReserve().txn().when(keys.isHead(stored)).then(step).commit();
   }
 }

@@ -8,7 +8,6 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CompactedException;
-import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
@@ -22,11 +21,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Adds an observed change to the stored history. All views try that, and the condition on the head
- * lets one of them succeed. It never blocks.
+ * Adds an observed change to the stored history. If several views try that, the condition on the
+ * head lets one of them succeed. Never blocks.
  */
 record HistoryWriter(
-    AsyncStore store, HistoryKeys keys, StoreLimits limits, Fingerprint.Cache fingerprints) {
+    AsyncStore store,
+    HistoryKeys keys,
+    StoreLimits limits,
+    int versionsMax,
+    Fingerprint.Cache fingerprints) {
   /** Two states of a view, which may have the same values. */
   record Observation(StoredValues before, StoredValues after, Authorship seen) {
     ConfigDiff diff() {
@@ -42,8 +45,9 @@ record HistoryWriter(
   CompletableFuture<Boolean> write(Observation change, Map<Revision, Authorship> authors) {
     return store
         .kv()
-        .get(keys.head(), o -> o)
-        .thenCompose(found -> new Attempt(this, change, authors, found.find()).run());
+        .range(keys.heads(), o -> o)
+        .thenCompose(
+            found -> new Attempt(this, change, authors, keys.headIn(found.keyValues())).run());
   }
 
   CompletableFuture<StoredValues> valuesAt(Revision revision) {
@@ -86,9 +90,7 @@ record HistoryWriter(
       }
       if (!change.after().revision().isAfter(head.seenAt()) || isNewest(head, change.after())) {
         HistoryHead attributed = head.withAuthors(authors);
-        return attributed.equals(head)
-            ? completedFuture(true)
-            : commit(List.of(put(writer.keys.head(), attributed.encode())));
+        return attributed.equals(head) ? completedFuture(true) : commit(List.of(put(attributed)));
       }
       if (isNewest(head, before)) {
         return append(head, change.diff());
@@ -109,20 +111,38 @@ record HistoryWriter(
     private CompletableFuture<Boolean> append(HistoryHead head, ConfigDiff diff) {
       HistoryKeys keys = writer.keys;
 
-      HistoryHead.Version version = head.next(diff, change.after(), change.seen());
+      Bytes encoded = diff.encode(layout());
+      HistoryHead.Version version =
+          head.next(diff, encoded.length(), change.after(), change.seen());
       HistoryHead next =
-          head.with(version, change.after(), writer.fingerprints.get(change.after()), writer.limits)
+          head.with(
+                  version,
+                  change.after(),
+                  writer.fingerprints.get(change.after()),
+                  writer.limits,
+                  writer.versionsMax)
               .withAuthors(authors);
       List<Op> ops = new ArrayList<>();
-      ops.add(put(keys.head(), next.encode()));
+      ops.add(put(next));
+      if (layout() == Fields.Layout.BINARY) {
+        ops.add(Op.delete(keys.head(Fields.Layout.TEXT)));
+      }
       HistoryHead.Version oldest = next.versions().get(0);
       ops.add(
           Op.delete(
               keys.diffsBefore(oldest.bytes() > 0 ? oldest.revision() : oldest.revision().next())));
       if (next.newest().bytes() > 0) {
-        ops.add(put(keys.diff(version.revision()), diff.encode()));
+        ops.add(put(keys.diff(version.revision()), encoded));
       }
       return commit(ops);
+    }
+
+    private Fields.Layout layout() {
+      return stored.map(head -> Fields.Layout.of(head.value())).orElse(Fields.Layout.TEXT);
+    }
+
+    private Op put(HistoryHead head) {
+      return put(writer.keys.head(layout()), head.encode(layout()));
     }
 
     private Op put(Bytes key, Bytes value) {
@@ -137,15 +157,15 @@ record HistoryWriter(
 
     /** Deletes a history whose versions cannot be computed, so that the next attempt starts one. */
     private CompletableFuture<Boolean> discard() {
-      return commit(List.of(Op.delete(writer.keys.all()))).thenApply(deleted -> false);
+      return commit(List.of(Op.delete(writer.keys.heads()), Op.delete(writer.keys.diffs())))
+          .thenApply(deleted -> false);
     }
 
     private CompletableFuture<Boolean> commit(List<Op> ops) {
-      Revision read = stored.map(KeyValue::modRevision).orElse(Revision.ZERO);
-      Compare unchanged = Compare.modRevision(writer.keys.head()).isEqualTo(read);
+
       return writer
           .store
-          .txn(TxnRequest.when(unchanged).then(ops.toArray(Op[]::new)))
+          .txn(TxnRequest.when(writer.keys.isHead(stored)).then(ops))
           .thenApply(TxnResult::succeeded);
     }
   }

@@ -12,40 +12,101 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Finds the last valid configuration in this member's history and among the saved copies. */
-record LastValid<T>(KeyValueStore kv, Bytes prefix, ConfigReader<T> reader, Fallbacks fallbacks) {
+/** Finds the last valid configuration in this member's revisions and in the history. */
+record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) {
   /** How many puts to go back at most. */
   private static final int STEPS_MAX = 100;
 
   /**
-   * The configuration to use when the content at {@code rejected} is invalid. It can be newer than
-   * that of {@code known}, because a view skips revisions when it is slow or catches up.
+   * The configuration to use when {@code rejected} is invalid. It can be newer than that of {@code
+   * known}, because a view skips revisions when it is slow or catches up.
    *
    * @param isLive whether {@code known} was current, and not just this member's data at startup
    */
-  Optional<ValidContent<T>> before(Revision rejected, ConfigState<T> known, boolean isLive) {
-    if (!rejected.isAfter(known.revision()) && known.valid().isPresent()) {
+  Optional<ValidContent<T>> before(StoredValues rejected, ConfigState<T> known, boolean isLive) {
+    if (!rejected.revision().isAfter(known.revision()) && known.valid().isPresent()) {
       // A repair has discarded the history of the known state, so that is only the last resort.
       return before(rejected, ConfigState.nothing(), false).or(known::valid);
     }
     List<ValidContent<T>> found = new ArrayList<>();
-    boolean hasGap = !searchHistory(rejected, known.revision(), found);
+    boolean hasGap = !searchRevisions(rejected.revision(), known.revision(), found);
     // A new member starts without data. That is no evidence that the defaults were ever in effect.
     known
         .valid()
         .filter(own -> isLive || !hasGap || !own.content().isEmpty())
         .ifPresent(found::add);
+    List<KeyValue> history = readIfPossible(keys.all());
+    List<Bytes> kept = new ArrayList<>(List.of(rejected.content().unnamed()));
+    history.stream()
+        .filter(entry -> keys.valid().all().contains(entry.key()))
+        .forEach(entry -> kept.add(entry.value()));
+    if (hasGap) {
+      searchHistory(history, rejected).ifPresent(found::add);
+    }
+    if (found.isEmpty() || (hasGap && !isLive)) {
+      kept.addAll(unprotectedCopies(rejected, kept));
+    }
+    kept.stream()
+        .flatMap(stored -> KeptVersion.decode(stored).stream())
+        .filter(version -> version.revision().isBefore(rejected.revision()))
+        .forEach(version -> read(version.content(), version.revision()).ifPresent(found::add));
+    return found.stream().max(Comparator.comparing(valid -> valid.version().revision()));
+  }
+
+  /**
+   * The copies of releases up to 0.5.0, unless the history has {@code kept} a version. Any client
+   * can write such a copy, but only one that knows the rejected values can compute their digest.
+   */
+  private List<Bytes> unprotectedCopies(StoredValues rejected, List<Bytes> kept) {
+    Bytes digest = KeptVersion.digest(rejected.content());
+    Predicate<Bytes> isCurrent = stored -> KeptVersion.standsInFor(stored, digest);
+    return kept.stream().anyMatch(isCurrent)
+        ? List.of()
+        : readIfPossible(keys.unprotected()).stream()
+            .map(KeyValue::value)
+            .filter(isCurrent)
+            .toList();
+  }
+
+  private List<KeyValue> readIfPossible(KeyRange range) {
     try {
-      for (Fallback copy : fallbacks.read()) {
-        if (copy.revision().isBefore(rejected)) {
-          read(copy.content(), copy.revision()).ifPresent(found::add);
+      return kv.range(range, o -> o.serializable()).keyValues();
+    } catch (StoreException e) {
+      return List.of(); // The role lacks these keys, or the store has stopped and ends the view.
+    }
+  }
+
+  /** The newest valid version that was recorded since the configuration was last empty. */
+  private Optional<ValidContent<T>> searchHistory(List<KeyValue> stored, StoredValues rejected) {
+    if (keys.headIn(stored)
+        .flatMap(HistoryHead::decode)
+        .filter(
+            head ->
+                head.seenAt().isBefore(rejected.revision()) || head.endsWith(rejected.content()))
+        .isEmpty()) {
+      return Optional.empty(); // There is no history, or the view is about to see later values.
+    }
+    try {
+      ConfigContent content = rejected.content();
+      for (ConfigHistory.Step step : ConfigHistory.of(kv, keys, stored, rejected).steps()) {
+        if (content.isEmpty()) {
+          break;
         }
+        Optional<ValidContent<T>> valid =
+            step.revision().isBefore(rejected.revision())
+                ? read(content, step.revision())
+                : Optional.empty();
+        if (valid.isPresent()) {
+          return valid;
+        }
+        content = step.diff().undo(content);
       }
     } catch (StoreException e) {
       // The store has stopped; the view ends, and reports why.
     }
-    return found.stream().max(Comparator.comparing(valid -> valid.version().revision()));
+    return Optional.empty();
   }
 
   /**
@@ -54,13 +115,13 @@ record LastValid<T>(KeyValueStore kv, Bytes prefix, ConfigReader<T> reader, Fall
    *
    * @return false if the search ended early, at the last compaction or the step limit
    */
-  private boolean searchHistory(Revision from, Revision floor, List<ValidContent<T>> found) {
+  private boolean searchRevisions(Revision from, Revision floor, List<ValidContent<T>> found) {
     Revision at = from;
     try {
       // Two reads per put: at it, for values that were deleted later, and before it.
       for (int step = 0; step <= 2 * STEPS_MAX; step++) {
         List<KeyValue> entries = entriesAt(at);
-        ConfigContent content = ConfigContent.of(prefix, entries);
+        ConfigContent content = ConfigContent.of(keys.prefix(), entries);
         if (content.isEmpty()) {
           return true;
         }
@@ -81,8 +142,7 @@ record LastValid<T>(KeyValueStore kv, Bytes prefix, ConfigReader<T> reader, Fall
   }
 
   private List<KeyValue> entriesAt(Revision revision) {
-    return kv.range(KeyRange.prefix(prefix), o -> o.serializable().atRevision(revision))
-        .keyValues();
+    return kv.range(keys.values(), o -> o.serializable().atRevision(revision)).keyValues();
   }
 
   private static Revision newestPut(List<KeyValue> entries) {

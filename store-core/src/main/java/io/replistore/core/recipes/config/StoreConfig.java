@@ -8,6 +8,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigListener;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
@@ -25,11 +26,13 @@ import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.threads.Tasks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +51,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final Bytes prefix;
   private final ConfigReader<T> reader;
   private final ConfigUpdater<T> updater;
-  private final Fallbacks fallbacks;
+
   private final LastValid<T> lastValid;
   private final RejectedConfigs monitored;
   private final ConfigListeners<T> listeners;
@@ -57,19 +60,14 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final Optional<HistoryRecorder> recorder;
   private final UnreadKeys unread;
   private final ChangeEvents changes;
+  private final Executor callbacks;
   private final Object lock = new Object();
 
   /** Written with the lock held. The reader is called without the lock. */
   private volatile ConfigState<T> known = ConfigState.nothing();
 
-  /** What {@link #known} has accepted or rejected. */
-  private volatile ConfigContent knownContent = ConfigContent.EMPTY;
-
   /** Whether {@link #known} comes from the live view, and not from the local data at startup. */
   private volatile boolean isLive;
-
-  /** Completes when the fallback for {@link #known}, if it needs one, was saved or failed to be. */
-  private volatile CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
 
   /** Why the live view gave up on content that is too large. */
   private volatile @Nullable ConfigRejection tooLarge;
@@ -80,14 +78,17 @@ public final class StoreConfig<T> implements ConfigView<T> {
    * @throws InvalidArgumentException if {@code prefix} is empty
    */
   public StoreConfig(
-      ReplicatedStore store, Bytes prefix, ConfigReader<T> reader, SessionSource sessions) {
+      ReplicatedStore store,
+      Bytes prefix,
+      ConfigReader<T> reader,
+      ConfigOptions options,
+      SessionSource sessions) {
     checkPrefix(prefix);
     RecipeContext context = sessions.context();
     this.prefix = prefix;
     this.reader = Objects.requireNonNull(reader, "reader");
-    this.fallbacks =
-        new Fallbacks(store, prefix, context.ticker(), reader instanceof RequiredConfigReader);
-    this.lastValid = new LastValid<>(store.kv(), prefix, reader, fallbacks);
+    this.callbacks = context.async().threads();
+    this.lastValid = new LastValid<>(store.kv(), new HistoryKeys(prefix), reader);
     this.monitored = RejectedConfigs.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
     StoredValues local = readLocal(store, range);
@@ -96,7 +97,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     listeners.begin(known);
     this.view = store.watch().view(range, o -> o.entriesMax(ENTRIES_MAX).bytesMax(BYTES_MAX));
     this.histories = ConfigHistories.of(sessions);
-    this.recorder = histories.open(sessions, prefix, local);
+    this.recorder = histories.open(sessions, prefix, options, local);
     this.updater = new ConfigUpdater<>(store, prefix, reader, view, context.limits(), recorder);
     this.unread =
         new UnreadKeys(
@@ -129,37 +130,46 @@ public final class StoreConfig<T> implements ConfigView<T> {
       }
     }
     StoredValues stored = StoredValues.of(prefix, revision, entries);
-    knownContent = stored.content();
-    known = evaluate(knownContent, revision, known, false);
+    known = evaluate(stored, known, false);
     return stored;
   }
 
-  private ConfigState<T> evaluate(
-      ConfigContent content, Revision revision, ConfigState<T> before, boolean wasLive) {
+  private ConfigState<T> evaluate(StoredValues stored, ConfigState<T> before, boolean wasLive) {
+    ConfigContent content = stored.content();
+    Revision revision = stored.revision();
     long number = before.number() + 1;
     try {
       TrackedValues values = new TrackedValues(content);
       ConfigVersion<T> version = new ConfigVersion<>(ConfigContent.read(values, reader), revision);
       return new ConfigState<>(
           number,
-          revision,
+          stored,
           Optional.of(new ValidContent<>(version, content)),
           Optional.empty(),
           values.unread());
     } catch (RuntimeException e) {
-      boolean isReread =
-          before.valid().isPresent()
-              && revision.equals(before.revision())
-              && content.equals(knownContent);
+      boolean isReread = before.valid().isPresent() && isSame(stored, before.stored());
       return new ConfigState<>(
           number,
-          revision,
-          isReread || !fallbacks.appliesTo(content)
+          stored,
+          isReread || isDeleted(content)
               ? before.valid()
-              : lastValid.before(revision, before, wasLive),
+              : lastValid.before(stored, before, wasLive),
           Optional.of(new ConfigRejection(revision, e)),
           Set::of);
     }
+  }
+
+  private static boolean isSame(StoredValues first, StoredValues second) {
+    return first.revision().equals(second.revision()) && first.content().equals(second.content());
+  }
+
+  /**
+   * A deleted configuration leaves no valid version behind, unless the application needs it to
+   * start.
+   */
+  private boolean isDeleted(ConfigContent content) {
+    return content.isEmpty() && !(reader instanceof RequiredConfigReader);
   }
 
   /**
@@ -170,25 +180,18 @@ public final class StoreConfig<T> implements ConfigView<T> {
     while (true) {
       boolean wasLive = isLive; // read before the state, which is written first
       ConfigState<T> before = known;
-      ViewSnapshot snapshot = view.snapshot();
-      ConfigContent content = ConfigContent.of(prefix, snapshot);
-      boolean isNewer =
-          !snapshot.revision().equals(before.revision()) || !content.equals(knownContent);
-      if ((!isNewer && isLive) || snapshot.revision().equals(Revision.ZERO)) {
+      StoredValues stored = StoredValues.of(prefix, view.snapshot());
+      boolean isNewer = !isSame(stored, before.stored());
+      if ((!isNewer && isLive) || stored.revision().equals(Revision.ZERO)) {
         return;
       }
-      ConfigState<T> next =
-          isNewer
-              ? evaluate(content, snapshot.revision(), before, wasLive).reusing(before)
-              : before;
-      CompletableFuture<Void> saving = new CompletableFuture<>();
-      if (install(before, next, content, saving)) {
+      ConfigState<T> next = isNewer ? evaluate(stored, before, wasLive).reusing(before) : before;
+      if (install(before, next)) {
         if (isNewer) {
           logRejection(next);
         }
-        CompletableFuture<?> unused =
-            fallbacks.update(next, content).whenComplete((none, never) -> saving.complete(null));
-        recorder.ifPresent(one -> one.observe(StoredValues.of(prefix, snapshot)));
+        keepValidVersion(next);
+        recorder.ifPresent(history -> history.observe(stored));
         unread.checkLater();
         return;
       }
@@ -197,17 +200,12 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   /** Replaces the state; false if another thread has done so since {@code before} was read. */
   @SuppressWarnings("ReferenceEquality")
-  private boolean install(
-      ConfigState<T> before,
-      ConfigState<T> next,
-      ConfigContent content,
-      CompletableFuture<Void> saving) {
+  private boolean install(ConfigState<T> before, ConfigState<T> next) {
     synchronized (lock) {
       if (known != before || (isLive && next == before)) {
         return false;
       }
-      saved = next.rejected().isPresent() ? saving : CompletableFuture.completedFuture(null);
-      knownContent = content;
+
       known = next;
       isLive = true;
       return true;
@@ -223,9 +221,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     while (true) {
       boolean wasLive = isLive;
       ConfigState<T> before = known;
-      ConfigContent content =
-          knownContent; // if this is newer than the state, the check below fails
-      ConfigState<T> next = evaluate(content, before.revision(), before, wasLive).reusing(before);
+      ConfigState<T> next = evaluate(before.stored(), before, wasLive).reusing(before);
       synchronized (lock) {
         if (known != before) {
           continue;
@@ -234,23 +230,41 @@ public final class StoreConfig<T> implements ConfigView<T> {
       }
       logRejection(next);
       if (wasLive) {
-        CompletableFuture<Void> unused = fallbacks.update(next, content);
+        keepValidVersion(next);
       }
       listeners.report(next);
       return;
     }
   }
 
+  private void keepValidVersion(ConfigState<T> state) {
+    boolean isNeeded = state.rejected().isPresent() && !isDeleted(state.stored().content());
+    if (!isNeeded || state.valid().isPresent()) {
+      Optional<ValidContent<?>> substitute =
+          isNeeded ? Optional.of(state.valid().orElseThrow()) : Optional.empty();
+      recorder.ifPresent(history -> history.judge(state.stored(), substitute));
+    }
+  }
+
+  /** A caller that has awaited a rejection may compact or restart next. */
   private CompletableFuture<Void> processAndSave() {
     process();
-    return saved;
+    ConfigState<T> state = known;
+    if (state.rejected().isEmpty() || recorder.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    keepValidVersion(state); // The thread that has installed the state may not have done so yet.
+    return recorder
+        .get()
+        .flush()
+        .thenRunAsync(() -> {}, task -> Tasks.executeOrRun(callbacks, task));
   }
 
   private void logRejection(ConfigState<T> state) {
     state
-        .rejected()
+        .reason()
         .ifPresent(
-            rejection ->
+            reason ->
                 log.warn(
                     "configuration rejected; {} prefix={} revision={} reason={}",
                     state
@@ -258,8 +272,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
                         .map(valid -> "that of revision " + valid.revision() + " is in effect")
                         .orElse("no valid one is known, so reading it fails"),
                     prefix,
-                    rejection.revision(),
-                    RejectionText.of(rejection.cause())));
+                    state.revision(),
+                    reason));
   }
 
   private final class Following implements ViewListener {
@@ -295,7 +309,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   }
 
   private void stopBackgroundWork() {
-    fallbacks.close();
+
     unread.close();
     recorder.ifPresent(histories::close);
   }
@@ -308,11 +322,17 @@ public final class StoreConfig<T> implements ConfigView<T> {
       content.readBy(reader);
     } catch (RuntimeException e) {
       String reason =
-          "a view rejects that version; nothing was changed; choose another one: "
-              + RejectionText.of(e);
+          "a view rejects these values; nothing was changed: " + RejectionText.of(e, content);
       throw new ConfigRejectedException(
           ConfigUpdater.subject(prefix), new IllegalArgumentException(reason, e));
     }
+  }
+
+  /** Why the view rejects the stored values, without these values. */
+  Optional<String> reason() {
+    return Optional.ofNullable(tooLarge)
+        .map(rejection -> RejectionText.of(rejection.cause()))
+        .or(known::reason);
   }
 
   Optional<ValidContent<T>> valid() {
@@ -344,7 +364,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
         "the configuration under "
             + prefix
             + " is invalid, and no earlier valid one is known; correct the stored values: "
-            + RejectionText.of(cause),
+            + state.reason().orElseThrow(),
         cause);
   }
 

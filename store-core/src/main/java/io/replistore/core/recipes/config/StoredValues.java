@@ -5,6 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
@@ -85,5 +86,10 @@ record StoredValues(
   Revision modRevision(Bytes key) {
     KeyValue entry = entries.get(key);
     return entry == null ? Revision.ZERO : entry.modRevision();
+  }
+
+  /** Holds until the next put of a value. Validated changes also put a key when they delete one. */
+  Compare noPutSince() {
+    return Compare.modRevision(KeyRange.prefix(prefix)).isLessThan(revision.next());
   }
 }

@@ -2,11 +2,11 @@ package io.replistore.core.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.config.ConfigValues;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the values that a reader ignores. Thread-safe, because a reader may keep and share it. */
@@ -46,11 +46,17 @@ public final class TrackedValues implements ConfigValues {
 
   /** Call when the reader has returned. One without lookups has kept the values to read later. */
   Supplier<Set<String>> unread() {
-    if (isListed || !hasLookups) {
-      return () -> reported;
-    }
-    return () ->
-        content.names().stream().filter(name -> !found.contains(name)).collect(Collectors.toSet());
+    boolean isTracked = hasLookups && !isListed;
+    return () -> {
+      Set<String> unread = new HashSet<>(isTracked ? content.names() : reported);
+      if (isTracked) {
+        unread.removeAll(found);
+      }
+      if (content.hasUnnamedValue()) {
+        unread.add("");
+      }
+      return unread;
+    };
   }
 
   /** A reader may return its argument, and listeners are only notified of unequal results. */

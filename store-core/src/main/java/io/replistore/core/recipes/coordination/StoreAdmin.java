@@ -16,6 +16,9 @@ import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.admin.Usage;
+import io.replistore.api.config.ConfigEdit;
+import io.replistore.api.config.ConfigValues;
+import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.config.ConfigAdmin;
@@ -28,6 +31,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Passes each call to the package of its recipe, which alone knows its keys. */
@@ -111,7 +115,32 @@ record StoreAdmin(AdminScope scope) implements Admin {
 
   @Override
   public Revision revert(Bytes prefix, Revision revision) {
-    return new ConfigAdmin(scope).revert(prefix, revision);
+    return new ConfigAdmin(scope).revert(prefix, revision, Optional.empty());
+  }
+
+  @Override
+  public Revision revert(Bytes prefix, Revision revision, Revision seen) {
+    return new ConfigAdmin(scope).revert(prefix, revision, Optional.of(seen));
+  }
+
+  @Override
+  public ConfigVersion<ConfigValues> values(Bytes prefix) {
+    return new ConfigAdmin(scope).values(prefix);
+  }
+
+  @Override
+  public ConfigValues values(Bytes prefix, Revision revision) {
+    return new ConfigAdmin(scope).values(prefix, revision);
+  }
+
+  @Override
+  public Revision change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
+    return new ConfigAdmin(scope).change(prefix, seen, edit);
+  }
+
+  @Override
+  public void eraseHistory(Bytes prefix, Revision seen) {
+    new ConfigAdmin(scope).eraseHistory(prefix, seen);
   }
 
   @Override

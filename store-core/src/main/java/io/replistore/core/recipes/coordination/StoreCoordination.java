@@ -6,6 +6,7 @@ import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.AdminOptions;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
@@ -105,7 +106,14 @@ final class StoreCoordination extends NamedRecipes implements Coordination, Loca
 
   @Override
   public <T> ConfigView<T> config(Bytes prefix, ConfigReader<T> reader) {
-    return new StoreConfig<>(application, prefix, reader, sessions);
+    return config(prefix, reader, o -> o);
+  }
+
+  @Override
+  public <T> ConfigView<T> config(
+      Bytes prefix, ConfigReader<T> reader, UnaryOperator<ConfigOptions> options) {
+    return new StoreConfig<>(
+        application, prefix, reader, options.apply(ConfigOptions.DEFAULT), sessions);
   }
 
   @Override

@@ -35,6 +35,7 @@ public enum RecipeKind {
   COUNTER("counter", /* isHeld= */ false),
   SEQUENCE("sequence", /* isHeld= */ false),
   TOPIC("topic", /* isHeld= */ false),
+  /** Where releases up to 0.5.0 copy the last valid values of a configuration. */
   CONFIG("config", /* isHeld= */ false),
   /** Has the values of configurations, which a role for all other recipes must not reveal. */
   CONFIG_HISTORY("/coordination-history/", "config", /* isHeld= */ false),

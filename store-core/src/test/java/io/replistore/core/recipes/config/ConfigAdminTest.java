@@ -135,7 +135,9 @@ class ConfigAdminTest {
   void damagedHistory_startsAgain() {
     open(store);
     Revision good = put("rate", "7");
-    store.kv().put(new HistoryKeys(PREFIX).head(), Bytes.utf8("\1" + "é".repeat(20)));
+    store
+        .kv()
+        .put(new HistoryKeys(PREFIX).head(Fields.Layout.TEXT), Bytes.utf8("\1" + "é".repeat(20)));
     Revision next = put("rate", "8");
     assertThat(admin.history(PREFIX))
         .extracting(ConfigChange::revision)
@@ -167,7 +169,11 @@ class ConfigAdminTest {
     assertThat(status())
         .isEqualTo(
             new ConfigStatus(
-                PREFIX, bad, Optional.of(good), Optional.of("rate cannot be read"), List.of()));
+                PREFIX,
+                bad,
+                Optional.of(good),
+                Optional.of("rate cannot be read as a 32-bit integer, such as 200"),
+                List.of()));
     admin.revert(PREFIX, good);
     assertThatThrownBy(() -> admin.revert(PREFIX, bad))
         .isInstanceOf(ConfigRejectedException.class)

@@ -8,6 +8,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.config.ConfigListener;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
@@ -172,6 +173,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
             withView(view),
             Bytes.utf8("/config/"),
             Limits::read,
+            ConfigOptions.DEFAULT,
             new Recipes.SharedSession(
                 RecipeStores.of(store),
                 new Recipes(

@@ -9,6 +9,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
@@ -22,11 +23,16 @@ import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Which configuration is in effect while the stored one is rejected. */
 class LastValidTest {
+  private static final HistoryKeys KEYS = new HistoryKeys(Bytes.utf8("/config/"));
+
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store =
       InMemoryStore.create(
@@ -39,6 +45,10 @@ class LastValidTest {
 
   private static ConfigView<Limits> open(ReplicatedStore part) {
     return part.coordination().config("/config/", Limits::read);
+  }
+
+  private ConfigView<Limits> openWithoutHistory() {
+    return store.coordination().config("/config/", Limits::read, o -> o.historyVersions(0));
   }
 
   /** Another version of the application, which accepts rates up to {@code max}. */
@@ -57,7 +67,7 @@ class LastValidTest {
   }
 
   private List<KeyValue> copies() {
-    return store.kv().range(KeyRange.prefix("/coordination/")).keyValues();
+    return store.kv().range(KEYS.valid().all()).keyValues();
   }
 
   @Test
@@ -157,7 +167,7 @@ class LastValidTest {
   }
 
   @Test
-  void fullStore_copyIsSavedOnceThereIsSpace() {
+  void fullStore_keepsTheValidVersion() {
     put("ceiling", "5000");
     put("rate", "2000");
     ConfigView<Limits> config = open(store);
@@ -170,7 +180,7 @@ class LastValidTest {
         .isInstanceOf(NoSpaceException.class);
     store.kv().delete("/config/ceiling");
     assertThat(config.value().rate()).isEqualTo(2_000);
-    assertThat(copies()).isEmpty();
+    assertThat(copies()).hasSize(1);
 
     store.kv().delete(KeyRange.prefix("/filler/"));
     compact();
@@ -196,6 +206,7 @@ class LastValidTest {
         joining,
         Bytes.utf8("/config/"),
         Limits::read,
+        ConfigOptions.DEFAULT,
         new Recipes.SharedSession(
             RecipeStores.of(store),
             new Recipes(
@@ -233,7 +244,7 @@ class LastValidTest {
 
   @Test
   void damagedCopy_isIgnored() {
-    open(store);
+    openWithoutHistory();
     put("rate", "7");
     put("rate", "0");
     KeyValue copy = copies().get(0);
@@ -269,5 +280,80 @@ class LastValidTest {
     config.close();
     assertThat(store.status().alarms()).isEmpty();
     assertThat(store.monitoring().rejectedConfigurations()).isEmpty();
+  }
+
+  @Test
+  void typoWhileNoViewIsOpen_theHistoryHasTheValidVersion() {
+    try (ConfigView<Limits> config = open(store)) {
+      config.change(edit -> edit.put("rate", "7"));
+    }
+    put("rate", "0");
+    compact();
+
+    assertThat(open(store).value().rate()).isEqualTo(7);
+  }
+
+  @Test
+  void validVersion_outlastsTheBoundsOfTheHistory_andItsErasure() {
+    ConfigView<Limits> config = open(store);
+    put("rate", "7");
+    IntStream.range(0, 30).forEach(i -> put("rate", "-" + i));
+    config.close();
+    store.coordination().admin().eraseHistory("/config/", store.status().revision());
+    compact();
+
+    assertThat(open(store).value().rate()).isEqualTo(7);
+    assertThat(store.kv().range(KeyRange.prefix("/coordination/")).keyValues()).isEmpty();
+  }
+
+  @Test
+  void requiredConfiguration_withoutValues_isNotSwept() {
+    RequiredConfigReader<String> reader = values -> values.find("url").orElseThrow().utf8();
+    put("url", "a");
+    store.coordination().config("/config/", reader);
+    store.kv().delete("/config/url");
+    IntStream.range(0, 30).forEach(hour -> clock.advance(Duration.ofHours(1)));
+    compact();
+
+    assertThat(store.coordination().config("/config/", reader).value()).isEqualTo("a");
+  }
+
+  /** Writes a copy with the rate 7 as 0.5.0 does, which stands in for {@code rejectedRate}. */
+  private void putUnprotectedCopy(String rejectedRate) {
+    Bytes name = Bytes.utf8("rate");
+    Bytes digest =
+        KeptVersion.digest(
+            ConfigContent.EMPTY.with(Map.of(name, Optional.of(Bytes.utf8(rejectedRate)))));
+    store
+        .kv()
+        .put(
+            Bytes.utf8("/coordination/config/%2Fconfig%2F/copy"),
+            new Fields(Fields.Layout.BINARY)
+                .add(1)
+                .add(digest)
+                .add(name)
+                .add(Bytes.utf8("7"))
+                .toBytes());
+  }
+
+  @Test
+  void copyOfAnEarlierRelease_isUsed_andStaysForARollbackUntilTheValuesAreCorrected() {
+    put("rate", "0");
+    putUnprotectedCopy("0");
+    compact();
+
+    assertThat(open(store).value().rate()).isEqualTo(7);
+    assertThat(store.kv().range(KEYS.unprotected()).count()).isOne();
+    put("rate", "8");
+    assertThat(store.kv().range(KEYS.unprotected()).count()).isZero();
+  }
+
+  @Test
+  void copyByAClientThatCannotReadTheValues_isIgnored() {
+    put("rate", "0");
+    putUnprotectedCopy("a guess");
+    compact();
+
+    assertThatThrownBy(open(store)::value).isInstanceOf(UnavailableException.class);
   }
 }

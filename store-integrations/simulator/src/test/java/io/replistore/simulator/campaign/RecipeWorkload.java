@@ -127,6 +127,9 @@ abstract class RecipeWorkload {
     if (!dice.oneIn(3)) {
       drawn.add(dice.pick(rare).apply(simulation));
     }
+    if (dice.oneIn(3)) {
+      drawn.add(new ConfigWorkload(simulation));
+    }
     if (plan.tuning().hasTinyQuota() || dice.oneIn(30)) {
       drawn.add(new BulkWorkload(simulation));
     }

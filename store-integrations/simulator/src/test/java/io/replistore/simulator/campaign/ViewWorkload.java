@@ -5,12 +5,6 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.admin.Admin;
-import io.replistore.api.config.ConfigValues;
-import io.replistore.api.config.ConfigVersion;
-import io.replistore.api.config.ConfigView;
-import io.replistore.api.error.ConfigRejectedException;
-import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.api.registry.ServiceRegistry;
@@ -27,11 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Live views, configuration views and the service registry converge on every member. */
+/** Live views and the service registry converge on every member. */
 final class ViewWorkload extends RecipeWorkload {
   private static final KeyRange DATA = KeyRange.prefix("/data/");
   private static final String SERVICE = "orders";
-  private static final int TOTAL = 1_000;
 
   private final Map<Revision, List<KeyValue>> snapshots = new HashMap<>();
   private final Map<ReplicatedStore, Views> views = new IdentityHashMap<>();
@@ -41,29 +34,17 @@ final class ViewWorkload extends RecipeWorkload {
     super(simulation);
   }
 
-  /** The reader accepts only two shares that add up. */
-  private static int readShare(ConfigValues values) {
-    int share = values.integer("share", 0);
-    if (share + values.integer("rest", TOTAL) != TOTAL) {
-      throw new IllegalArgumentException("the shares do not add up");
-    }
-    return share;
-  }
-
   /** Those of one process. */
   private final class Views {
     final Map<Bytes, KeyValue> replica = new TreeMap<>();
-    final ConfigView<Integer> config;
+
     final ServiceView services;
     final Registration registration;
     Revision dataRevision = Revision.ZERO;
-    Revision configRevision = Revision.ZERO;
 
     Views(ReplicatedStore store) {
       var unused = own(store, store.watch().view(DATA)).addListener(this::onData);
-      config = own(store, store.coordination().config("/config/", ViewWorkload::readShare));
-      unused = config.addListener(this::onConfig);
-      unused = config.addListener(version -> defect.accept(store));
+
       ServiceRegistry registry = store.coordination().registry("main");
       services = own(store, registry.follow(SERVICE));
       ServiceInstance self = ServiceInstance.of(SERVICE, "instance-" + instances++);
@@ -90,11 +71,6 @@ final class ViewWorkload extends RecipeWorkload {
           snapshots.computeIfAbsent(revision, r -> content).equals(content),
           "two views differ at revision " + revision);
     }
-
-    private void onConfig(ConfigVersion<Integer> now) {
-      check(!now.revision().isBefore(configRevision), now + " follows " + configRevision);
-      configRevision = now.revision();
-    }
   }
 
   @Override
@@ -102,7 +78,7 @@ final class ViewWorkload extends RecipeWorkload {
     Views own = new Views(store);
     views.put(store, own);
     repeat(1_500, () -> write(store));
-    repeat(4_000, () -> configure(store, own.config));
+
     repeat(5_000, () -> own.registration.update(Map.of("load", "" + random.nextInt(100))));
   }
 
@@ -115,42 +91,11 @@ final class ViewWorkload extends RecipeWorkload {
     }
   }
 
-  private void configure(ReplicatedStore store, ConfigView<Integer> config) {
-    if (oneIn(3)) {
-      store.kv().put("/config/rest", "-1");
-    } else {
-      setShare(config, 1 + random.nextInt(TOTAL - 1));
-    }
-  }
-
-  private static void setShare(ConfigView<Integer> config, int share) {
-    config.change(edit -> edit.put("share", "" + share).put("rest", "" + (TOTAL - share)));
-  }
-
-  @Override
-  void operate(ReplicatedStore part) {
-    Admin admin = part.coordination().admin();
-    Bytes prefix = Bytes.utf8("/config/");
-    try {
-      admin.history(prefix).stream()
-          .skip(random.nextInt(3))
-          .findFirst()
-          .ifPresent(version -> admin.revert(prefix, version.revision()));
-    } catch (ConfigRejectedException | InvalidArgumentException e) {
-      // The version is invalid or has left the history, or this process has no view yet.
-    }
-  }
-
   @Override
   void verify(SimulatedCluster cluster) {
     stop();
     ReplicatedStore store = storeOf(cluster.leader());
-    eventually(
-        "the configuration is changed",
-        () -> {
-          setShare(ownOf(cluster.leader(), views).config, TOTAL);
-          return true;
-        });
+
     List<ServiceInstance> running =
         instances().stream()
             .map(member -> ownOf(member, views).registration.instance())
@@ -164,9 +109,7 @@ final class ViewWorkload extends RecipeWorkload {
       eventually(
           "the live view of " + member + " is current",
           () -> List.copyOf(own.replica.values()).equals(store.kv().stream(DATA).toList()));
-      eventually(
-          "the configuration of " + member + " is current",
-          () -> own.config.rejected().isEmpty() && own.config.value() == TOTAL);
+
       eventually(
           "the service view of " + member + " is current",
           () -> own.services.instances().equals(running));

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A stored copy of the last valid content. The layout is a version byte, the revision, and then
- * length-prefixed fields: the digest, and each name and value.
+ * All values of a version that must outlast the bounds of the history. The layout is a version
+ * byte, the revision, and then length-prefixed fields: the digest, and each name and value.
  *
  * @param revision a revision at which the store had {@code content}
  * @param rejectedDigest the {@link #digest} of the invalid content that this copy stands in for
  */
-record Fallback(Revision revision, Bytes rejectedDigest, ConfigContent content) {
+record KeptVersion(Revision revision, Bytes rejectedDigest, ConfigContent content) {
 
   /** Identifies {@code content} by its names and values. */
   static Bytes digest(ConfigContent content) {
@@ -42,13 +42,18 @@ record Fallback(Revision revision, Bytes rejectedDigest, ConfigContent content) 
   }
 
   Bytes encode() {
-    Fields out = new Fields().add(revision.value()).add(rejectedDigest);
+    Fields out = new Fields(Fields.Layout.TEXT).add(revision.value()).add(rejectedDigest);
     content.named().forEach((name, value) -> out.add(name).add(value));
     return out.toBytes();
   }
 
+  /** Whether {@code stored} is a version that stands in for the content with that digest. */
+  static boolean standsInFor(Bytes stored, Bytes digest) {
+    return decode(stored).filter(kept -> kept.rejectedDigest.equals(digest)).isPresent();
+  }
+
   /** Empty if {@code stored} has an unknown layout, or was overwritten with something else. */
-  static Optional<Fallback> decode(Bytes stored) {
+  static Optional<KeptVersion> decode(Bytes stored) {
     return Fields.decode(
         stored,
         in -> {
@@ -58,7 +63,7 @@ record Fallback(Revision revision, Bytes rejectedDigest, ConfigContent content) 
           while (in.hasRemaining()) {
             values.put(Fields.read(in), Fields.read(in));
           }
-          return new Fallback(revision, digest, new ConfigContent(values));
+          return new KeptVersion(revision, digest, new ConfigContent(values));
         });
   }
 }
