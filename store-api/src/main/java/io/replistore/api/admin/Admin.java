@@ -239,7 +239,7 @@ public interface Admin {
   /**
    * As {@link #revert(Bytes, Revision)}, under the condition of a {@link #change}.
    *
-   * @param seen the revision of the values, or of the newest version, that the operator saw
+   * @param seen the revision of the {@link #values(Bytes) values} that the operator saw
    * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing has
    *     changed
    * @since 0.6.0
@@ -262,7 +262,7 @@ public interface Admin {
    * If a view rejects the stored values, the version that it uses instead stays until they are
    * corrected. The store's own revisions have the old values until the next compaction.
    *
-   * @param seen the revision of the values, or of the newest version, that the operator saw
+   * @param seen the revision of the {@link #values(Bytes) values} that the operator saw
    * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing was
    *     erased
    * @since 0.6.0

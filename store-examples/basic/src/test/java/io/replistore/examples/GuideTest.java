@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.EmptyKeyException;
@@ -45,6 +46,16 @@ class GuideTest {
         HeldLock held = store.coordination().lock("invoices").tryLock().orElseThrow()) {
       assertThat(AdminGuide.releaseInvoices(store)).isTrue();
       assertThat(store.txn().when(held.guard()).commit().succeeded()).isFalse();
+    }
+  }
+
+  @Test
+  void admin_changesTheConfiguration() {
+    try (ReplicatedStore store = InMemoryStore.create();
+        ConfigView<Integer> rate =
+            store.coordination().config("/config/", values -> values.integer("rate", 100))) {
+      rate.await(AdminGuide.lowerRate(store)).join();
+      assertThat(rate.value()).isEqualTo(50);
     }
   }
 

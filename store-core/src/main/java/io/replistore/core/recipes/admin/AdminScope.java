@@ -10,6 +10,7 @@ import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.AdminOptions;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
@@ -153,8 +154,17 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
           operation,
           subject,
           user,
-          quoted(StoreException.describe(e)));
+          quoted(reason(e)));
       throw e;
     }
+  }
+
+  /**
+   * The subject has the arguments. Any other invalid value is a stored one, and may be a secret.
+   */
+  private static String reason(StoreException failure) {
+    return failure instanceof InvalidArgumentException invalid
+        ? invalid.name() + " " + invalid.requirement()
+        : StoreException.describe(failure);
   }
 }

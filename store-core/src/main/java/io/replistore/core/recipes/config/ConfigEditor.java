@@ -22,6 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The operations of an operator on one configuration.
@@ -118,7 +119,11 @@ record ConfigEditor(
                   .store()
                   .withReserve()
                   .txn()
-                  .when(history.now().noPutSince(), keys.isHead(keys.headIn(records)))
+                  .when(
+                      Stream.concat(
+                              Stream.of(history.now().noPutSince()),
+                              keys.isHead(keys.headIn(records)).stream())
+                          .toList())
                   .then(erasure(history, records))
                   .commit();
           return Optional.of(result.revision()).filter(made -> result.succeeded());
@@ -170,8 +175,11 @@ record ConfigEditor(
     if (revision.equals(Revision.ZERO)) {
       return !now.isEmpty();
     }
-    // The history shows a change that was undone since, which the values do not.
-    if (history.steps().stream().skip(1).anyMatch(step -> step.revision().isAfter(revision))) {
+    // A change that was undone since also counts: a colleague has decided against it.
+    if (now.named().keySet().stream()
+            .anyMatch(
+                name -> history.now().modRevision(keys.prefix().concat(name)).isAfter(revision))
+        || history.steps().stream().skip(1).anyMatch(step -> step.revision().isAfter(revision))) {
       return true;
     }
     try {

@@ -125,6 +125,13 @@ record HistoryHead(
     return new HistoryHead(seenAt, digest, copy, emptySince, attributed);
   }
 
+  /** Notes that the store still had the newest version at {@code revision}. */
+  HistoryHead alsoSeenAt(Revision revision) {
+    return revision.isAfter(seenAt)
+        ? new HistoryHead(revision, digest, copy, emptySince, versions)
+        : this;
+  }
+
   HistoryHead withEmptySince(long epochMillis) {
     return new HistoryHead(seenAt, digest, copy, epochMillis, versions);
   }

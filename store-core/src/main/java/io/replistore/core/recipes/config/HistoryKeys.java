@@ -101,10 +101,15 @@ record HistoryKeys(Bytes prefix) {
     return stored.stream().filter(entry -> heads().contains(entry.key())).findFirst();
   }
 
-  /** The condition that the head is still {@code read}. */
-  Compare isHead(Optional<KeyValue> read) {
-    return read.map(head -> Compare.modRevision(head.key()).isEqualTo(head.modRevision()))
-        .orElseGet(() -> Compare.modRevision(heads()).isEqualTo(Revision.ZERO));
+  /** The conditions that {@code read} is still the head. */
+  List<Compare> isHead(Optional<KeyValue> read) {
+    Bytes binary = head(Fields.Layout.BINARY);
+    Bytes key = read.map(KeyValue::key).orElse(head(Fields.Layout.TEXT));
+    Compare unchanged =
+        Compare.modRevision(key).isEqualTo(read.map(KeyValue::modRevision).orElse(Revision.ZERO));
+    return key.equals(binary)
+        ? List.of(unchanged)
+        : List.of(unchanged, Compare.modRevision(binary).isEqualTo(Revision.ZERO));
   }
 
   RecipeKeys valid() {

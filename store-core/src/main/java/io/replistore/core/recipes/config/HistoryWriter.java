@@ -93,7 +93,7 @@ record HistoryWriter(
         return attributed.equals(head) ? completedFuture(true) : commit(List.of(put(attributed)));
       }
       if (isNewest(head, before)) {
-        return append(head, change.diff());
+        return append(head.alsoSeenAt(before.revision()), change.diff());
       }
       return writer
           .contentOf(head)
@@ -101,7 +101,18 @@ record HistoryWriter(
               base ->
                   base.isPresent()
                       ? append(head, ConfigDiff.between(base.get(), change.after().content()))
-                      : discard());
+                      : restart(head));
+    }
+
+    /**
+     * Replaces a history whose versions cannot be computed. Values from before it may have been
+     * erased.
+     */
+    private CompletableFuture<Boolean> restart(HistoryHead lost) {
+      boolean isKnown = change.isChange() && !change.before().revision().isBefore(lost.seenAt());
+      StoredValues first = isKnown ? change.before() : change.after();
+      HistoryHead head = HistoryHead.startingAt(first, writer.fingerprints.get(first));
+      return commit(List.of(Op.delete(writer.keys.diffs()), put(head))).thenApply(made -> false);
     }
 
     private boolean isNewest(HistoryHead head, StoredValues state) {
@@ -155,7 +166,7 @@ record HistoryWriter(
       return Op.put(key, value, o -> o.ttl(ttl));
     }
 
-    /** Deletes a history whose versions cannot be computed, so that the next attempt starts one. */
+    /** Deletes a damaged history, so that the next attempt starts one. */
     private CompletableFuture<Boolean> discard() {
       return commit(List.of(Op.delete(writer.keys.heads()), Op.delete(writer.keys.diffs())))
           .thenApply(deleted -> false);

@@ -42,10 +42,10 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
     history.stream()
         .filter(entry -> keys.valid().all().contains(entry.key()))
         .forEach(entry -> kept.add(entry.value()));
-    if (hasGap) {
-      searchHistory(history, rejected).ifPresent(found::add);
-    }
-    if (found.isEmpty() || (hasGap && !isLive)) {
+    Optional<ValidContent<T>> recorded =
+        hasGap ? searchHistory(history, rejected) : Optional.empty();
+    recorded.ifPresent(found::add);
+    if (found.isEmpty() || (hasGap && !isLive && recorded.isEmpty())) {
       kept.addAll(unprotectedCopies(rejected, kept));
     }
     kept.stream()
@@ -57,7 +57,8 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
 
   /**
    * The copies of releases up to 0.5.0, unless the history has {@code kept} a version. Any client
-   * can write such a copy, but only one that knows the rejected values can compute their digest.
+   * can write such a copy, so it is the last resort, and must name the rejected values by their
+   * digest.
    */
   private List<Bytes> unprotectedCopies(StoredValues rejected, List<Bytes> kept) {
     Bytes digest = KeptVersion.digest(rejected.content());

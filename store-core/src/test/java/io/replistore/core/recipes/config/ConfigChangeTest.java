@@ -2,7 +2,9 @@ package io.replistore.core.recipes.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -21,6 +23,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -223,5 +226,46 @@ class ConfigChangeTest {
     put("", "rate: 7\n");
 
     assertThat(admin.configurations(o -> o).items().get(0).unread()).containsExactly("");
+  }
+
+  @Test
+  void repeatedChange_afterAColleagueHasUndoneIt_isRejected() {
+    open(0);
+    Revision seen = put("open", "false");
+    admin.change(PREFIX, seen, edit -> edit.put("open", "true"));
+    put("open", "false");
+
+    assertThatThrownBy(() -> admin.change(PREFIX, seen, edit -> edit.put("open", "true")))
+        .isInstanceOf(GuardFailedException.class);
+  }
+
+  @Test
+  void directDelete_afterAChangeWithoutEffect_hasItsOwnRevision() {
+    ConfigView<Integer> view = open(20);
+    put("rate", "7");
+    view.change(edit -> edit.put("rate", "7"));
+
+    Revision deleted = store.kv().delete(PREFIX + "rate").revision();
+
+    assertThat(admin.history(PREFIX).get(0).revision()).isEqualTo(deleted);
+  }
+
+  @Test
+  void memberThatWasDownDuringAnErasure_doesNotRecordItsOldValues() {
+    HistoryKeys keys = new HistoryKeys(Bytes.utf8(PREFIX));
+    put("password", "first-secret");
+    StoredValues local = StoredValues.readAll(store.kv(), keys.prefix());
+    admin.eraseHistory(PREFIX, put("password", "second-secret"));
+    store.kv().compact(put("rate", "7"));
+    var caughtUp =
+        new HistoryWriter.Observation(
+            local, StoredValues.readAll(store.kv(), keys.prefix()), Authorship.UNKNOWN);
+    var writer =
+        new HistoryWriter(
+            store.async(), keys, StoreLimits.builder().build(), 20, new Fingerprint.Cache());
+
+    await().until(() -> writer.write(caughtUp, Map.of()).join());
+
+    assertThat(allValues()).doesNotContain("first-secret");
   }
 }

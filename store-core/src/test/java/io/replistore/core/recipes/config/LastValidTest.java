@@ -329,7 +329,7 @@ class LastValidTest {
         .put(
             Bytes.utf8("/coordination/config/%2Fconfig%2F/copy"),
             new Fields(Fields.Layout.BINARY)
-                .add(1)
+                .add(store.status().revision().value() - 1)
                 .add(digest)
                 .add(name)
                 .add(Bytes.utf8("7"))
@@ -355,5 +355,17 @@ class LastValidTest {
     compact();
 
     assertThatThrownBy(open(store)::value).isInstanceOf(UnavailableException.class);
+  }
+
+  @Test
+  void unprotectedCopy_neverOverridesTheHistory() {
+    try (ConfigView<Limits> config = open(store)) {
+      config.change(edit -> edit.put("rate", "5"));
+    }
+    put("rate", "0");
+    putUnprotectedCopy("0");
+    compact();
+
+    assertThat(open(store).value().rate()).isEqualTo(5);
   }
 }
