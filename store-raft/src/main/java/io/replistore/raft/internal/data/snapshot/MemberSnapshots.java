@@ -93,6 +93,9 @@ public final class MemberSnapshots {
 
   /** Starts a snapshot if one is due. Any thread; does not wait for it. */
   public void check() {
+    if (!policy.whenFinished().isDone()) {
+      duty.onDue(); // The snapshot in progress may never end.
+    }
     policy.check();
   }
 
@@ -158,6 +161,8 @@ public final class MemberSnapshots {
       duty.onSuccess();
     } else if (SnapshotCounts.isFailure(status)) {
       duty.onFailure(new IOException("cannot save a snapshot: " + status));
+    } else {
+      duty.onIdle();
     }
     record(counts.read().lastIndex());
     log.debug(
