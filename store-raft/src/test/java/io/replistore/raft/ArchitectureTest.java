@@ -184,7 +184,6 @@ class ArchitectureTest {
                 "io.replistore.api..",
                 "io.replistore.core..",
                 SHADED + "caucho..",
-                "caucho.hessian.io.Hessian2Output",
                 "java..",
                 "org.jspecify.annotations.."),
         Violation.dependency(INTERNAL + ".common.wire", INTERNAL + ".common.peers"));

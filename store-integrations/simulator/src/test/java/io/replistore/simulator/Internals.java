@@ -42,7 +42,7 @@ public final class Internals {
 
   /** How many writes to its disk have failed since {@code process} started. */
   public static int failedWrites(SimulatedProcess process) {
-    return process.disk().drive().failedWrites();
+    return process.disk().drive().allFailedWrites();
   }
 
   /** Whether a fault has destroyed data of {@code process}. */

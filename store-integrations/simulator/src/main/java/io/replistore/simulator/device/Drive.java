@@ -79,6 +79,7 @@ public final class Drive implements TaskGroup.Disk {
   private long hangNanos = NEVER;
   private @Nullable Task hanging;
   private int failedWrites;
+  private int earlierFailedWrites;
   private boolean isDamaged;
   private List<String> losses = List.of();
   private Runnable syncListener = () -> {};
@@ -165,6 +166,11 @@ public final class Drive implements TaskGroup.Disk {
   /** How many writes have failed since the process started. */
   public int failedWrites() {
     return failedWrites;
+  }
+
+  /** How many writes have failed in all lives of the process. */
+  public int allFailedWrites() {
+    return earlierFailedWrites + failedWrites;
   }
 
   @Override
@@ -350,6 +356,7 @@ public final class Drive implements TaskGroup.Disk {
     } finally {
       databases.clear();
       cache.closeAll(this);
+      earlierFailedWrites += failedWrites;
       failedWrites = 0;
     }
   }

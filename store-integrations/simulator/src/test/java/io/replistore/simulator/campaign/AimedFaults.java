@@ -85,9 +85,25 @@ final class AimedFaults {
       return;
     }
     SimulatedMember companion = dice.pick(companions);
+    if (dice.oneIn(2)) {
+      commitUnnoticed(leader, companion);
+      return;
+    }
     injector.execute(() -> network.partition(List.of(leader, companion)));
     operator.inTime(() -> requireFailure(companion, "a read", store -> store.kv().get("?")));
     injector.execute(cluster::heal);
+  }
+
+  /** The majority commits a write of the minority, which receives nothing from it. */
+  private void commitUnnoticed(SimulatedMember leader, SimulatedMember companion) {
+    for (SimulatedMember other : operator.othersThan(List.of(leader, companion))) {
+      network.cut(other, leader);
+      network.cut(other, companion);
+    }
+    WriteProbe probe = new WriteProbe(operator, companion);
+    simulation.sleep(Duration.ofSeconds(6));
+    injector.execute(cluster::heal);
+    probe.verify();
   }
 
   private void requireFailure(

@@ -107,7 +107,7 @@ final class ClusterOperator {
     return task;
   }
 
-  private void finish(FutureTask<?> task) {
+  void finish(FutureTask<?> task) {
     try {
       task.get(SimulatedCluster.RECOVERY_TIME.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

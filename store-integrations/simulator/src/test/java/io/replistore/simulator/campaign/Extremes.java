@@ -108,21 +108,24 @@ final class Extremes {
 
   /** A follower crashes when its files have a part of a transaction. */
   void crashInLargeBatch() {
+    Op[] small = puts(20, 60, Bytes.utf8("small"), o -> o);
+    operator.on(cluster.leader(), store -> store.txn().then(small).commit());
     operator.redeploy(
         config -> config.limits(StoreLimits.builder().requestBytesMax(8 << 20).build()));
     SimulatedMember victim = operator.follower();
     victim.disk().slowDownReads(Duration.ofMillis(100));
-    // The slow reads at its end keep the transaction open after its first parts are written.
+    // The slow reads of old values keep the transaction open after its first parts are written.
     List<Op> ops = new ArrayList<>(List.of(puts(0, 20, LARGE, o -> o)));
-    IntStream.range(0, 40).forEach(i -> ops.add(Op.get("/absent/" + i)));
+    IntStream.range(20, 60).forEach(i -> ops.add(Op.touch(Bytes.utf8(PREFIX + i), o -> o)));
     operator.on(
         victim,
         store -> {
           var unused = store.async().txn(TxnRequest.when().then(ops));
         });
     for (int left = 500;
-        left > 0 && !victim.call(() -> StoreInternals.hasPartialBatch(victim.store()));
+        !victim.call(() -> StoreInternals.hasPartialBatch(victim.store()));
         left--) {
+      assertThat(left).as("polls until a part of the batch is written").isPositive();
       simulation.sleep(Duration.ofMillis(10));
     }
     // As when it reclaims space, or when its write buffer is full.
@@ -135,7 +138,7 @@ final class Extremes {
         victim,
         store ->
             assertThat(store.kv().range(ALL, RangeOptions::serializable).keyValues().size())
-                .isIn(0, 20));
+                .isIn(40, 60));
   }
 
   /** A listener blocks while more events arrive than all watchers may queue. It misses none. */

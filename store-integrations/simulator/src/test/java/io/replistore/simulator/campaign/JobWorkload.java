@@ -159,7 +159,7 @@ final class JobWorkload extends RecipeWorkload {
                     .add(run, 1));
     Instant due = run.dueTime();
     boolean isChecked =
-        isExact && owner.observe() && !reruns.contains(due) && !clocks.allowOverlap();
+        owner.observe() && isExact && !reruns.contains(due) && !clocks.allowOverlap();
     if (isChecked) {
       check(!recordedSuccesses.contains(due), "the tick " + due + " runs after its success");
     }

@@ -13,7 +13,9 @@ import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.function.ToLongFunction;
@@ -35,6 +37,7 @@ final class SmallVolumes {
   private final Dice dice;
   private final List<SimulatedMember> voters;
   private final Bytes value;
+  private final Map<SimulatedMember, Integer> earlierFailedWrites = new HashMap<>();
 
   SmallVolumes(ClusterOperator operator) {
     this.operator = operator;
@@ -145,7 +148,7 @@ final class SmallVolumes {
       small.restart();
       simulation.sleep(Duration.ofSeconds(7));
       simulation.network().heal();
-      Duration delay = Duration.ofMillis(40);
+      Duration delay = Duration.ofMillis(dice.oneOf(40, 150, 400));
       others.forEach(other -> simulation.network().delay(small, other, delay, delay));
     }
     small.restart();
@@ -182,6 +185,7 @@ final class SmallVolumes {
       long bytes = sizes.applyAsLong(member);
       simulation.note(member + " moves to a volume of " + bytes / MIB + " MiB");
       Internals.resizeDisk(member, bytes, 0);
+      earlierFailedWrites.put(member, Internals.failedWrites(member));
     }
     cluster.awaitHealthy();
   }
@@ -205,7 +209,7 @@ final class SmallVolumes {
 
   private void requireNoFullDisk() {
     assertThat(cluster.members())
-        .filteredOn(member -> Internals.failedWrites(member) > 0)
+        .filteredOn(member -> Internals.failedWrites(member) > earlierFailedWrites.get(member))
         .as("members that have filled their volumes")
         .isEmpty();
   }
