@@ -16,6 +16,7 @@ import io.replistore.spring.internal.actuator.MembershipOperations;
 import io.replistore.spring.internal.actuator.ReactiveWrites;
 import io.replistore.spring.internal.actuator.StoreHealth;
 import io.replistore.spring.internal.actuator.WebOperations;
+import io.replistore.spring.internal.config.StorePropertySource;
 import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.properties.PropertyConditions;
@@ -192,8 +193,9 @@ public class ReplistoreActuatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "replistoreHealthIndicator")
     org.springframework.boot.health.contributor.HealthIndicator replistoreHealthIndicator(
-        ReplicatedStore store, Jobs jobs) {
-      return () -> health(StoreHealth.overall(store).with(jobs));
+        ReplicatedStore store, Jobs jobs, ObjectProvider<StorePropertySource> source) {
+      return () ->
+          health(StoreHealth.overall(store).with(jobs).withProperties(source.getIfUnique()));
     }
 
     private static org.springframework.boot.health.contributor.Health health(StoreHealth health) {
@@ -225,8 +227,9 @@ public class ReplistoreActuatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "replistoreHealthIndicator")
     org.springframework.boot.actuate.health.HealthIndicator replistoreHealthIndicator(
-        ReplicatedStore store, Jobs jobs) {
-      return () -> health(StoreHealth.overall(store).with(jobs));
+        ReplicatedStore store, Jobs jobs, ObjectProvider<StorePropertySource> source) {
+      return () ->
+          health(StoreHealth.overall(store).with(jobs).withProperties(source.getIfUnique()));
     }
 
     private static org.springframework.boot.actuate.health.Health health(StoreHealth health) {

@@ -19,6 +19,7 @@ import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayTls;
 import io.replistore.gateway.shaded.etcd.AuthGrpc;
 import io.replistore.gateway.shaded.etcd.AuthPb;
+import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import io.replistore.micrometer.ReplistoreMetrics;
@@ -31,10 +32,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -218,6 +221,48 @@ class ClientModeTest {
         .run(context -> awaitReady(context).kv().put("a", "1"));
 
     assertThat(server.kv().get("a").utf8()).isEqualTo("1");
+  }
+
+  @Test
+  void roleWithoutTheHistory_startsWithTheStoredProperties() {
+    server.kv().put("/app/title", "sales");
+    gateway = EtcdGateway.open(server, GatewayConfig.builder().listen("127.0.0.1:0").build());
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress(gateway.addresses().get(0)).usePlaintext().build();
+    try {
+      AuthGrpc.AuthBlockingStub auth = AuthGrpc.newBlockingStub(channel);
+      auth.roleAdd(AuthPb.AuthRoleAddRequest.newBuilder().setName("app").build());
+      var read = AuthPb.AuthRoleGrantPermissionRequest.newBuilder().setName("app");
+      read.setPerm(
+          read.getPerm().toBuilder()
+              .setKey(ByteString.copyFromUtf8("/app/"))
+              .setRangeEnd(ByteString.copyFromUtf8("/app0")));
+      auth.roleGrantPermission(read.build());
+      for (String user : List.of("root", "app")) {
+        auth.userAdd(
+            AuthPb.AuthUserAddRequest.newBuilder().setName(user).setPassword("secret").build());
+        auth.userGrantRole(
+            AuthPb.AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(user).build());
+      }
+      auth.authEnable(AuthPb.AuthEnableRequest.getDefaultInstance());
+    } finally {
+      channel.shutdownNow();
+    }
+
+    try (var context =
+        new SpringApplicationBuilder(StoredPropertiesFixture.Starter.class)
+            .web(WebApplicationType.NONE)
+            .properties(
+                "replistore.mode=client",
+                "replistore.client.endpoints=127.0.0.1:" + gateway.addresses().get(0).getPort(),
+                "replistore.client.user=app",
+                "replistore.client.password=secret",
+                "replistore.request-timeout=1m",
+                "replistore.config.prefix=/app/")
+            .run()) {
+      assertThat(context.getEnvironment().getProperty("title")).isEqualTo("sales");
+      assertThat(context.getBean(ReplicatedStore.class).status().alarms()).isEmpty();
+    }
   }
 
   @Test

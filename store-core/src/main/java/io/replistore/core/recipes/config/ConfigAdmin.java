@@ -82,15 +82,17 @@ public record ConfigAdmin(AdminScope scope) {
       history = new ConfigHistory(StoredValues.NONE, List.of()); // its views report the size
     }
     List<StoreConfig<?>> views = withPrefix(all, keys.prefix());
-    List<ValidContent<?>> valid = new ArrayList<>();
-    views.forEach(view -> view.valid().ifPresent(valid::add));
+    List<Revision> valid = new ArrayList<>();
+    for (StoreConfig<?> view : views) {
+      view.inEffect(history).ifPresent(valid::add);
+    }
     return Optional.of(
         new ConfigStatus(
             keys.prefix(),
             history.latest(),
             valid.size() < views.size()
                 ? Optional.empty()
-                : valid.stream().map(history::versionOf).min(Comparator.naturalOrder()),
+                : valid.stream().min(Comparator.naturalOrder()),
             views.stream().flatMap(view -> view.reason().stream()).findFirst(),
             views.stream()
                 .limit(1)

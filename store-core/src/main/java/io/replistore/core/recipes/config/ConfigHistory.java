@@ -87,7 +87,10 @@ record ConfigHistory(StoredValues now, List<Step> steps) {
     if (valid.content().named().equals(now.content().named())) {
       return latest();
     }
-    Revision read = valid.version().revision();
+    return versionAt(valid.version().revision());
+  }
+
+  Revision versionAt(Revision read) {
     return steps.stream()
         .map(Step::revision)
         .filter(one -> !one.isAfter(read))

@@ -28,6 +28,7 @@ import java.util.function.UnaryOperator;
  *   /coordination-history/config/PREFIX/head          the same, in the binary layout
  *   /coordination-history/config/PREFIX/v/REVISION    the {@link ConfigDiff} of a version
  *   /coordination-history/config/PREFIX/valid/DIGEST  a {@link KeptVersion}
+ *   /coordination-history/config/PREFIX/started/APP   the same, for {@link StartedVersions}
  * </pre>
  *
  * <p>A history that 0.5.0 has begun stays binary, so that a rollback keeps it. The text head has a
@@ -116,7 +117,7 @@ record HistoryKeys(Bytes prefix) {
     return directory().inner("valid");
   }
 
-  /** All keys except the {@link #valid} versions, which are in effect. */
+  /** The keys before the {@link #valid} versions, which are in effect. */
   KeyRange allButValid() {
     return KeyRange.closedOpen(all().start(), valid().directory());
   }
@@ -131,6 +132,15 @@ record HistoryKeys(Bytes prefix) {
    */
   KeyRange unprotected() {
     return RecipeKind.CONFIG.keys(name()).all();
+  }
+
+  Bytes started(String application) {
+    return directory().key("started/" + application);
+  }
+
+  /** Outside {@link #allButValid}, because the first value may be stored at any later time. */
+  Bytes startedWithoutValues(String application) {
+    return directory().key("without-values/" + application);
   }
 
   KeyRange diffs() {

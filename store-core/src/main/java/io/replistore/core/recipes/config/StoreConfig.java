@@ -5,6 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigListener;
@@ -23,6 +24,7 @@ import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionSource;
@@ -61,6 +63,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final UnreadKeys unread;
   private final ChangeEvents changes;
   private final Executor callbacks;
+  private final RecipeStore scope;
+  private final ConfigOptions options;
   private final Object lock = new Object();
 
   /** Written with the lock held. The reader is called without the lock. */
@@ -71,6 +75,12 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   /** Why the live view gave up on content that is too large. */
   private volatile @Nullable ConfigRejection tooLarge;
+
+  /** Null if the application uses each version as soon as the view accepts it. */
+  private volatile @Nullable Use<T> use;
+
+  private record Use<T>(
+      ConfigVersion<T> version, boolean isBehind, @Nullable ConfigRejection rejection) {}
 
   /**
    * Reads the configuration from the data of this member, and starts following its changes.
@@ -86,6 +96,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
     checkPrefix(prefix);
     RecipeContext context = sessions.context();
     this.prefix = prefix;
+    this.scope = sessions.store();
+    this.options = options;
     this.reader = Objects.requireNonNull(reader, "reader");
     this.callbacks = context.async().threads();
     this.lastValid = new LastValid<>(store.kv(), new HistoryKeys(prefix), reader);
@@ -332,11 +344,54 @@ public final class StoreConfig<T> implements ConfigView<T> {
   Optional<String> reason() {
     return Optional.ofNullable(tooLarge)
         .map(rejection -> RejectionText.of(rejection.cause()))
-        .or(known::reason);
+        .or(known::reason)
+        .or(() -> rejectionOfUse().map(why -> RejectionText.of(why.cause())));
   }
 
   Optional<ValidContent<T>> valid() {
     return known.valid();
+  }
+
+  /**
+   * Sets the version in effect. For the Spring Boot starter, whose beans copy the values.
+   *
+   * @param isBehind whether some beans lack the current values, even if {@code version} has them
+   * @param rejection why the application rejects values that its reader accepts
+   */
+  public void reportUse(
+      ConfigVersion<T> version, boolean isBehind, @Nullable ConfigRejection rejection) {
+    use = new Use<>(version, isBehind, rejection);
+  }
+
+  private Optional<ConfigRejection> rejectionOfUse() {
+    return Optional.ofNullable(use).map(Use::rejection);
+  }
+
+  /** The version in {@code history} that the application uses. */
+  Optional<Revision> inEffect(ConfigHistory history) {
+    Use<T> now = use;
+    return valid()
+        .map(
+            valid ->
+                now == null
+                        || (!now.isBehind()
+                            && now.version().value().equals(valid.version().value()))
+                    ? history.versionOf(valid)
+                    : history.versionAt(now.version().revision()));
+  }
+
+  /** Begins a start of {@code application}. The view must have a valid version. */
+  public StartedVersions<T> startedVersions(String application) {
+    return new StartedVersions<>(
+        this, scope, application, recorder.isPresent() && options.historyVersions() > 0);
+  }
+
+  public Cluster cluster() {
+    return scope.cluster();
+  }
+
+  boolean isLive() {
+    return isLive;
   }
 
   Optional<HistoryRecorder> recorder() {
@@ -370,7 +425,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   @Override
   public Optional<ConfigRejection> rejected() {
-    return Optional.ofNullable(tooLarge).or(known::rejected);
+    return Optional.ofNullable(tooLarge).or(known::rejected).or(this::rejectionOfUse);
   }
 
   @Override

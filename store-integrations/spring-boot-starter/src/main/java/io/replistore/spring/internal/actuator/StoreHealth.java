@@ -7,12 +7,14 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.job.ownership.GroupStatus;
+import io.replistore.spring.internal.config.StorePropertySource;
 import io.replistore.spring.internal.jobs.Jobs;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The health of this member, for both versions of Spring Boot. It contacts no other member, so it
@@ -57,6 +59,18 @@ public record StoreHealth(String status, Map<String, Object> details) {
         !problems.isEmpty()
             || groups.values().stream().anyMatch(group -> group.rejection() != null);
     return new StoreHealth(needsAttention && status.equals("UP") ? "DEGRADED" : status, all);
+  }
+
+  /** Adds the stored properties that have not reached all beans. */
+  public StoreHealth withProperties(@Nullable StorePropertySource source) {
+    StorePropertySource.Staleness stale = source == null ? null : source.staleness();
+    if (stale == null || stale.names().isEmpty()) {
+      return this;
+    }
+    Map<String, Object> all = new LinkedHashMap<>(details);
+    all.put("staleProperties", stale.names());
+    return new StoreHealth(
+        stale.needsAttention() && status.equals("UP") ? "DEGRADED" : status, all);
   }
 
   private static StoreHealth of(ReplicatedStore store, Function<LocalHealth, String> unlessFailed) {

@@ -1,35 +1,101 @@
 package io.replistore.spring.internal.config;
 
+import java.lang.reflect.Constructor;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.config.Scope;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Refreshes beans if the application has Spring Cloud Context. It is called by reflection, because
  * each version of Spring Boot needs a different one.
  */
-final class CloudRefresh {
+record CloudRefresh(ConfigurableApplicationContext context) {
+  private static final Logger log = LoggerFactory.getLogger(CloudRefresh.class);
   private static final String EVENT =
       "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
+  private static final String REBINDER = "configurationPropertiesRebinder";
 
-  private CloudRefresh() {}
+  /** Notifies Spring Cloud's listeners of a change that concerns no bean. */
+  boolean announce(Set<String> names) {
+    return publish(this, names); // the rebinder only accepts the context as the source
+  }
 
-  /** Rebinds {@code ConfigurationProperties} beans, and discards the beans in the refresh scope. */
-  static void refresh(ConfigurableApplicationContext context, Set<String> names) {
+  /**
+   * Rebinds {@code ConfigurationProperties} beans, and replaces the beans in the refresh scope. All
+   * are refreshed, because any of them may read the environment or copy from another bean.
+   *
+   * @return false if a step has failed
+   */
+  boolean refresh(Set<String> names, List<ConfiguredBean> beans) {
+    boolean isComplete = publish(context, names);
+    Scope scope = context.getBeanFactory().getRegisteredScope("refresh");
+    if (scope != null) {
+      isComplete &= attempt("the refresh scope", () -> call(scope, "refreshAll"));
+      // Spring Cloud would wait for the next call, which a bean with scheduled methods never gets.
+      for (ConfiguredBean bean : beans) {
+        if (bean.isEagerlyRefreshed()) {
+          isComplete &= attempt(bean.name(), () -> context.getBean(bean.name()));
+        }
+      }
+    }
+    return isComplete;
+  }
+
+  /** Whether a refresh passes new values to that singleton. */
+  boolean rebinds(ConfiguredBean bean) {
+    return bean.isBoundBySetters()
+        && context.containsBean(REBINDER)
+        && call(context.getBean(REBINDER), "getNeverRefreshable") instanceof Set<?> excluded
+        && !excluded.contains(bean.name())
+        && !excluded.contains(bean.type().getName());
+  }
+
+  /** Whether rebinding restores the default of a deleted property, which older versions omit. */
+  boolean restoresDefaults(ConfiguredBean bean) {
+    return Stream.of(bean.type().getDeclaredConstructors())
+            .anyMatch(one -> one.getParameterCount() == 0)
+        && Stream.of(ReflectionUtils.getAllDeclaredMethods(context.getBean(REBINDER).getClass()))
+            .anyMatch(method -> method.getName().equals("resetBeanToDefaults"));
+  }
+
+  private boolean publish(Object source, Set<String> names) {
+    ClassLoader loader = context.getClassLoader();
+    if (!ClassUtils.isPresent(EVENT, loader)) {
+      return true;
+    }
+    Constructor<?> event =
+        Objects.requireNonNull(
+            ClassUtils.getConstructorIfAvailable(
+                ClassUtils.resolveClassName(EVENT, loader), Object.class, Set.class));
+    return attempt(
+        "listeners of EnvironmentChangeEvent",
+        () -> context.publishEvent(BeanUtils.instantiateClass(event, source, names)));
+  }
+
+  private static @Nullable Object call(Object target, String method) {
+    return ReflectionUtils.invokeMethod(ClassUtils.getMethod(target.getClass(), method), target);
+  }
+
+  private static boolean attempt(String target, Runnable step) {
     try {
-      if (ClassUtils.isPresent(EVENT, context.getClassLoader())) {
-        context.publishEvent(
-            ClassUtils.forName(EVENT, context.getClassLoader())
-                .getConstructor(Object.class, Set.class)
-                .newInstance(context, names));
-      }
-      Scope scope = context.getBeanFactory().getRegisteredScope("refresh");
-      if (scope != null) {
-        scope.getClass().getMethod("refreshAll").invoke(scope);
-      }
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot refresh beans through Spring Cloud", e);
+      step.run();
+      return true;
+    } catch (RuntimeException e) {
+      Throwable root = NestedExceptionUtils.getMostSpecificCause(e);
+      Exception withoutValues = new Exception(root.getClass().getName());
+      withoutValues.setStackTrace(root.getStackTrace());
+      log.error("cannot refresh beans with the stored properties target={}", target, withoutValues);
+      return false;
     }
   }
 }

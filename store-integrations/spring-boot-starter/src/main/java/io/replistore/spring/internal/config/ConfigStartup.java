@@ -1,6 +1,8 @@
 package io.replistore.spring.internal.config;
 
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigValues;
@@ -12,8 +14,12 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.recipes.config.RequiredConfigReader;
 import io.replistore.core.recipes.config.StoreConfig;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -24,9 +30,10 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * Opens configuration views for beans. Local data is normally good enough to start with. It is not
  * on a new member, which would start with the defaults, or if it is invalid, which the cluster may
- * have corrected meanwhile. In these cases this waits for the cluster, but not indefinitely: the
- * quorum may need this instance and those that are started after it. No quorum needs a client, so a
- * client fails instead of starting with the defaults.
+ * have corrected meanwhile, or if beans copy the values. In these cases this waits for the cluster.
+ * Without a quorum it waits only briefly, because the quorum may need this instance and those that
+ * are started after it. No quorum needs a client, so a client fails instead of starting with the
+ * defaults.
  */
 final class ConfigStartup {
   private static final Logger log = LoggerFactory.getLogger(ConfigStartup.class);
@@ -34,6 +41,16 @@ final class ConfigStartup {
   /** The revision of a store that has never been written to. */
   private static final Revision EMPTY_STORE = Revision.of(1);
 
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
+
+  /** How long a member that has valid data looks for a quorum at most. */
+  private static final Duration WITH_DATA_MAX = Duration.ofSeconds(5);
+
+  /** How long to wait with a quorum but without progress, which includes receiving a snapshot. */
+  private static final Duration STALLED_MAX = Duration.ofMinutes(5);
+
+  private final ConfigOptions options;
   private final Duration timeout;
   private final boolean failFast;
   private final boolean isClient;
@@ -41,7 +58,8 @@ final class ConfigStartup {
   /** After one timeout, further views do not delay the start again. */
   private volatile boolean hasTimedOut;
 
-  ConfigStartup(Duration timeout, boolean failFast, boolean isClient) {
+  ConfigStartup(Duration timeout, boolean failFast, boolean isClient, ConfigOptions options) {
+    this.options = options;
     this.timeout = timeout;
     this.isClient = isClient;
     this.failFast = failFast;
@@ -57,23 +75,32 @@ final class ConfigStartup {
   }
 
   <T> ConfigView<T> open(Coordination coordination, String prefix, ConfigReader<T> reader) {
-    return open(coordination, prefix, reader, () -> false);
+    return open(coordination, prefix, reader, () -> false, false);
   }
 
   /**
    * Opens a view.
    *
    * @param relax called while no valid configuration is known; true if the reader now accepts more
+   * @param needsCurrent whether to wait for the cluster even if the local data is valid
    */
   <T> ConfigView<T> open(
-      Coordination coordination, String prefix, ConfigReader<T> reader, BooleanSupplier relax) {
+      Coordination coordination,
+      String prefix,
+      ConfigReader<T> reader,
+      BooleanSupplier relax,
+      boolean needsCurrent) {
     ConfigReader<T> explained =
         reader instanceof RequiredConfigReader
             ? (RequiredConfigReader<T>) values -> read(reader, values)
             : values -> read(reader, values);
-    ConfigView<T> view = coordination.config(prefix, explained);
+    // An application's own Coordination need not implement the method with options.
+    ConfigView<T> view =
+        options.equals(ConfigOptions.DEFAULT)
+            ? coordination.config(prefix, explained)
+            : coordination.config(prefix, explained, o -> options);
     boolean isUsable = current(view).filter(now -> now.revision().isAfter(EMPTY_STORE)).isPresent();
-    boolean isCurrent = !isUsable && awaitReady(view);
+    boolean isCurrent = (needsCurrent || !isUsable) && awaitReady(view, isUsable);
     while (current(view).isEmpty() && relax.getAsBoolean()) {
       reread(view);
     }
@@ -127,24 +154,71 @@ final class ConfigStartup {
         failure instanceof ExecutionException ? failure.getCause() : null);
   }
 
-  private boolean awaitReady(ConfigView<?> view) {
+  /** Waits for as long as this member catches up, and for {@code limit} without a quorum. */
+  static void await(Future<?> ready, Cluster cluster, Duration limit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    long quorumNanos = System.nanoTime();
+    long progressNanos = quorumNanos;
+    long logNanos = quorumNanos;
+    while (true) {
+      try {
+        ready.get(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+        return;
+      } catch (TimeoutException e) {
+        long now = System.nanoTime();
+        String state = cluster.localHealth().state();
+        boolean hasQuorum =
+            switch (state) {
+              case "STOPPED", "REJECTED", "DISCONNECTED" -> false;
+              case "ELECTING", "FAILOVER" -> true;
+              case "REPAIRING" ->
+                  cluster.leader().filter(one -> !one.equals(cluster.self())).isPresent();
+              default -> cluster.leader().isPresent();
+            };
+        if (hasQuorum && Set.of("JOINING", "REPAIRING", "CATCHING_UP").contains(state)) {
+          progressNanos = now;
+        }
+        if (hasQuorum && now - progressNanos < STALLED_MAX.toNanos()) {
+          quorumNanos = now;
+        } else if (now - quorumNanos >= limit.toNanos()) {
+          throw e;
+        }
+        if (now - logNanos >= LOG_INTERVAL.toNanos()) {
+          logNanos = now;
+          log.info("the start waits for the cluster's configuration state={}", state);
+        }
+      }
+    }
+  }
+
+  private boolean awaitReady(ConfigView<?> view, boolean isUsable) {
+    Duration limit =
+        hasTimedOut
+            ? Duration.ZERO
+            : isUsable ? Collections.min(List.of(timeout, WITH_DATA_MAX)) : timeout;
     try {
-      view.ready().get(hasTimedOut ? 0 : timeout.toNanos(), TimeUnit.NANOSECONDS);
+      if (!isClient && !hasTimedOut && view instanceof StoreConfig<?> config) {
+        await(view.ready(), config.cluster(), limit);
+      } else {
+        view.ready().get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      }
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      if (isClient && failFast) {
+      if (isClient && failFast && !isUsable) {
         view.close();
         throw unavailable(view.prefix().utf8(), e);
       }
-      hasTimedOut |= e instanceof TimeoutException;
+      hasTimedOut |= e instanceof TimeoutException && !isUsable;
       log.warn(
           "starting without the cluster's configuration; it takes effect once this member has"
               + " caught up prefix={} reason={}",
           view.prefix(),
           e instanceof TimeoutException
-              ? "no response within replistore.request-timeout (" + timeout.toMillis() + " ms)"
+              ? "no response within replistore.request-timeout ("
+                  + (isUsable ? limit : timeout).toMillis()
+                  + " ms)"
               : StoreException.describe(NestedExceptionUtils.getMostSpecificCause(e)));
     }
     return false;

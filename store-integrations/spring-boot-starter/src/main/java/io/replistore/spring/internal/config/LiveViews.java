@@ -2,6 +2,7 @@ package io.replistore.spring.internal.config;
 
 import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigListener;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
@@ -73,11 +74,13 @@ public final class LiveViews {
           StoredProperties stored = new StoredProperties(prefix, values, ROOT + ".");
           hasPlaceholders.compareAndSet(false, stored.hasPlaceholders());
           Set<String> read = new HashSet<>();
-          PropertySource<?> source = stored.recording(read);
+          PropertySource<?> source = with.binding().decrypted(stored.recording(read));
           BoundValues bound = new BoundValues(environment);
           try {
             T value = creator.apply(with.binding().binder(List.of(source), bound));
-            stored.reportUnread(values, property -> !read.contains(property));
+            stored.requireText(read::contains);
+            stored.reportUnread(
+                values, property -> !read.contains(property) || stored.isSkippedFile(property));
             return value;
           } catch (BindException e) {
             RuntimeException rejection = StoredProperties.rejection(stored.explain(e, bound));
@@ -88,7 +91,11 @@ public final class LiveViews {
           }
         };
     ConfigView<T> view =
-        open(prefix, isRequired ? (RequiredConfigReader<T>) reader::read : reader, () -> false);
+        open(
+            prefix,
+            isRequired ? (RequiredConfigReader<T>) reader::read : reader,
+            () -> false,
+            false);
     Runnable resolver =
         () -> {
           if (hasPropertySource && hasPlaceholders.get()) {
@@ -113,8 +120,9 @@ public final class LiveViews {
         followers.stream().map(one -> one.apply(revision)).toArray(CompletableFuture<?>[]::new));
   }
 
-  <T> ConfigView<T> open(String prefix, ConfigReader<T> reader, BooleanSupplier relax) {
-    return tools().startup().open(coordination, prefix, reader, relax);
+  <T> ConfigView<T> open(
+      String prefix, ConfigReader<T> reader, BooleanSupplier relax, boolean needsCurrent) {
+    return tools().startup().open(coordination, prefix, reader, relax, needsCurrent);
   }
 
   PropertyBinding binding() {
@@ -159,11 +167,12 @@ public final class LiveViews {
           beans.getBeanProvider(ReplistoreProperties.class).getIfAvailable();
       ConfigStartup startup =
           properties == null
-              ? new ConfigStartup(Duration.ofSeconds(5), false, false)
+              ? new ConfigStartup(Duration.ofSeconds(5), false, false, ConfigOptions.DEFAULT)
               : new ConfigStartup(
                   properties.requestTimeout(),
                   properties.config().failFast(),
-                  properties.mode() == ReplistoreProperties.Mode.CLIENT);
+                  properties.mode() == ReplistoreProperties.Mode.CLIENT,
+                  properties.config().options());
       known = new Tools(beans, new PropertyBinding(beans), startup);
       tools = known;
     }

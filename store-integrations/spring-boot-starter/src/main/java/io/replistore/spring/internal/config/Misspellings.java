@@ -58,12 +58,23 @@ final class Misspellings {
 
   /** Tests a property name, in an environment whose values include {@code texts}. */
   Predicate<String> given(List<String> texts) {
-    Set<String> known = new HashSet<>(declared);
-    texts.stream().flatMap(Misspellings::placeholders).forEach(known::add);
+    Set<String> known = known(texts);
     return property -> {
       String name = uniform(property);
       return !isAtOrBelow(known, name) && known.stream().anyMatch(one -> isTypo(name, one));
     };
+  }
+
+  /** Tests whether a property is declared, or is an element of a declared one. */
+  Predicate<String> declaredGiven(List<String> texts) {
+    Set<String> known = known(texts);
+    return property -> isAtOrBelow(known, uniform(property.replace('[', '.')));
+  }
+
+  private Set<String> known(List<String> texts) {
+    Set<String> known = new HashSet<>(declared);
+    texts.stream().flatMap(Misspellings::placeholders).forEach(known::add);
+    return known;
   }
 
   private static boolean isAtOrBelow(Set<String> known, String name) {

@@ -31,6 +31,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.format.support.FormattingConversionService;
@@ -50,6 +51,7 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 final class PropertyBinding {
   private final ConfigurableApplicationContext context;
   private final List<ConversionService> conversions;
+  private final Decryption decryption;
   private final List<ConfigurationPropertiesBindHandlerAdvisor> advisors;
   private final List<Validator> sharedValidators = new ArrayList<>();
 
@@ -59,6 +61,7 @@ final class PropertyBinding {
 
   PropertyBinding(ConfigurableApplicationContext context) {
     this.context = context;
+    this.decryption = new Decryption(context);
     this.conversions = conversions(context.getBeanFactory());
     this.advisors =
         context
@@ -88,6 +91,10 @@ final class PropertyBinding {
             ApplicationConversionService.getSharedInstance())
         .filter(Objects::nonNull)
         .toList();
+  }
+
+  PropertySource<?> decrypted(MapPropertySource stored) {
+    return decryption.of(stored);
   }
 
   /** A binder for {@code sources}. */
@@ -151,6 +158,7 @@ final class PropertyBinding {
   }
 
   private BindHandler advised(BindHandler handler) {
+    handler = new ListGaps(handler);
     for (ConfigurationPropertiesBindHandlerAdvisor advisor : advisors) {
       handler = advisor.apply(handler);
     }

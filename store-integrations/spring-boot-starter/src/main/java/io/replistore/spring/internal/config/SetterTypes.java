@@ -36,6 +36,7 @@ record SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources)
       }
       Method setter = property.getWriteMethod();
       if (!isSimple(target)) {
+        ListGaps.check(name.append(dashed), target, sources);
         if (!target.getName().startsWith("java.")) {
           check(name.append(dashed), target);
         }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +24,14 @@ import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ConcurrentLruCache;
 import org.springframework.validation.annotation.Validated;
 
 /**
@@ -53,6 +57,12 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   private final Map<ClassTrial, Map<String, Object>> acceptedInputs = new ConcurrentHashMap<>();
   private final Set<Trial> passed = ConcurrentHashMap.newKeySet();
   private final Misspellings misspellings = new Misspellings();
+  private final List<ConfiguredBean> configured = new ArrayList<>();
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+
+  /** Saves decrypting a version again for each use. */
+  private final ConcurrentLruCache<Map<String, Object>, PropertySource<?>> recent;
+
   private volatile Tolerance tolerance = Tolerance.NONE;
 
   /** Which problems of a trial are ignored, if that trial also fails without the store. */
@@ -77,6 +87,12 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     this.prefix = prefix;
     this.environment = context.getEnvironment().getPropertySources();
     this.binding = binding;
+    this.recent =
+        new ConcurrentLruCache<>(
+            3,
+            values ->
+                binding.decrypted(
+                    new OriginTrackedMapPropertySource(StorePropertySource.NAME, values, true)));
     trials.add(trial((binder, sources) -> LogLevels.read(binder)));
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
     for (String name : beans.getBeanDefinitionNames()) {
@@ -84,13 +100,13 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
       if (type != null
           && beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
           && !definition.isAbstract()) {
-        addClassTrial(ClassUtils.getUserClass(type), definition);
+        addBean(name, ClassUtils.getUserClass(type), definition);
         addValueTrials(ClassUtils.getUserClass(type), definition, beans);
       }
     }
   }
 
-  private void addClassTrial(Class<?> type, RootBeanDefinition definition) {
+  private void addBean(String name, Class<?> type, RootBeanDefinition definition) {
     Method factory = definition.getResolvedFactoryMethod();
     ConfigurationProperties ofClass =
         AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
@@ -100,6 +116,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
             ? null
             : AnnotatedElementUtils.findMergedAnnotation(factory, ConfigurationProperties.class);
     ConfigurationProperties bound = ofFactory != null ? ofFactory : ofClass;
+    configured.add(new ConfiguredBean(name, type, definition, bound));
     if (bound == null) {
       return;
     }
@@ -183,6 +200,8 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     }
     MutablePropertySources sources = sourcesWith(stored.asMap());
     StoredInputs inputs = new StoredInputs(stored.asMap(), sources);
+    Predicate<String> isDeclared = misspellings.declaredGiven(inputs.textsWithPlaceholders());
+    checkForms(stored, inputs, isDeclared);
     List<String> problems =
         Stream.concat(
                 trials.stream().map(trial -> problems(trial, tolerance, stored, sources)),
@@ -193,8 +212,26 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     if (!problems.isEmpty()) {
       throw StoredProperties.rejection(problems);
     }
-    stored.reportUnread(values, misspellings.given(inputs.textsWithPlaceholders()));
+    stored.reportUnread(
+        values,
+        misspellings
+            .given(inputs.textsWithPlaceholders())
+            .or(name -> stored.isFile(name) && !isDeclared.test(name)));
     return stored.asMap();
+  }
+
+  /** A key that no bean declares may be another application's, so it only causes a warning. */
+  private void checkForms(
+      StoredProperties stored, StoredInputs inputs, Predicate<String> isDeclared) {
+    stored.requireText(
+        isDeclared.and(name -> inputs.value(name).orElse("").equals(stored.asMap().get(name))));
+    List<String> found = stored.warnings(isDeclared.negate());
+    warnings.retainAll(found);
+    for (String warning : found) {
+      if (warnings.add(warning)) {
+        log.warn("stored property may be misread: {}", warning);
+      }
+    }
   }
 
   private List<String> classProblems(
@@ -262,13 +299,25 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     return binding.binder(sources, new BoundValues(sources));
   }
 
+  List<ConfiguredBean> beans() {
+    return configured;
+  }
+
+  StoredInputs inputs(Map<String, Object> properties) {
+    return new StoredInputs(properties, sourcesWith(properties));
+  }
+
+  PropertySource<?> source(Map<String, Object> properties) {
+    return recent.get(properties);
+  }
+
   private MutablePropertySources sourcesWith(Map<String, Object> properties) {
     MutablePropertySources sources = new MutablePropertySources();
     environment.stream()
         .filter(
             source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
         .forEach(sources::addLast);
-    StorePropertySource.put(sources, properties);
+    StorePropertySource.put(sources, source(properties));
     // As in the application's environment, this lets placeholders use relaxed names.
     ConfigurationPropertySources.attach(new AbstractEnvironment(sources) {});
     return sources;

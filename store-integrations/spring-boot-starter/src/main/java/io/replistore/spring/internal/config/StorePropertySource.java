@@ -1,19 +1,25 @@
 package io.replistore.spring.internal.config;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.Revision;
+import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
+import io.replistore.core.recipes.config.RejectionText;
+import io.replistore.core.recipes.config.StoreConfig;
 import io.replistore.spring.StorePropertiesChanged;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
@@ -33,15 +39,39 @@ public final class StorePropertySource
   public static final String BEAN = "replistorePropertySource";
   static final String NAME = "replistore";
 
+  private static final Logger log = LoggerFactory.getLogger(StorePropertySource.class);
+  private static final int NAMES_MAX = 100;
+
   private final ConfigurableApplicationContext context;
   private final LiveViews live;
   private final StorePropertiesReader reader;
   private final LogLevels logLevels;
   private final ConfigView<Map<String, Object>> view;
+  private final CompletableFuture<Void> ready;
+
+  @GuardedBy("this")
+  private final StaleProperties stale;
+
+  /** Set while it replaces the stored values. */
+  @GuardedBy("this")
+  private @Nullable ObservedStart start;
 
   /** What the environment has. */
   @GuardedBy("this")
-  private Map<String, Object> applied = Map.of();
+  private ConfigVersion<Map<String, Object>> applied = new ConfigVersion<>(Map.of(), Revision.ZERO);
+
+  /** The last version that has reached all beans. */
+  @GuardedBy("this")
+  private ConfigVersion<Map<String, Object>> inEffect = applied;
+
+  /** What the beans were created with, until the cluster's values are known and valid. */
+  @GuardedBy("this")
+  private @Nullable Map<String, Object> provisional;
+
+  private volatile Staleness staleness = new Staleness(List.of(), false);
+
+  /** The properties whose stored values have not reached all beans. */
+  public record Staleness(List<String> names, boolean needsAttention) {}
 
   public StorePropertySource(
       String prefix, ConfigurableApplicationContext context, LiveViews live) {
@@ -49,16 +79,17 @@ public final class StorePropertySource
     this.live = live;
     this.reader = new StorePropertiesReader(prefix, context, live.binding());
     this.logLevels = new LogLevels(context);
-    this.view = live.open(prefix, reader, reader::relax);
+    this.view = live.open(prefix, reader, reader::relax, true);
+    this.ready = view.ready();
+    this.stale = new StaleProperties(context, reader.beans());
   }
 
   /**
-   * Puts {@code properties} below environment variables, so that an operator can override a stored
+   * Puts {@code source} below environment variables, so that an operator can override a stored
    * value, and above the configuration files. Each version is a new, immutable source, so Spring's
    * caches of property names cannot go stale.
    */
-  static void put(MutablePropertySources sources, Map<String, Object> properties) {
-    PropertySource<?> source = new OriginTrackedMapPropertySource(NAME, properties, true);
+  static void put(MutablePropertySources sources, PropertySource<?> source) {
     if (sources.contains(NAME)) {
       sources.replace(NAME, source);
     } else if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
@@ -69,43 +100,98 @@ public final class StorePropertySource
   }
 
   @Override
-  public void initialize(ListableBeanFactory beans) {
-    updateEnvironment();
+  public synchronized void initialize(ListableBeanFactory beans) {
+    boolean isCurrent = isCurrent();
+    Optional<ConfigVersion<Map<String, Object>>> found = ConfigStartup.current(view);
+    if (found.isPresent() && view instanceof StoreConfig<Map<String, Object>> config) {
+      start = new ObservedStart(context, config, reader);
+      found = Optional.of(start.stored());
+      context.addApplicationListener(start);
+    }
+    ConfigVersion<Map<String, Object>> stored = found.orElse(applied);
+    updateEnvironment(stored);
+    provisional = isCurrent && applied.equals(stored) ? null : applied.value();
+    report(stored);
   }
 
   @Override
   public void afterSingletonsInstantiated() {
     live.track(view, revision -> view.await(revision).thenRun(this::refresh));
     view.addListener(now -> refresh());
+    CompletableFuture<Void> unused = ready.thenRun(this::refresh);
     refresh();
+  }
+
+  private boolean isCurrent() {
+    return ready.isDone() && !ready.isCompletedExceptionally();
   }
 
   /** Holds the lock while notifying, so that events are in order and {@code await} covers them. */
   private synchronized void refresh() {
-    Set<String> changed = updateEnvironment();
+    boolean isCurrent = isCurrent();
+    Map<String, Object> before = applied.value();
+    ConfigVersion<Map<String, Object>> stored = ConfigStartup.current(view).orElse(applied);
+    Set<String> changed = updateEnvironment(stored);
     if (!changed.isEmpty()) {
-      CloudRefresh.refresh(context, changed);
+      stale.refresh(changed, reader.inputs(before), reader.inputs(applied.value()));
+    }
+    if (provisional != null && isCurrent && applied.equals(stored)) {
+      if (!provisional.equals(stored.value())) {
+        stale.onCaughtUp(reader.inputs(provisional), reader.inputs(stored.value()));
+      }
+      provisional = null;
+    }
+    report(stored);
+    if (!changed.isEmpty()) {
       context.publishEvent(new StorePropertiesChanged(changed));
     }
   }
 
   /** Returns the names of the properties that have changed. */
-  private synchronized Set<String> updateEnvironment() {
-    Map<String, Object> before = applied;
-    Map<String, Object> after =
-        ConfigStartup.current(view).map(ConfigVersion::value).orElse(before);
-    Set<String> changed =
-        Stream.concat(before.keySet().stream(), after.keySet().stream())
-            .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-            .collect(Collectors.toUnmodifiableSet());
+  @GuardedBy("this")
+  private Set<String> updateEnvironment(ConfigVersion<Map<String, Object>> stored) {
+    Map<String, Object> before = applied.value();
+    applied = start == null ? stored : start.replacement(stored).orElse(stored);
+    if (applied.equals(stored)) {
+      start = null;
+    }
+    Map<String, Object> after = applied.value();
+    Set<String> changed = StoredInputs.changedNames(before, after);
     if (!changed.isEmpty()) {
-      put(context.getEnvironment().getPropertySources(), after);
-      applied = after;
+      put(context.getEnvironment().getPropertySources(), reader.source(after));
       logLevels.change(
           LogLevels.read(reader.binderWith(before)), LogLevels.read(reader.binderWith(after)));
       live.resolvePlaceholders();
     }
     return changed;
+  }
+
+  @GuardedBy("this")
+  private void report(ConfigVersion<Map<String, Object>> stored) {
+    Staleness now =
+        new Staleness(stale.names().stream().limit(NAMES_MAX).toList(), stale.needAttention());
+    if (now.names().isEmpty()) {
+      inEffect = applied;
+    } else if (now.needsAttention() && !now.equals(staleness)) {
+      log.warn(
+          "beans lack stored values; check the values, and restart this instance properties={}",
+          RejectionText.of(now.names().toString()));
+    }
+    staleness = now;
+    if (view instanceof StoreConfig<Map<String, Object>> config) {
+      config.reportUse(
+          inEffect,
+          !now.names().isEmpty(),
+          start == null || applied.equals(stored)
+              ? null
+              : new ConfigRejection(
+                  stored.revision(), new IllegalArgumentException(start.reason())));
+    }
+  }
+
+  /** Never blocks. */
+  public Staleness staleness() {
+    return staleness;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.config.RejectionText;
@@ -13,7 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
@@ -22,7 +25,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.PropertySource;
 import org.springframework.util.StringUtils;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
@@ -32,10 +34,19 @@ import org.springframework.validation.ObjectError;
  * reach the log and the actuator, so they contain no values.
  */
 final class StoredProperties {
+  private static final Pattern FILE_NAME = Pattern.compile("\\.(ya?ml|properties)$");
+  private static final Pattern FILE_LINE = Pattern.compile("(?m)^[\\w.-]++(:\\s| ?=[^=\\r\\n])");
+
   private final String prefix;
   private final String root;
   private final Map<String, Object> properties = new LinkedHashMap<>();
   private final Map<ConfigurationPropertyName, String> descriptions = new HashMap<>();
+
+  /** The key of each property whose value is not UTF-8. */
+  private final Map<String, String> malformed = new LinkedHashMap<>();
+
+  /** The key of each property whose value looks like a YAML or properties file. */
+  private final Map<String, String> files = new LinkedHashMap<>();
 
   /** No values. */
   StoredProperties(String prefix) {
@@ -48,8 +59,16 @@ final class StoredProperties {
     this.prefix = prefix;
     this.root = root;
     for (String name : values.names()) {
-      String value = values.find(name).orElseThrow().utf8().strip();
+      Bytes bytes = values.find(name).orElseThrow();
+      String text = bytes.utf8();
+      String value = StringUtils.trimLeadingCharacter(text, '\uFEFF').strip();
       String property = root + dotted(name);
+      if (!Bytes.utf8(text).equals(bytes)) {
+        malformed.put(property, prefix + name);
+      } else if ((value.lines().count() > 1 || FILE_NAME.matcher(name).find())
+          && FILE_LINE.matcher(value).find()) {
+        files.put(property, prefix + name);
+      }
       properties.put(property, value);
       descriptions.put(
           ConfigurationPropertyName.adapt(property, '.'),
@@ -66,6 +85,47 @@ final class StoredProperties {
     return Collections.unmodifiableMap(properties);
   }
 
+  /** Throws if a property that {@code isUsed} would have replacement characters. */
+  void requireText(Predicate<String> isUsed) {
+    List<String> problems = notText(isUsed).toList();
+    if (!problems.isEmpty()) {
+      throw rejection(problems);
+    }
+  }
+
+  /** Describes the values that are not text or are whole files, among those selected. */
+  List<String> warnings(Predicate<String> isSelected) {
+    return Stream.concat(
+            notText(isSelected),
+            describe(
+                files,
+                isSelected,
+                "holds a whole file, which is not parsed; store one key per property"))
+        .map(RejectionText::of)
+        .toList();
+  }
+
+  private Stream<String> notText(Predicate<String> isSelected) {
+    return describe(malformed, isSelected, "is not valid UTF-8; store it as UTF-8 text");
+  }
+
+  private static Stream<String> describe(
+      Map<String, String> keys, Predicate<String> isSelected, String problem) {
+    return keys.keySet().stream()
+        .filter(isSelected)
+        .map(property -> "key \"" + keys.get(property) + "\" " + problem);
+  }
+
+  boolean isFile(String property) {
+    return files.containsKey(property);
+  }
+
+  /** Whether it holds a file that Spring Boot looks up, but then skips for the keys below it. */
+  boolean isSkippedFile(String property) {
+    return isFile(property)
+        && properties.keySet().stream().anyMatch(other -> other.startsWith(property + "."));
+  }
+
   /** Reports the keys among {@code values} whose property {@code isUnread}. */
   void reportUnread(ConfigValues values, Predicate<String> isUnread) {
     TrackedValues.reportUnread(
@@ -76,8 +136,8 @@ final class StoredProperties {
   }
 
   /** A source of these properties that adds the names that are looked up to {@code read}. */
-  PropertySource<?> recording(Set<String> read) {
-    return new MapPropertySource(prefix, asMap()) {
+  MapPropertySource recording(Set<String> read) {
+    return new MapPropertySource(StorePropertySource.NAME, asMap()) {
       @Override
       public @Nullable Object getProperty(String property) {
         read.add(property);

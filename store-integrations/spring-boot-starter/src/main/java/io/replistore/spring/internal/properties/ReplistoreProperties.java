@@ -1,6 +1,9 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.api.config.ConfigOptions;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryOptions;
@@ -269,6 +272,23 @@ public record ReplistoreProperties(
    *     Without it, the store is not a property source.
    * @param failFast Whether the start fails if a stored configuration is invalid and no earlier
    *     valid one is known, or if a client cannot read it.
+   * @param historyVersions Number of versions that the history of each configuration keeps, from 0
+   *     to 100.
    */
-  public record Config(@Nullable String prefix, @DefaultValue("true") boolean failFast) {}
+  public record Config(
+      @Nullable String prefix,
+      @DefaultValue("true") boolean failFast,
+      @DefaultValue("20") int historyVersions) {
+    /** The options of the starter's views. */
+    public ConfigOptions options() {
+      try {
+        return ConfigOptions.DEFAULT.historyVersions(historyVersions);
+      } catch (InvalidArgumentException e) {
+        throw new InvalidConfigException(
+            "replistore.config.history-versions",
+            Integer.toString(historyVersions),
+            "must be from 0 to 100");
+      }
+    }
+  }
 }

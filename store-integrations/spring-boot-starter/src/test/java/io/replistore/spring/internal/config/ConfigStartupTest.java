@@ -1,18 +1,64 @@
 package io.replistore.spring.internal.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.LocalHealth;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigStartupTest {
   private static final ConfigReader<Integer> RATE = values -> values.integer("rate", 100);
+
+  @ParameterizedTest
+  @CsvSource({
+    "JOINING,b,true",
+    "CATCHING_UP,b,true",
+    "STALLED,b,true",
+    "REPAIRING,b,true",
+    "ELECTING,,true",
+    "JOINING,,false",
+    "NO_QUORUM,,false",
+    "DISCONNECTED,b,false"
+  })
+  void await_exceedsTheTimeoutOnlyWithAQuorum(String state, String leader, boolean waits) {
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    InvocationHandler member =
+        (proxy, method, arguments) -> {
+          ready.complete(null);
+          return switch (method.getName()) {
+            case "localHealth" -> new LocalHealth(state, false, false, "");
+            case "leader" -> Optional.ofNullable(leader).map(MemberId::of);
+            default -> MemberId.of("a");
+          };
+        };
+    Cluster cluster =
+        (Cluster)
+            Proxy.newProxyInstance(
+                Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, member);
+
+    Throwable failure = catchThrowable(() -> ConfigStartup.await(ready, cluster, Duration.ZERO));
+
+    assertThat(failure == null ? null : failure.getClass())
+        .isEqualTo(waits ? null : TimeoutException.class);
+  }
 
   /** Failing would keep the member from ever learning that the value has been corrected. */
   @Test
@@ -23,7 +69,7 @@ class ConfigStartupTest {
       cluster.network().isolate(member);
 
       ConfigView<Integer> view =
-          new ConfigStartup(Duration.ofMillis(10), true, false)
+          new ConfigStartup(Duration.ofMillis(10), true, false, ConfigOptions.DEFAULT)
               .open(member.store().coordination(), "/c/", RATE);
 
       assertThatThrownBy(view::value).isInstanceOf(UnavailableException.class);

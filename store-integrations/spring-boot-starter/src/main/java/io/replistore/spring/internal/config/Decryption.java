@@ -1,0 +1,61 @@
+package io.replistore.spring.internal.config;
+
+import java.lang.reflect.Method;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Passes stored values through Jasypt, if the application has it. Jasypt converts only the sources
+ * that exist before the store opens, and the checks need plain text before a version is installed.
+ */
+final class Decryption {
+  private final @Nullable Object converter;
+
+  Decryption(ApplicationContext context) {
+    converter =
+        bean(context, "com.ulisesbocchio.jasyptspringboot.EncryptablePropertySourceConverter");
+    if (converter != null) {
+      // Otherwise a thread of the store would create it, while the start waits for that thread.
+      Object unused = bean(context, "org.jasypt.encryption.StringEncryptor");
+    }
+  }
+
+  private static @Nullable Object bean(ApplicationContext context, String type) {
+    ClassLoader loader = context.getClassLoader();
+    return ClassUtils.isPresent(type, loader)
+        ? context
+            .getBeansOfType(ClassUtils.resolveClassName(type, loader), false, false)
+            .values()
+            .stream()
+            .findFirst()
+            .orElse(null)
+        : null;
+  }
+
+  PropertySource<?> of(MapPropertySource stored) {
+    if (converter == null) {
+      return stored;
+    }
+    Method convert =
+        ClassUtils.getMethod(converter.getClass(), "makeEncryptable", PropertySource.class);
+    PropertySource<?> decrypted =
+        (PropertySource<?>)
+            Objects.requireNonNull(ReflectionUtils.invokeMethod(convert, converter, stored));
+    return new MapPropertySource(stored.getName(), stored.getSource()) {
+      @Override
+      public @Nullable Object getProperty(String property) {
+        try {
+          return decrypted.getProperty(property);
+        } catch (RuntimeException e) {
+          // Without the cause, which quotes the value.
+          throw new IllegalStateException("Jasypt cannot decrypt the stored property " + property);
+        }
+      }
+    };
+  }
+}

@@ -1,0 +1,149 @@
+package io.replistore.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.ulisesbocchio.jasyptspringboot.annotation.EnableEncryptableProperties;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jasypt.encryption.StringEncryptor;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.cloud.autoconfigure.ConfigurationPropertiesRebinderAutoConfiguration;
+import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+class CloudAndJasyptTest extends StoredPropertiesFixture {
+  @ConfigurationProperties("flags")
+  public static class Flags {
+    private boolean beta;
+
+    public boolean isBeta() {
+      return beta;
+    }
+
+    public void setBeta(boolean beta) {
+      this.beta = beta;
+    }
+  }
+
+  @ConfigurationProperties("db")
+  record Db(String password, int pin) {}
+
+  @RefreshScope
+  public static class Job {
+    private final Cloud application;
+    private final String title;
+
+    Job(Cloud application, Environment environment) {
+      this.application = application;
+      this.title = environment.getProperty("job.title", "none");
+      application.created.incrementAndGet();
+    }
+
+    @Scheduled(fixedDelayString = "${job.delay:10ms}")
+    public void run() {
+      application.lastRun = title;
+    }
+  }
+
+  @EnableScheduling
+  @EnableConfigurationProperties({Flags.class, Db.class})
+  @ImportAutoConfiguration({
+    RefreshAutoConfiguration.class,
+    ConfigurationPropertiesRebinderAutoConfiguration.class
+  })
+  static class Cloud {
+    final AtomicInteger created = new AtomicInteger();
+    volatile String lastRun = "";
+  }
+
+  @EnableEncryptableProperties
+  @EnableConfigurationProperties(Db.class)
+  static class Jasypt {
+    @Value("${db.password:}")
+    String password;
+  }
+
+  private ConfigurableApplicationContext startCloud() {
+    return application(store, Cloud.class, Job.class).run();
+  }
+
+  @Test
+  void logLevel_refreshesNoBean() {
+    try (var context = startCloud()) {
+      put(context, "logging/level/com.example", "debug");
+      context.getBean(Job.class).run();
+      assertThat(context.getBean(Cloud.class).created).hasValue(1);
+      assertThat(isInEffect()).isTrue();
+    }
+  }
+
+  @Test
+  void refreshedJob_continuesWithTheNewValues_orShowsInHealth() {
+    try (var context = startCloud()) {
+      put(context, "job/title", "sales");
+      await().until(() -> context.getBean(Cloud.class).lastRun.equals("sales"));
+
+      put(context, "job/delay", "5min");
+      assertThat(health(context)).isEqualTo(stale("DEGRADED", "job.delay"));
+      assertThat(isInEffect()).isFalse();
+
+      put(context, "job/delay", "20ms");
+      assertThat(health(context).details()).isEmpty();
+      assertThat(isInEffect()).isTrue();
+    }
+  }
+
+  @Test
+  void change_isInEffectOnlyIfTheBeanHasIt() {
+    try (var context = startCloud()) {
+      Flags flags = context.getBean(Flags.class);
+      put(context, "flags/beta", "true");
+      assertThat(flags.isBeta()).isTrue();
+      assertThat(isInEffect()).isTrue();
+
+      // Spring Cloud 4.3 keeps the value, and 5.1 restores the default.
+      store.kv().delete("/app/flags/beta");
+      awaitApplied(context);
+      assertThat(isInEffect()).isEqualTo(!flags.isBeta());
+
+      put(context, "flags/beta", "false");
+      assertThat(isInEffect()).isTrue();
+      put(context, "db/pin", "1");
+      assertThat(health(context)).isEqualTo(stale("UP", "db.pin"));
+    }
+  }
+
+  @Test
+  void encryptedValues_areDecryptedForChecksBeansAndLiveViews() {
+    String key = "--jasypt.encryptor.password=test";
+    try (var context = application(store, Jasypt.class).run(key)) {
+      StringEncryptor encryptor = context.getBean(StringEncryptor.class);
+      put(context, "db/password", "ENC(" + encryptor.encrypt("hunter2") + ")");
+      put(context, "db/pin", "ENC(" + encryptor.encrypt("4711") + ")");
+      assertThat(context.getEnvironment().getProperty("db.pin")).isEqualTo("4711");
+    }
+    try (var context = application(store, Jasypt.class).run(key);
+        var view = context.getBean(LiveConfigurations.class).view("/app/db/", Db.class)) {
+      assertThat(context.getBean(Jasypt.class).password).isEqualTo("hunter2");
+      assertThat(context.getBean(Db.class))
+          .isEqualTo(new Db("hunter2", 4711))
+          .isEqualTo(view.value());
+
+      put(context, "foreign", "ENC(damaged)");
+      assertThat(status().rejection()).isEmpty();
+      put(context, "db/password", "ENC(damaged)");
+      assertThat(status().rejection().orElseThrow())
+          .contains("cannot decrypt")
+          .doesNotContain("damaged");
+      assertThat(view.rejected()).isPresent();
+    }
+  }
+}
