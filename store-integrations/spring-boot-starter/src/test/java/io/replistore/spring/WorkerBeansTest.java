@@ -1,5 +1,6 @@
 package io.replistore.spring;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.KeyRange;
@@ -13,16 +14,21 @@ import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.core.InMemoryStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
 
 /** Workers and jobs that are beans call the application only while its context runs. */
@@ -90,10 +96,14 @@ class WorkerBeansTest {
   }
 
   private Set<String> start() {
+    return start(Application.class).calls;
+  }
+
+  private <T> T start(Class<T> application) {
     context.registerBean(ReplicatedStore.class, () -> store);
-    context.register(Application.class);
+    context.register(application);
     context.refresh();
-    return context.getBean(Application.class).calls;
+    return context.getBean(application);
   }
 
   @Test
@@ -123,5 +133,108 @@ class WorkerBeansTest {
     context.start();
 
     await().during(Duration.ofMillis(200)).until(() -> calls.equals(Set.of("leader", "job")));
+  }
+
+  /** Has the default phase, which is the last to start and the first to stop. */
+  static final class Client implements SmartLifecycle {
+    final List<String> events = new CopyOnWriteArrayList<>();
+
+    @Override
+    public void start() {
+      await().during(Duration.ofMillis(200)).until(events::isEmpty);
+      events.add("start");
+    }
+
+    @Override
+    public void stop() {
+      events.add("stop");
+    }
+
+    @Override
+    public boolean isRunning() {
+      return events.contains("start") && !events.contains("stop");
+    }
+  }
+
+  record Service(Client client) {}
+
+  @Configuration(proxyBeanMethods = false)
+  @ImportAutoConfiguration(ReplistoreAutoConfiguration.class)
+  static class WithClient {
+    @Bean
+    Client client() {
+      return new Client();
+    }
+
+    @Bean
+    Service service(Client client) {
+      return new Service(client);
+    }
+
+    @Bean
+    QueueWorker worker(Coordination shared, Service service) {
+      List<String> events = service.client().events;
+      return shared
+          .queue("q")
+          .worker(
+              claim -> {
+                events.add("call");
+                try {
+                  new CountDownLatch(1).await();
+                } finally {
+                  events.add("return");
+                }
+              },
+              o -> o.drainTimeout(Duration.ofMillis(200)));
+    }
+  }
+
+  @Test
+  void worker_runsWithinALifecycleThatItUsesIndirectly() {
+    queue.add("a");
+    start(WithClient.class);
+    List<String> events = context.getBean(Client.class).events;
+    await().until(() -> events.contains("call"));
+
+    context.close();
+
+    assertThat(events).containsExactly("start", "call", "return", "stop");
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ImportAutoConfiguration(ReplistoreAutoConfiguration.class)
+  static class WaitingForWorkers {
+    @Bean
+    QueueWorker named(Coordination shared) {
+      return shared.queue("q").worker(claim -> {});
+    }
+
+    @Bean
+    QueueWorker injected(Coordination shared) {
+      return shared.queue("r").worker(claim -> {});
+    }
+
+    @Bean
+    @DependsOn("named")
+    String first(Coordination shared) {
+      await().until(() -> shared.queue("q").size() == 0);
+      return "done";
+    }
+
+    @Bean
+    InitializingBean second(Coordination shared, QueueWorker injected) {
+      shared.queue("r").add("a");
+      return () -> await().until(() -> shared.queue("r").size() == 0);
+    }
+  }
+
+  @Test
+  void beanThatDependsOnAWorker_canWaitForItDuringTheStart() {
+    queue.add("a");
+    start(WaitingForWorkers.class);
+
+    context.stop();
+
+    await().until(() -> !hasWorkers(store));
   }
 }

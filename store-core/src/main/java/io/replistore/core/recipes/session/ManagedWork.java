@@ -2,7 +2,6 @@ package io.replistore.core.recipes.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +15,12 @@ public final class ManagedWork {
 
   private final Supplier<Subscription> start;
 
+  /** Kept after a pause, which may not have waited, so that a later call can. */
   @GuardedBy("this")
-  private @Nullable Subscription running;
+  private Subscription latest = () -> {};
+
+  @GuardedBy("this")
+  private boolean isRunning;
 
   @GuardedBy("this")
   private boolean closed;
@@ -55,8 +58,9 @@ public final class ManagedWork {
   }
 
   public synchronized void resume() {
-    if (!closed && running == null) {
-      running = start.get();
+    if (!closed && !isRunning) {
+      latest = start.get();
+      isRunning = true;
     }
   }
 
@@ -64,14 +68,10 @@ public final class ManagedWork {
   public void pause() {
     Subscription last;
     synchronized (this) {
-      last = running;
+      last = latest;
+      isRunning = false;
     }
-    if (last != null) {
-      last.close();
-    }
-    synchronized (this) {
-      running = Objects.equals(last, running) ? null : running;
-    }
+    last.close();
   }
 
   private void close() {

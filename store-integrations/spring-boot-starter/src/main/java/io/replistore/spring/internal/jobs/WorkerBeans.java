@@ -7,11 +7,16 @@ import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.core.recipes.session.ManagedWork;
 import io.replistore.core.util.DaemonThreadFactory;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.context.SmartLifecycle;
@@ -21,7 +26,8 @@ import org.springframework.context.SmartLifecycle;
  * would call the application before its listeners are registered, and after its clients have
  * stopped.
  */
-public final class WorkerBeans implements InstantiationAwareBeanPostProcessor, SmartLifecycle {
+public final class WorkerBeans
+    implements InstantiationAwareBeanPostProcessor, SmartLifecycle, BeanNameAware {
   private static final List<Class<?>> TYPES =
       List.of(QueueWorker.class, LeaderWorker.class, ScheduledJob.class);
 
@@ -33,8 +39,22 @@ public final class WorkerBeans implements InstantiationAwareBeanPostProcessor, S
   @GuardedBy("this")
   private boolean isRunning;
 
+  /** The work that waits for the first start of the context, by the name of its bean. */
+  @GuardedBy("this")
+  private final Map<String, List<ManagedWork>> unstarted = new HashMap<>();
+
+  @GuardedBy("this")
+  private int phase = JobLifecycle.PHASE;
+
+  private volatile String ownName = "";
+
   public WorkerBeans(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
+  }
+
+  @Override
+  public void setBeanName(String name) {
+    ownName = name;
   }
 
   /** One bean that this thread is creating, as a dependency of {@code outer}. */
@@ -55,7 +75,8 @@ public final class WorkerBeans implements InstantiationAwareBeanPostProcessor, S
         return outer != null && outer.test(work);
       }
       if (isWorker) {
-        adopt(work);
+        runWithinDependencies(name, new HashSet<>());
+        adopt(name, work);
       }
       return isWorker;
     }
@@ -63,6 +84,7 @@ public final class WorkerBeans implements InstantiationAwareBeanPostProcessor, S
 
   @Override
   public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
+    startWorkersNeededBy(name);
     boolean isWorker =
         TYPES.stream().anyMatch(worker -> worker.isAssignableFrom(type))
             && beans.containsBeanDefinition(name)
@@ -76,6 +98,12 @@ public final class WorkerBeans implements InstantiationAwareBeanPostProcessor, S
   }
 
   @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    startWorkersNeededBy(name);
+    return bean;
+  }
+
+  @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
     Predicate<ManagedWork> current = ManagedWork.offerTo(null);
     Predicate<ManagedWork> open = current;
@@ -86,16 +114,52 @@ public final class WorkerBeans implements InstantiationAwareBeanPostProcessor, S
     return bean;
   }
 
-  private synchronized void adopt(ManagedWork work) {
+  /** A bean that depends on a queue worker may wait for its results, and so block the start. */
+  private void startWorkersNeededBy(String name) {
+    for (String dependency : beans.getDependenciesForBean(name)) {
+      List<ManagedWork> work = unstartedOf(dependency);
+      if (!work.isEmpty() && beans.getSingleton(dependency) instanceof QueueWorker) {
+        work.forEach(ManagedWork::resume);
+      }
+    }
+  }
+
+  private synchronized List<ManagedWork> unstartedOf(String name) {
+    return List.copyOf(unstarted.getOrDefault(name, List.of()));
+  }
+
+  /** Spring orders lifecycles by their phase, and within it only by direct dependencies. */
+  private void runWithinDependencies(String name, Set<String> seen) {
+    for (String dependency : beans.getDependenciesForBean(name)) {
+      if (seen.add(dependency)) {
+        if (!beans.isCurrentlyInCreation(dependency)
+            && beans.getSingleton(dependency) instanceof SmartLifecycle used
+            && used.getPhase() > JobLifecycle.PHASE) {
+          beans.registerDependentBean(dependency, ownName);
+          raisePhase(used.getPhase());
+        }
+        runWithinDependencies(dependency, seen);
+      }
+    }
+  }
+
+  private synchronized void raisePhase(int least) {
+    phase = Math.max(phase, least);
+  }
+
+  private synchronized void adopt(String name, ManagedWork work) {
     adopted.add(work);
     if (isRunning) {
       work.resume();
+    } else {
+      unstarted.computeIfAbsent(name, first -> new ArrayList<>()).add(work);
     }
   }
 
   @Override
   public synchronized void start() {
     isRunning = true;
+    unstarted.clear();
     adopted.forEach(ManagedWork::resume);
   }
 
@@ -106,7 +170,11 @@ public final class WorkerBeans implements InstantiationAwareBeanPostProcessor, S
 
   @Override
   public void stop(Runnable callback) {
-    CompletableFuture<?> unused = pauseAll().whenComplete((none, failure) -> callback.run());
+    CompletableFuture<?> drained = pauseAll().whenComplete((none, failure) -> callback.run());
+    if (getPhase() > JobLifecycle.PHASE) {
+      drained
+          .join(); // Spring stops a dependency in the same phase without waiting for the callback.
+    }
   }
 
   /** All drain at once, so that they fit into one {@code timeout-per-shutdown-phase}. */
@@ -128,7 +196,7 @@ public final class WorkerBeans implements InstantiationAwareBeanPostProcessor, S
   }
 
   @Override
-  public int getPhase() {
-    return JobLifecycle.PHASE;
+  public synchronized int getPhase() {
+    return phase;
   }
 }
