@@ -9,8 +9,9 @@ package io.replistore.api.coordination;
  *
  * <p><b>Lifetime.</b> It retries every failure until it is closed, its store is closed, or the
  * {@link Session} from which the queue was obtained ends; the default session is replaced. The
- * store's health shows while its requests are rejected. As a bean under the Spring starter, it runs
- * only while the application context runs.
+ * store's health shows while its requests are rejected. As a bean under the Spring starter, it
+ * starts with the application context or before a bean that depends on it, and stops with the
+ * context.
  *
  * <p><b>Interrupts.</b> A handler is interrupted at its {@linkplain WorkerOptions#itemTimeout
  * timeout}, when its claim is lost, and when {@link #close} stops waiting. That delivery has failed
@@ -22,7 +23,7 @@ package io.replistore.api.coordination;
  * <p><b>Failures.</b> If the handler fails for three different items in a row, the store's health
  * shows that, and the worker probes with one item at a time until one succeeds. A failed probe
  * counts as a delivery only if no other worker works. A worker that has just failed an item leaves
- * its last delivery to another worker, if there is one.
+ * its last delivery to another worker for a minute, if there is one.
  *
  * <p><b>Crashes.</b> An item whose claims end without a release may be what kills the process. From
  * its third delivery, and in its last one, it is processed while this store instance holds no other

@@ -13,7 +13,9 @@ import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.recipes.session.SessionRegistry.GracePeriod;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.util.Futures;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +51,9 @@ final class ClaimWrites implements RecipeLoop.Recipe {
 
   private final RecipeStore reserve;
   private final RecipeLoop loop;
+
+  /** Stays far below a session's TTL, because a write that outlasts its session is lost. */
+  private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1));
 
   // Confined to the loop.
   private final Set<Long> pending = new HashSet<>();
@@ -102,7 +107,7 @@ final class ClaimWrites implements RecipeLoop.Recipe {
   private void onEnd(Write write, TxnResult result, @Nullable Throwable failure) {
     if (failure == null) {
       pending.remove(write.claim().value());
-      loop.onProgress();
+      backoff.reset();
       write.onResponse().accept(result);
       return;
     }
@@ -118,7 +123,7 @@ final class ClaimWrites implements RecipeLoop.Recipe {
     if (pending.isEmpty()) {
       loop.onWorking();
     } else if (!failed.isEmpty() && !loop.isWaiting()) {
-      loop.pause(this::retry);
+      loop.pause(backoff, this::retry);
     }
   }
 

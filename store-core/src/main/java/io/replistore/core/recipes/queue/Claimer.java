@@ -40,11 +40,9 @@ final class Claimer {
   private final QueueStorage storage;
   private final QueueState queue;
   private final BoundSession session;
-  private final RequestTimeouts timing;
+  private final Caller caller;
   private final Item item;
   private final Bytes own;
-  private boolean isByWorker;
-  private @Nullable StoreClaim previous;
 
   /** Whether a request without a response may have created the claim, or still may. */
   private boolean isInDoubt;
@@ -52,31 +50,31 @@ final class Claimer {
   /** The revision up to which the item's state is known; zero if nothing is known. */
   private Revision settled = Revision.ZERO;
 
-  Claimer(
-      QueueStorage storage,
-      QueueState queue,
+  /**
+   * The call that wants an item.
+   *
+   * @param previous the last claim of a worker's thread, which the same write completes
+   */
+  record Caller(
       BoundSession session,
       RequestTimeouts timing,
-      Item item) {
+      boolean isWorker,
+      @Nullable StoreClaim previous) {}
+
+  Claimer(QueueStorage storage, QueueState queue, Caller caller, Item item) {
     this.storage = storage;
     this.queue = queue;
-    this.session = session;
-    this.timing = timing;
+    this.session = caller.session();
+    this.caller = caller;
     this.item = item;
-    own = Bytes.utf8(Nonces.next() + " " + storage.instance());
+    String nonce = (caller.isWorker() ? QueueKeys.BY_WORKER : "") + Nonces.next();
+    own = Bytes.utf8(nonce + " " + storage.instance());
   }
 
   /** The instance that the value of a claim names; empty before 0.5.0. */
   static String instanceIn(Bytes claim) {
     String[] fields = claim.utf8().split(" ", 2);
     return fields.length == 2 ? fields[1] : "";
-  }
-
-  /** Claims the item for a worker, in the write that completes its {@code previous} one. */
-  @Nullable StoreClaim claimAfter(@Nullable StoreClaim previous) {
-    this.isByWorker = true;
-    this.previous = previous;
-    return claim(null);
   }
 
   /**
@@ -141,9 +139,10 @@ final class Claimer {
 
   private TxnResult commit(TxnRequest request) {
     RecipeStore reserve = storage.store().withReserve();
+    StoreClaim previous = caller.previous();
     return previous == null
-        ? Txns.commit(reserve, request, timing)
-        : previous.completeWith(reserve, request, timing);
+        ? Txns.commit(reserve, request, caller.timing())
+        : previous.completeWith(reserve, request, caller.timing());
   }
 
   private TxnRequest request(Revision gate, List<Op> also) {
@@ -183,7 +182,8 @@ final class Claimer {
             ? result.revision()
             : Objects.requireNonNull(result.range(1).first()).createRevision();
     KeyValue value = read.range(0).first();
-    Taken taken = new Taken(item, value == null ? Bytes.empty() : value.value(), since, isByWorker);
+    Taken taken =
+        new Taken(item, value == null ? Bytes.empty() : value.value(), since, caller.isWorker());
     StoreClaim claim = new StoreClaim(storage, queue, session, taken);
     claim.start();
     settled = since;

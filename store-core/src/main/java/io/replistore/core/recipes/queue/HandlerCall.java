@@ -134,11 +134,10 @@ final class HandlerCall implements LossListener, NeverBlocks {
 
   private void release(String error, @Nullable Throwable cause, boolean waits) {
     if (isClosing) {
-      claim.giveBack(
-          Duration.ZERO, waits); // An item that a deployment has interrupted is not at fault.
-    } else if (claim.isHeld()
+      claim.giveBack(waits); // An item that a deployment has interrupted is not at fault.
+    } else if ((claim.isHeld() || claim.isReleased())
         && owner.onFailure(claim, cause == null ? new TimeoutException(error) : cause)) {
-      claim.giveBack(backoff(), waits);
+      claim.giveBack(waits);
     } else {
       claim.release(backoff(), error, waits);
     }

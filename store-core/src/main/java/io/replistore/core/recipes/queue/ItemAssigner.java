@@ -1,13 +1,12 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Revision;
-import io.replistore.core.recipes.queue.Waiter.Choice;
 import io.replistore.core.recipes.queue.Waiter.Worker;
 import io.replistore.core.time.AbsoluteTimer;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +33,9 @@ final class ItemAssigner {
 
   /** A worker looks for its share among this many items, which limits how far it passes others. */
   private static final int WINDOW = 64;
+
+  /** How long a worker that has just failed an item leaves its last delivery to the others. */
+  private static final long LAST_DELIVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** How long an item is left to a consumer that has waited longer. */
   private static final long PASS_OVER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -56,6 +57,13 @@ final class ItemAssigner {
   private final Set<Waiter> workers = new LinkedHashSet<>();
 
   private final Map<String, Waiter> byPlace = new HashMap<>();
+
+  private boolean hasLostLastClaim;
+
+  /**
+   * Lost races show that others take the urgent items, so workers keep to their share until then.
+   */
+  private long contendedUntilNanos = Long.MIN_VALUE;
 
   /** Fires when the passage of time alone can change the assignment. */
   private Ticker.Timer alarm = () -> {};
@@ -85,14 +93,21 @@ final class ItemAssigner {
     return item;
   }
 
-  /** {@code waiter} stops waiting, permanently or for now. */
+  /** {@code waiter} stops waiting, permanently or for now. {@link #match} must follow. */
   void leave(Waiter waiter) {
     remove(waiter);
     if (waiter.assigned != null) {
       index.release(waiter.assigned.id(), Revision.ZERO);
       waiter.assigned = null;
     }
-    match();
+  }
+
+  /** A thread of this process has tried to claim its item. */
+  void onClaim(boolean isWon) {
+    if (!isWon && hasLostLastClaim) {
+      contendedUntilNanos = Nanos.plus(ticker.nanos(), TAKEOVERS_MAX * TAKEOVER.toNanos());
+    }
+    hasLostLastClaim = !isWon;
   }
 
   private void remove(Waiter waiter) {
@@ -137,23 +152,24 @@ final class ItemAssigner {
           && ((!consumers.isEmpty() && assignToConsumer()) || assignToWorker());
     }
 
-    /** The n-th new item is for the n-th place in the line. */
+    /**
+     * The n-th new item is for the n-th place in the line, after the workers of other instances.
+     */
     private boolean assignToConsumer() {
       Iterator<String> line = index.line().consumers();
       for (Item item : index.free()) {
         if (!isDue(item)) {
           break;
         }
-        long leftNanos = PASS_OVER_NANOS - item.waitedNanos(nowMillis, nowNanos);
-        Waiter next =
-            leftNanos > 0 && line.hasNext()
-                ? byPlace.get(line.next())
-                : consumers.iterator().next();
+        boolean followsLine = line.hasNext() && !hasWaited(item, PASS_OVER_NANOS);
+        if (followsLine && index.line().hasWorkerOutside(instance)) {
+          break;
+        }
+        Waiter next = followsLine ? byPlace.get(line.next()) : consumers.iterator().next();
         if (next != null) {
           return offer(next, item)
               || List.copyOf(consumers).stream().anyMatch(other -> offer(other, item));
         }
-        rerunIn(leftNanos);
       }
       return false;
     }
@@ -163,8 +179,8 @@ final class ItemAssigner {
       for (Waiter waiter : workers) {
         Worker worker = Objects.requireNonNull(waiter.worker);
         if (waiter.isProbe() || unserved.add(worker.placePrefix())) {
-          Item item =
-              waiter.isProbe() ? probe(worker.choice()) : share(worker, waiter.deliveriesMax);
+          Deadline pause = worker.probePause();
+          Item item = pause == null ? share(worker, waiter.deliveriesMax) : probe(worker, pause);
           if (item != null && offer(waiter, item)) {
             return true;
           }
@@ -186,18 +202,19 @@ final class ItemAssigner {
           break;
         }
         if (item.deliveries().count() + 1 == deliveriesMax
-            && worker.hasJustFailed().test(item)
-            && index.line().hasOtherThan(worker.placePrefix())) {
+            && worker.failedDelivery().applyAsLong(item) == item.deliveries().count()
+            && index.hasPeers(worker.placePrefix())
+            && !hasWaited(item, LAST_DELIVERY_NANOS)) {
           continue; // One worker alone must not use up its deliveries.
         }
         first = first == null ? item : first;
-        if (!index.haveSamePriority(first, item)) {
+        if (nowNanos >= contendedUntilNanos && !index.haveSamePriority(first, item)) {
           // With a backlog, the first claimant is probably busy, and an urgent item must not wait.
-          return best == null && hasWaited(item, 1) ? first : best;
+          return best == null && isTurnOf(1, item) ? first : best;
         }
         seen++;
         int rank = index.line().rank(instance, item);
-        if (rank < bestRank && hasWaited(item, rank)) {
+        if (rank < bestRank && isTurnOf(rank, item)) {
           best = item;
           bestRank = rank;
         }
@@ -205,45 +222,41 @@ final class ItemAssigner {
       return best;
     }
 
-    /** One of the items that can best afford another failed delivery. */
-    private @Nullable Item probe(Choice choice) {
-      List<Item> freshest = new ArrayList<>();
+    /**
+     * The first item with the fewest deliveries, which can best afford a failure. Without peers, a
+     * first delivery ignores the pause, so that bad items do not stall the good ones behind them.
+     */
+    private @Nullable Item probe(Worker worker, Deadline pause) {
       long fewest = Long.MAX_VALUE;
+      if (pause.nanos() > nowNanos) {
+        rerunIn(pause.nanos() - nowNanos);
+        fewest = index.hasPeers(worker.placePrefix()) ? 0 : 1;
+      }
+      Item best = null;
       for (Item item : index.free()) {
-        long count = item.deliveries().count();
-        if (!isDue(item)) {
+        if (fewest == 0 || !isDue(item)) {
           break;
-        } else if (count <= fewest && hasWaited(item, index.line().rank(instance, item))) {
-          if (count < fewest) {
-            freshest.clear();
-            fewest = count;
-          }
-          freshest.add(item);
+        }
+        long count = Math.max(item.deliveries().count(), worker.failedDelivery().applyAsLong(item));
+        if (count < fewest && isTurnOf(index.line().rank(instance, item), item)) {
+          best = item;
+          fewest = count;
         }
       }
-      return freshest.isEmpty()
-          ? null
-          : freshest.get(
-              switch (choice) {
-                case SHARE, FIRST -> 0;
-                case LAST -> freshest.size() - 1;
-                case ANY -> ThreadLocalRandom.current().nextInt(freshest.size());
-              });
+      return best;
     }
 
-    /**
-     * Whether the {@code rank} instances ahead of this one have had their time to claim {@code
-     * item}.
-     */
-    private boolean hasWaited(Item item, int rank) {
-      long leftNanos =
-          Math.min(rank, TAKEOVERS_MAX) * TAKEOVER.toNanos()
-              - item.waitedNanos(nowMillis, nowNanos);
-      if (rank > 0 && leftNanos > 0) {
+    /** Whether the instances ahead of {@code rank} have had their time to claim {@code item}. */
+    private boolean isTurnOf(int rank, Item item) {
+      return rank == 0 || hasWaited(item, Math.min(rank, TAKEOVERS_MAX) * TAKEOVER.toNanos());
+    }
+
+    private boolean hasWaited(Item item, long nanos) {
+      long leftNanos = nanos - item.waitedNanos(nowMillis, nowNanos);
+      if (leftNanos > 0) {
         rerunIn(leftNanos);
-        return false;
       }
-      return true;
+      return leftNanos <= 0;
     }
 
     /** Assigns {@code item}, unless a poison message holds {@code waiter} back. */

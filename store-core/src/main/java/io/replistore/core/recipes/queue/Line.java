@@ -66,6 +66,10 @@ final class Line {
         || workers.keySet().stream().anyMatch(place -> !place.startsWith(prefix));
   }
 
+  boolean hasWorkerOutside(String instance) {
+    return instances.size() > (instances.contains(instance) ? 1 : 0);
+  }
+
   /**
    * How many instances may try to claim {@code item} before {@code instance}. All processes compute
    * the same order, by rendezvous hashing. It rotates with each delivery, so that a retry goes to

@@ -275,6 +275,15 @@ final class QueueIndex {
     }
   }
 
+  /**
+   * Whether another worker or a consumer takes items. While they are busy, consumers and the
+   * workers of 0.5.0 have a claim instead of a place.
+   */
+  boolean hasPeers(String ownPlacePrefix) {
+    return line.hasOtherThan(ownPlacePrefix)
+        || claims.values().stream().anyMatch(c -> !c.valueUtf8().startsWith(QueueKeys.BY_WORKER));
+  }
+
   boolean hasItem(String id) {
     return items.containsKey(id);
   }

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Consumers watch the claims, the items and the line, which are adjacent, but not the values.
  */
 public record QueueKeys(RecipeKeys keys) {
+  /** How the nonce of a claim begins if a worker of 0.6.0 or later holds it. */
+  static final String BY_WORKER = "w:";
+
   private static final String CLAIM = "claim/";
   private static final String ITEM = "item/";
   private static final String LINE = "line/";

@@ -139,7 +139,7 @@ final class QueueState {
   /**
    * Waits for an item, and reserves it until {@link #unreserve}.
    *
-   * @param checkOpen throws to end the call
+   * @param checkCall throws to end the call
    * @param mustReturn whether the caller has something else to do before it waits
    * @return empty then, at the waiter's deadline, or if a listing outlasts {@code timing}
    * @throws StoreException if the session ends, the thread is interrupted, or the listing fails
@@ -148,14 +148,14 @@ final class QueueState {
       Waiter waiter,
       BoundSession session,
       RequestTimeouts timing,
-      Runnable checkOpen,
+      Runnable checkCall,
       BooleanSupplier mustReturn) {
     SessionLease.Dependent onSessionEnd = reason -> waiter.changed.release();
     Ticker.Timer timer = waiter.deadline.whenOver(waiter.changed::release);
     session.sessionLease().add(onSessionEnd);
     takers.add(waiter.changed);
     try {
-      for (checkOpen.run(); !waiter.isOutdated(); checkOpen.run()) {
+      for (checkCall.run(); !waiter.isOutdated(); checkCall.run()) {
         session.checkUsable();
         boolean isOver = waiter.deadline.isOver(); // first, so that no item is held back any more
         boolean needsListing;
@@ -189,9 +189,9 @@ final class QueueState {
   }
 
   /** The first available item. If the call {@code reserves} it, {@link #unreserve} must follow. */
-  Optional<Item> first(Runnable checkOpen, boolean reserves) {
+  Optional<Item> first(Runnable checkCall, boolean reserves) {
     while (true) {
-      checkOpen.run();
+      checkCall.run();
       long seen;
       synchronized (this) {
         long millis = ticker.epochMillis();
@@ -213,8 +213,8 @@ final class QueueState {
    * Waits until the index has reached {@code revision}. Returns false if the watcher does not get
    * there within {@code timeout}; listing the queue may take longer.
    */
-  boolean awaitRevision(Revision revision, Duration timeout, Runnable checkOpen) {
-    first(checkOpen, false);
+  boolean awaitRevision(Revision revision, Duration timeout, Runnable checkCall) {
+    first(checkCall, false);
     // A watcher that is about to start does this itself.
     Optional.ofNullable(watcher).ifPresent(Watcher::requestProgress);
     Semaphore changed = new Semaphore(1);
@@ -224,7 +224,7 @@ final class QueueState {
     try {
       while (!hasReached(revision) && !deadline.isOver()) {
         sleep(changed);
-        first(checkOpen, false); // lists the queue if its watcher has ended
+        first(checkCall, false); // lists the queue if its watcher has ended
       }
       return hasReached(revision);
     } finally {
@@ -266,6 +266,7 @@ final class QueueState {
   void unreserve(String id, Revision known) {
     synchronized (this) {
       index.release(id, known);
+      assigner.onClaim(held.has(id));
     }
     after(List.of());
   }
@@ -286,8 +287,8 @@ final class QueueState {
     after(List.of());
   }
 
-  synchronized boolean hasPlaceOtherThan(String prefix) {
-    return index.line().hasOtherThan(prefix);
+  synchronized boolean hasPeers(Place own) {
+    return index.hasPeers(own.prefix());
   }
 
   /** Follows each change, without the monitor. {@code gone} notifies the claims that have ended. */

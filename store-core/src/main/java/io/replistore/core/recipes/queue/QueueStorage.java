@@ -13,7 +13,6 @@ import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.watch.Event;
-import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestTimeouts;
@@ -26,70 +25,53 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The keys and options of one queue, and the reads that its parts share. */
-public final class QueueStorage {
+/**
+ * The keys and options of one queue, and the reads that its parts share.
+ *
+ * @param parent the queue whose dead letters these are; null for any other queue
+ */
+public record QueueStorage(
+    SessionSource sessions,
+    ItemOrder order,
+    String name,
+    QueueOptions options,
+    QueueKeys keys,
+    int knownItemsMax,
+    @Nullable QueueStorage parent) {
   /** This member has usually applied the history already, so only watch delivery takes time. */
   private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(5);
 
   /** The heap size of an item in the consumers' index, plus its share of the delayed items. */
   private static final int ITEM_BYTES = 550;
 
-  private final SessionSource sessions;
-  private final ItemOrder order;
-  private final String name;
-  private final QueueOptions options;
-  private final QueueKeys keys;
-  private final int knownItemsMax;
-
-  /** The queue whose dead letters these are; null for any other queue. */
-  private final @Nullable QueueStorage origin;
-
   public QueueStorage(SessionSource sessions, ItemOrder order, String name, QueueOptions options) {
-    this(sessions, order, name, options, indexCapacity(sessions.context().memory()), null);
+    this(sessions, order, name, options, order.keys(name), indexCapacity(sessions), null);
   }
 
-  private static int indexCapacity(MemoryBudget memory) {
-    return (int) Math.min(Integer.MAX_VALUE, memory.queueIndexBytes() / ITEM_BYTES);
-  }
-
-  QueueStorage(
-      SessionSource sessions,
-      ItemOrder order,
-      String name,
-      QueueOptions options,
-      int knownItemsMax,
-      @Nullable QueueStorage origin) {
-    this.origin = origin;
-    this.knownItemsMax = knownItemsMax;
-    this.sessions = sessions;
-    this.order = order;
-    this.name = name;
-    this.options = options;
-    this.keys = origin == null ? order.keys(name) : origin.keys.deadLetters();
+  private static int indexCapacity(SessionSource sessions) {
+    long bytes = sessions.context().memory().queueIndexBytes();
+    return (int) Math.min(Integer.MAX_VALUE, bytes / ITEM_BYTES);
   }
 
   /** The dead-letter queue. It has no limits, so that it always accepts an item and keeps it. */
   QueueStorage deadLetters() {
     int capacity = knownItemsMax / 3 + 1; // the index also holds their errors
-    return new QueueStorage(sessions, ItemOrder.FIFO, name, QueueOptions.DEFAULT, capacity, this);
+    return new QueueStorage(
+        sessions, ItemOrder.FIFO, name, QueueOptions.DEFAULT, keys.deadLetters(), capacity, this);
   }
 
   /** The queue whose dead letters these are. */
   QueueStorage origin() {
-    if (origin == null) {
+    if (parent == null) {
       throw new IllegalStateException(
           "cannot redrive an item that is no dead letter; claim it from deadLetters()");
     }
-    return origin;
+    return parent;
   }
 
   /** The name of this member or client. */
   String instance() {
     return store().cluster().self().name();
-  }
-
-  QueueOptions options() {
-    return options;
   }
 
   /** The operations that move a claimed item to the dead-letter queue. */
@@ -117,10 +99,6 @@ public final class QueueStorage {
     return ticker().epochMillis() + delay.plusNanos(999_999).toMillis();
   }
 
-  SessionSource sessions() {
-    return sessions;
-  }
-
   RecipeStore store() {
     return sessions.store();
   }
@@ -134,10 +112,6 @@ public final class QueueStorage {
     return RequestTimeouts.sharing(sessions.context().requestTimeout(), ticker(), store());
   }
 
-  String name() {
-    return name;
-  }
-
   /** The name for log lines and threads. */
   String printableName() {
     return MessageText.line(name);
@@ -148,20 +122,12 @@ public final class QueueStorage {
     return RecipeName.of(keys.items().start());
   }
 
-  QueueKeys keys() {
-    return keys;
-  }
-
   QueueIndex newIndex() {
     return new QueueIndex(order, keys, knownItemsMax);
   }
 
   long size() {
     return store().kv().range(keys.items(), RangeOptions::countOnly).count();
-  }
-
-  ItemOrder order() {
-    return order;
   }
 
   /**

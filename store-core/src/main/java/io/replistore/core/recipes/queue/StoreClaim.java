@@ -257,7 +257,11 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
         log.debug("cannot tell whether a handler has completed its item; completing it", e);
       }
     }
-    return state().phase() != Phase.RELEASED;
+    return !isReleased();
+  }
+
+  boolean isReleased() {
+    return state().phase() == Phase.RELEASED;
   }
 
   /** Whether it is {@linkplain #finish finished}, but not yet known to be completed. */
@@ -420,7 +424,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   void release(Duration delay, String error, boolean waits) {
     Objects.requireNonNull(error, "error");
-    long dueMillis = dueMillis(delay);
+    long dueMillis = delay.isZero() ? ItemOrder.ALWAYS_DUE : storage.dueMillis(delay);
     if (state().phase() == Phase.HELD) {
       end(
           deliveries() >= storage.options().deliveriesMax()
@@ -431,12 +435,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   /** Returns an item that is not at fault, so that this claim costs it no delivery. */
-  void giveBack(Duration delay, boolean waits) {
-    end(toQueue(delay.isZero() ? before() : before().releasedUntil(dueMillis(delay))), waits);
-  }
-
-  private long dueMillis(Duration delay) {
-    return delay.isZero() ? ItemOrder.ALWAYS_DUE : storage.dueMillis(delay);
+  void giveBack(boolean waits) {
+    end(toQueue(before()), waits);
   }
 
   private Write toQueue(Deliveries next) {

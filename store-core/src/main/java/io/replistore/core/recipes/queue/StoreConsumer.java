@@ -7,6 +7,7 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueItem;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.TxnRequest;
+import io.replistore.core.recipes.queue.Claimer.Caller;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.RequestTimeouts;
@@ -46,6 +47,7 @@ final class StoreConsumer implements QueueConsumer {
     storage.sessions().checkPermitted("take");
     BoundSession session = checked(storage.sessions().now(deadline));
     RequestTimeouts timing = RequestTimeouts.until(deadline, storage.store());
+    Caller caller = new Caller(session, timing, /* isWorker= */ false, null);
     Waiter waiter = new Waiter(deadline, storage, null);
     Place place = new Place(storage, /* isOfWorker= */ false);
     BooleanSupplier mustLineUp =
@@ -54,9 +56,9 @@ final class StoreConsumer implements QueueConsumer {
     try {
       while (true) {
         waiter.place = place.name();
-        Optional<Item> item = queue.next(waiter, session, timing, this::checkOpen, mustLineUp);
+        Optional<Item> item = queue.next(waiter, session, timing, this::checkCall, mustLineUp);
         if (item.isPresent()) {
-          Claim claim = new Claimer(storage, queue, session, timing, item.get()).claim(place);
+          Claim claim = new Claimer(storage, queue, caller, item.get()).claim(place);
           if (claim != null) {
             return Optional.of(claim);
           }
@@ -80,13 +82,14 @@ final class StoreConsumer implements QueueConsumer {
    */
   @Nullable StoreClaim takeFor(Waiter waiter, BoundSession session, @Nullable StoreClaim previous) {
     RequestTimeouts timing = RequestTimeouts.DEFAULT;
+    Caller caller = new Caller(session, timing, /* isWorker= */ true, previous);
     BooleanSupplier mustComplete = () -> previous != null && previous.isFinished();
     StoreClaim claim = null;
     while (claim == null) {
       Optional<Item> item =
-          queue.next(waiter, checked(session), timing, this::checkOpen, mustComplete);
+          queue.next(waiter, checked(session), timing, this::checkCall, mustComplete);
       if (item.isPresent()) {
-        claim = new Claimer(storage, queue, session, timing, item.get()).claimAfter(previous);
+        claim = new Claimer(storage, queue, caller, item.get()).claim(null);
       } else if (previous != null && previous.isFinished()) {
         previous.completeWith(storage.store(), TxnRequest.when(), timing);
       } else {
@@ -96,9 +99,9 @@ final class StoreConsumer implements QueueConsumer {
     return claim;
   }
 
-  /** Whether a consumer or a worker other than that of {@code own} is in the line. */
+  /** Whether a consumer or a worker other than that of {@code own} takes items. */
   boolean hasPeers(Place own) {
-    return queue.hasPlaceOtherThan(own.prefix());
+    return queue.hasPeers(own);
   }
 
   @Override
@@ -107,12 +110,12 @@ final class StoreConsumer implements QueueConsumer {
     BoundSession session = checked(storage.sessions().now());
     awaitNewest();
     while (true) {
-      Optional<Item> first = queue.first(this::checkOpen, /* reserves= */ true);
+      Optional<Item> first = queue.first(this::checkCall, /* reserves= */ true);
       if (first.isEmpty()) {
         return Optional.empty();
       }
-      RequestTimeouts timing = storage.timeoutsOfCall();
-      Claim claim = new Claimer(storage, queue, session, timing, first.get()).claim(null);
+      Caller caller = new Caller(session, storage.timeoutsOfCall(), /* isWorker= */ false, null);
+      Claim claim = new Claimer(storage, queue, caller, first.get()).claim(null);
       if (claim != null) {
         return Optional.of(claim);
       }
@@ -129,7 +132,7 @@ final class StoreConsumer implements QueueConsumer {
     ConflictRetry retry = new ConflictRetry(storage::recipe);
     while (true) {
       awaitNewest();
-      Item item = queue.first(this::checkOpen, /* reserves= */ false).orElse(null);
+      Item item = queue.first(this::checkCall, /* reserves= */ false).orElse(null);
       if (item == null) {
         return Optional.empty();
       }
@@ -144,7 +147,7 @@ final class StoreConsumer implements QueueConsumer {
 
   private void awaitNewest() {
     Revision newest = storage.store().kv().get(storage.keys().added()).revision();
-    if (!queue.awaitRevision(newest, FRESHNESS_TIMEOUT, this::checkOpen)) {
+    if (!queue.awaitRevision(newest, FRESHNESS_TIMEOUT, this::checkCall)) {
       throw new UnavailableException(
           "timed out waiting for this member's view of "
               + storage.recipe()
@@ -152,7 +155,10 @@ final class StoreConsumer implements QueueConsumer {
     }
   }
 
-  private void checkOpen() {
+  private void checkCall() {
+    if (Thread.interrupted()) {
+      throw BlockingWaits.interrupted(new InterruptedException());
+    }
     if (closed.get()) {
       throw new IllegalStateException("the consumer is closed");
     }

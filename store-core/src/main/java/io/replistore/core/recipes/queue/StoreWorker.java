@@ -6,7 +6,6 @@ import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
-import io.replistore.core.recipes.queue.Waiter.Choice;
 import io.replistore.core.recipes.queue.Waiter.Worker;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
@@ -72,8 +71,7 @@ final class StoreWorker implements QueueWorker {
     this.handler = handler;
     this.options = options;
     this.consumer = new StoreConsumer(storage);
-    this.health =
-        new WorkerHealth(storage.sessions().registry().blocked(), storage.name(), options);
+    this.health = new WorkerHealth(storage, options);
     this.place = new Place(storage, /* isOfWorker= */ true);
     this.threads =
         new DaemonPool(
@@ -165,18 +163,20 @@ final class StoreWorker implements QueueWorker {
             }
           } catch (RuntimeException | Error e) {
             failure = e;
-            if (previous != null) {
-              previous.completeInBackground();
-            }
+            completeInBackground();
           } catch (InterruptedException stray) {
             log.debug("ignored an interrupt outside of a handler", stray);
           }
         }
-        if (previous != null) {
-          previous.completeInBackground(); // the drain may have ended before its completion
-        }
+        completeInBackground(); // the drain may have ended before its completion
       } finally {
         end();
+      }
+    }
+
+    private void completeInBackground() {
+      if (previous != null) {
+        previous.completeInBackground();
       }
     }
 
@@ -189,30 +189,23 @@ final class StoreWorker implements QueueWorker {
         previous.complete();
         return;
       }
-      Choice choice = health.beginTurn(this);
+      if (!health.beginTurn(this)) {
+        completeInBackground();
+        health.awaitTurn();
+        return;
+      }
       try {
-        if (choice != Choice.SHARE && previous != null) {
-          previous.completeInBackground();
-        }
-        if (choice == null) {
-          health.awaitTurn();
-        } else {
-          previous = take(choice);
-          if (previous != null) {
-            process(previous);
-          }
+        previous = take(health.probePause(this));
+        if (previous != null) {
+          process(previous);
         }
       } finally {
         health.endTurn(this);
       }
     }
 
-    private @Nullable StoreClaim take(Choice choice) {
-      boolean isProbe = choice != Choice.SHARE;
-      Duration pause = isProbe ? health.nextPause(consumer.hasPeers(place)) : Duration.ZERO;
-      if (!pause.isZero()) {
-        pause(pause);
-      }
+    private @Nullable StoreClaim take(@Nullable Deadline pause) {
+      boolean isProbe = pause != null;
       BoundSession current = storage.sessions().now();
       if (!isProbe) {
         place.join(current, RequestTimeouts.DEFAULT);
@@ -223,10 +216,10 @@ final class StoreWorker implements QueueWorker {
       Duration timeout = hasFailed ? RECHECK : isProbe ? FailureStreak.PAUSE_MAX : FOREVER;
       Deadline deadline = Deadline.after(timeout, storage.ticker());
       BooleanSupplier isOutdated = () -> health.isProbing() != isProbe;
-      Worker wish =
+      Worker worker =
           new Worker(
-              choice, place.prefix(), options.itemTimeout(), health::hasJustFailed, isOutdated);
-      StoreClaim next = consumer.takeFor(new Waiter(deadline, storage, wish), current, previous);
+              pause, place.prefix(), options.itemTimeout(), health::failedDelivery, isOutdated);
+      StoreClaim next = consumer.takeFor(new Waiter(deadline, storage, worker), current, previous);
       if (hasFailed) {
         hasFailed = false;
         backoff.reset();
@@ -242,7 +235,7 @@ final class StoreWorker implements QueueWorker {
         HandlerCall current = new HandlerCall(storage, options, claim, this);
         call = current; // first, so that close() either sees the call or prevents it
         if (isStopping.get() || !claim.isHeld()) {
-          claim.giveBack(Duration.ZERO, true);
+          claim.giveBack(true);
         } else if (!current.run(handler)) {
           ended.join();
           health.onAbandonedHandlerReturned();
@@ -272,11 +265,7 @@ final class StoreWorker implements QueueWorker {
       }
       hasFailed = true;
       health.requests.onFailure(failure);
-      pause(backoff.next());
-    }
-
-    private void pause(Duration time) {
-      storage.sessions().registry().pauses().after(time, wakeUp::release);
+      storage.sessions().registry().pauses().after(backoff.next(), wakeUp::release);
       wakeUp.acquireUninterruptibly();
       Thread.interrupted(); // only a handler can be interrupted; a stray one would fail every take
     }

@@ -4,12 +4,11 @@ import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One call that waits for an item. The lock of its {@code QueueState} guards what can change. */
 final class Waiter {
-
   final Thread thread = Thread.currentThread();
   final Deadline deadline;
   final long deliveriesMax;
@@ -27,33 +26,19 @@ final class Waiter {
   @Nullable Item assigned;
 
   /**
-   * Which item a worker's thread wants. All but the first are probes of a worker that keeps
-   * failing.
-   */
-  enum Choice {
-    /** The first of its instance's share, or one that another instance has left waiting. */
-    SHARE,
-    /** The first of those with the fewest deliveries. */
-    FIRST,
-    /** The last of them, which is behind any run of bad items at the head of the queue. */
-    LAST,
-    /** One of them at random. */
-    ANY
-  }
-
-  /**
    * What the thread of a worker adds to a wait.
    *
+   * @param probePause the pause of a worker that keeps failing; null for any other worker
    * @param placePrefix how the places of its worker begin
-   * @param hasJustFailed whether the previous delivery of an item was by this worker, which has had
-   *     no success since
-   * @param isOutdated whether the worker no longer wants an item of this choice
+   * @param failedDelivery the last delivery of an item that has failed on this worker since its
+   *     last success, even if it did not count; -1 for none
+   * @param isOutdated whether the worker has begun or ended probing since
    */
   record Worker(
-      Choice choice,
+      @Nullable Deadline probePause,
       String placePrefix,
       Duration itemTimeout,
-      Predicate<Item> hasJustFailed,
+      ToLongFunction<Item> failedDelivery,
       BooleanSupplier isOutdated) {}
 
   Waiter(Deadline deadline, QueueStorage storage, @Nullable Worker worker) {
@@ -67,6 +52,6 @@ final class Waiter {
   }
 
   boolean isProbe() {
-    return worker != null && worker.choice() != Choice.SHARE;
+    return worker != null && worker.probePause() != null;
   }
 }

@@ -2,10 +2,11 @@ package io.replistore.core.recipes.queue;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.WorkerOptions;
-import io.replistore.core.recipes.queue.Waiter.Choice;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.FailureStreak;
 import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Deadline;
+import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkerHealth {
   private static final String KIND = "a worker of queue";
 
-  /** The failures may be the items'. So many are therefore tried in their order, and at once. */
-  private static final int RUN_MAX = 32;
+  private static final int REMEMBERED_ITEMS_MAX = 1_000;
 
   /** Shorter than for other owners, because good items wait for the next probe. */
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
@@ -33,6 +33,7 @@ final class WorkerHealth {
   private final BlockedRecipes.Status threads;
   private final BlockedRecipes.Status handler;
   private final int spareThreads;
+  private final Ticker ticker;
 
   @GuardedBy("this")
   private int hung;
@@ -40,16 +41,16 @@ final class WorkerHealth {
   @GuardedBy("this")
   private final FailureStreak streak = new FailureStreak();
 
-  /** The items that began the streak, each with its last failed delivery. */
+  /** The items of the streak, each with its last failed delivery. */
   @GuardedBy("this")
   private final Map<String, Long> failed = new HashMap<>();
 
   @GuardedBy("this")
   private final Backoff pauses;
 
-  /** How many probes have failed; negative while the worker runs normally. */
+  /** The latest pause between probes; null while the worker runs normally. */
   @GuardedBy("this")
-  private long probes = -1;
+  private @Nullable Deadline pause;
 
   @GuardedBy("this")
   private @Nullable Object prober;
@@ -57,27 +58,23 @@ final class WorkerHealth {
   @GuardedBy("this")
   private boolean closed;
 
-  WorkerHealth(BlockedRecipes recipes, String queue, WorkerOptions options) {
-    requests = recipes.add(KIND, queue);
-    threads = recipes.add(KIND, queue);
-    handler = recipes.add(KIND, queue);
+  WorkerHealth(QueueStorage storage, WorkerOptions options) {
+    BlockedRecipes recipes = storage.sessions().registry().blocked();
+    ticker = storage.ticker();
+    requests = recipes.add(KIND, storage.name());
+    threads = recipes.add(KIND, storage.name());
+    handler = recipes.add(KIND, storage.name());
     spareThreads = options.concurrency();
     Duration max = Collections.min(List.of(options.backoffMax(), PAUSE_MAX));
     pauses = new Backoff(Collections.min(List.of(options.backoffMin(), max)), max);
   }
 
-  /**
-   * What {@code thread} may take next; null while another thread probes. {@link #endTurn} must
-   * follow.
-   */
-  synchronized @Nullable Choice beginTurn(Object thread) {
-    if (probes < 0) {
-      return Choice.SHARE;
-    } else if (prober != null) {
-      return null;
+  /** Returns false while another thread probes. {@link #endTurn} must follow. */
+  synchronized boolean beginTurn(Object thread) {
+    if (isProbing() && prober == null) {
+      prober = thread;
     }
-    prober = thread;
-    return probes < RUN_MAX ? Choice.FIRST : probes % 2 == 0 ? Choice.LAST : Choice.ANY;
+    return !isProbing() || thread.equals(prober);
   }
 
   synchronized void endTurn(Object thread) {
@@ -88,34 +85,38 @@ final class WorkerHealth {
   }
 
   synchronized void awaitTurn() throws InterruptedException {
-    while (probes >= 0 && prober != null && !closed) {
+    while (isProbing() && prober != null && !closed) {
       wait();
     }
   }
 
   synchronized boolean isProbing() {
-    return probes >= 0;
+    return pause != null;
   }
 
-  /** The pause before a probe. With peers that work, nothing waits for this worker. */
-  synchronized Duration nextPause(boolean hasPeers) {
-    return hasPeers || probes > RUN_MAX ? pauses.next() : Duration.ZERO;
+  /** Null unless it is the turn of {@code thread} to probe. */
+  synchronized @Nullable Deadline probePause(Object thread) {
+    return thread.equals(prober) ? pause : null;
   }
 
-  synchronized boolean hasJustFailed(Item item) {
-    return failed.getOrDefault(item.id(), -1L) == item.deliveries().count();
+  synchronized long failedDelivery(Item item) {
+    return failed.getOrDefault(item.id(), -1L);
   }
 
   /**
    * Returns whether the worker keeps failing. One item that fails again and again proves nothing.
    */
   synchronized boolean onItemFailed(String id, long delivery, Throwable cause) {
-    if (streak.keepsFailing() || failed.put(id, delivery) == null) {
+    if (failed.size() == REMEMBERED_ITEMS_MAX) {
+      failed.clear();
+    }
+    if (failed.put(id, delivery) == null || streak.keepsFailing()) {
       streak.onFailure(cause);
     }
     if (streak.keepsFailing()) {
-      failed.clear();
-      probes++;
+      if (pause == null || pause.isOver()) {
+        pause = Deadline.after(pauses.next(), ticker);
+      }
       handler.onBlocked(
           "its handler keeps failing, so it tries one item at a time: " + streak.cause());
     }
@@ -125,20 +126,18 @@ final class WorkerHealth {
   synchronized void onItemSucceeded() {
     streak.reset();
     failed.clear();
-    pauses.reset();
+    handler.onWorking();
     endProbing();
   }
 
   /**
-   * A probe has found no item for long, so no work is left undone. The next failure continues the
-   * streak.
+   * Also called when a probe finds no item, because the worker then needs its share to show that it
+   * works. The alarm and the streak last until it does.
    */
   synchronized void endProbing() {
-    if (probes >= 0) {
-      probes = -1;
-      handler.onWorking();
-      notifyAll();
-    }
+    pause = null;
+    pauses.reset();
+    notifyAll();
   }
 
   synchronized void onHandlerAbandoned() {

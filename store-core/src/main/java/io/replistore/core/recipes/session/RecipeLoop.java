@@ -173,8 +173,13 @@ public final class RecipeLoop {
 
   /** Waits for the next backoff, and then runs {@code then}. */
   public void pause(Runnable then) {
+    pause(backoff, then);
+  }
+
+  /** The same, for a recipe that needs other delays. */
+  public void pause(Backoff delays, Runnable then) {
     CompletableFuture<Boolean> over = new CompletableFuture<>();
-    Ticker.Timer timer = ticker.schedule(backoff.next(), () -> over.complete(true));
+    Ticker.Timer timer = ticker.schedule(delays.next(), () -> over.complete(true));
     CompletableFuture<?> unused = over.thenRun(timer::cancel);
     paused = over;
     await(over, done -> then.run(), failure -> {});

@@ -53,7 +53,12 @@ class ClaimerTest {
     final Item item = state.first(() -> {}, false).orElseThrow();
 
     boolean claims() {
-      return new Claimer(storage, state, sessions.now(), RequestTimeouts.DEFAULT, item).claim(null)
+      return new Claimer(
+                  storage,
+                  state,
+                  new Claimer.Caller(sessions.now(), RequestTimeouts.DEFAULT, false, null),
+                  item)
+              .claim(null)
           != null;
     }
   }

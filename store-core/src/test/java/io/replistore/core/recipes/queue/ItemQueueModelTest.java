@@ -85,6 +85,7 @@ class ItemQueueModelTest {
                   ItemOrder.PRIORITY,
                   "q",
                   QueueOptions.DEFAULT,
+                  ItemOrder.PRIORITY.keys("q"),
                   KNOWN_ITEMS_MAX,
                   null));
       consumer = queue.consumer();

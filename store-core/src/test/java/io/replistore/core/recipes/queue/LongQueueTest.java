@@ -44,6 +44,7 @@ class LongQueueTest extends QueueFixture {
         order,
         "q",
         QueueOptions.DEFAULT,
+        order.keys("q"),
         KNOWN_ITEMS_MAX,
         null);
   }

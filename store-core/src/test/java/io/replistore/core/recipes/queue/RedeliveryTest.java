@@ -30,6 +30,7 @@ class RedeliveryTest extends QueueFixture {
         ItemOrder.FIFO,
         "q",
         QueueOptions.DEFAULT,
+        ItemOrder.FIFO.keys("q"),
         knownItemsMax,
         null);
   }
@@ -91,7 +92,11 @@ class RedeliveryTest extends QueueFixture {
     consumer.poll().orElseThrow().release(SECOND);
 
     Claimer claimer =
-        new Claimer(storage, state, storage.sessions().now(), RequestTimeouts.DEFAULT, stale);
+        new Claimer(
+            storage,
+            state,
+            new Claimer.Caller(storage.sessions().now(), RequestTimeouts.DEFAULT, false, null),
+            stale);
 
     assertThat(claimer.claim(null)).isNull();
   }

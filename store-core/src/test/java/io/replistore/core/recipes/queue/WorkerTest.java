@@ -19,6 +19,7 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.ScriptedFixture;
 import java.io.IOException;
@@ -461,37 +462,128 @@ class WorkerTest extends ScriptedFixture {
   }
 
   @Test
-  void shortRunOfBadItems_theGoodOnesFollowInOrder_withoutAPause() {
-    List<String> all = new ArrayList<>(numbered("bad", 30));
-    all.addAll(numbered("good", 5));
+  void runsOfBadItems_theGoodOnesFollowInOrder_withoutAPause() {
+    List<String> all = new ArrayList<>(numbered("bad", 300));
+    all.addAll(numbered("good", 20));
+    all.addAll(numbered("bad again", 100));
     all.forEach(queue::add);
 
     start(5, o -> o, WorkerTest::rejectBad);
 
-    eventually(() -> queue.size() == 30 && registry.blocked().isEmpty());
+    eventually(() -> begun.size() == all.size());
     assertThat(begun).isEqualTo(all);
   }
 
   @Test
-  void longRunOfBadItems_doesNotStallTheGoodOnes() {
-    numbered("bad", 300).forEach(queue::add);
-    numbered("good", 20).forEach(queue::add);
+  void workerKeepsFailing_retriesOneItemPerPause_butTakesANewOneAtOnce() {
+    numbered("bad", 5).forEach(queue::add);
+    start(5, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
+    eventually(() -> begun.size() == 5);
+    awaitIdle(0);
 
-    start(5, o -> o, WorkerTest::rejectBad);
+    clock.advance(SECOND);
+    eventually(() -> begun.size() >= 6);
+    awaitIdle(0);
+    add("good");
 
-    eventually(() -> queue.size() == 300);
+    eventually(() -> begun.contains("good"));
+    assertThat(begun.indexOf("good")).isEqualTo(6);
   }
 
   @Test
-  void onlyBadItems_becomeDeadLetters_andTheAlarmEnds() {
+  void onlyBadItems_becomeDeadLetters_andTheAlarmLastsUntilASuccess() {
     numbered("bad", 4).forEach(queue::add);
     start(1, o -> o, WorkerTest::rejectBad);
+    eventually(() -> queue.deadLetters().size() == 4 && keys("queue/work/line").isEmpty());
 
-    eventually(() -> queue.deadLetters().size() == 4);
+    advanceUntil(() -> keys("queue/work/line").size() == 1);
     assertThat(registry.blocked().describe()).contains("its handler keeps failing", "a bad item");
-    assertThat(keys("queue/work/line")).isEmpty();
 
-    advanceUntil(() -> registry.blocked().isEmpty() && keys("queue/work/line").size() == 1);
+    add("good");
+    eventually(() -> registry.blocked().isEmpty());
+  }
+
+  @Test
+  void handlerClosesItsClaimAndThrows_theWorkerKeepsFailing() {
+    numbered("bad", 3).forEach(queue::add);
+
+    start(
+        1,
+        o -> o,
+        claim -> {
+          try (claim) {
+            rejectBad(claim);
+          }
+        });
+
+    eventually(() -> registry.blocked().describe().contains("its handler keeps failing"));
+  }
+
+  @Test
+  void busyConsumerExists_anItemIsSpared_andAvailableAtOnce() {
+    add("held", "bad0", "bad1", "bad2");
+    QueueConsumer busy = queue.consumer();
+    assertThat(busy.poll()).isPresent();
+
+    start(5, o -> o.backoff(LONG, LONG), WorkerTest::rejectBad);
+
+    eventually(() -> begun.size() == 3 && keys("queue/work/claim").size() == 1);
+    assertThat(busy.poll().map(claim -> claim.utf8() + "/" + claim.deliveries()))
+        .contains("bad2/1");
+  }
+
+  @Test
+  void busyConsumerExists_probesPassTheItemsThatWereSpared() {
+    add("held", "bad0", "bad1", "bad2", "bad3", "good");
+    assertThat(queue.consumer().poll()).isPresent();
+    start(5, o -> o, WorkerTest::rejectBad);
+
+    advanceUntil(() -> begun.contains("good"));
+  }
+
+  @Test
+  void workerOnAnotherInstance_aWaitingConsumerLeavesItANewItemBriefly() {
+    addBusyWorker("other");
+    QueueFixture.Taking taking = QueueFixture.taking(queue.consumer());
+    awaitIdle(2);
+
+    add("a");
+
+    assertThat(queue.consumer().peek()).isPresent();
+    clock.advance(Duration.ofMillis(100));
+    assertThat(taking.claim().utf8()).isEqualTo("a");
+  }
+
+  @Test
+  void take_withAPendingInterrupt_writesNothing() {
+    add("a", "b");
+    QueueConsumer consumer = recipes.queue("work").consumer();
+    consumer.take(SECOND).orElseThrow().complete();
+    long writes = script.count("txn.commit");
+
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(() -> consumer.take(SECOND)).isInstanceOf(UnavailableException.class);
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+
+    assertThat(script.count("txn.commit") - writes).isZero();
+  }
+
+  @Test
+  void backgroundWriteKeepsFailing_isRetriedEverySecond() {
+    add("a");
+    Claim claim = recipes.queue("work").consumer().poll().orElseThrow();
+    script.reject("txn.commit", new NoLeaderException());
+    for (int i = 0; i < 9; i++) {
+      script.reject("async.txn", new NoLeaderException());
+    }
+    claim.release();
+
+    clock.advance(Duration.ofSeconds(7));
+
+    eventually(() -> keys("queue/work/claim").isEmpty());
   }
 
   @Test
@@ -506,17 +598,17 @@ class WorkerTest extends ScriptedFixture {
   }
 
   @Test
-  void anotherWorkerExists_theLastDeliveryIsLeftToIt_untilItIsGone() {
+  void anotherWorkerExists_theLastDeliveryIsLeftToIt_forAMinute() {
     addBusyWorker("other");
     add("bad");
     start(3, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
     advanceUntil(() -> begun.size() == 2);
     awaitIdle(2);
-    clock.advance(Duration.ofMinutes(1));
+    clock.advance(Duration.ofSeconds(30));
     awaitIdle(2);
     assertThat(begun).hasSize(2);
 
-    store.kv().delete("/coordination/queue/work/line/other");
+    clock.advance(Duration.ofMinutes(1));
 
     eventually(() -> queue.deadLetters().size() == 1);
   }

@@ -6,6 +6,7 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.coordination.QueueHandler;
+import io.replistore.api.coordination.SharedPriorityQueue;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers on several instances: what an item costs, and what a failing instance does to items. */
@@ -74,14 +76,7 @@ class QueueWorkersTest {
     return member.call(() -> member.store().status().alarms().contains(Alarm.RECIPE_BLOCKED));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 3, 7})
-  void slowWrites_anItemCostsThree(int instances) {
-    open(Math.max(3, instances));
-    cluster
-        .members()
-        .subList(0, instances)
-        .forEach(member -> startWorker(member, 28 / instances, 0, () -> false));
+  private int[] delayAndCountWrites() {
     Duration delay = Duration.ofMillis(25);
     int[] writes = {0};
     for (SimulatedMember from : cluster.members()) {
@@ -99,6 +94,41 @@ class QueueWorkersTest {
                     }
                   });
     }
+    return writes;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 1", "7, 1", "3, 300", "7, 300"})
+  void slowWrites_anItemOfABacklogCostsAtMostThree(int instances, int priorities) {
+    open(instances);
+    SimulatedMember producer = cluster.leader();
+    for (int i = 0; i < 300; i++) {
+      int priority = i % priorities;
+      producer.call(() -> ranked(producer).add("order", priority));
+    }
+    int[] writes = delayAndCountWrites();
+
+    for (SimulatedMember member : cluster.members()) {
+      var unused = member.call(() -> ranked(member).worker(claim -> done++, o -> o.concurrency(2)));
+    }
+
+    awaitDone(300, 60);
+    assertThat(writes[0]).as("writes besides the adds").isLessThan(600);
+  }
+
+  private static SharedPriorityQueue ranked(SimulatedMember member) {
+    return member.store().coordination().priorityQueue("ranked");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 7})
+  void slowWrites_anItemCostsThree(int instances) {
+    open(Math.max(3, instances));
+    cluster
+        .members()
+        .subList(0, instances)
+        .forEach(member -> startWorker(member, 28 / instances, 0, () -> false));
+    int[] writes = delayAndCountWrites();
     simulation.sleep(Duration.ofSeconds(2));
     writes[0] = 0;
 
@@ -125,8 +155,11 @@ class QueueWorkersTest {
     assertThat(isBlocked(sick)).isTrue();
     awaitDone(items, 60);
     assertThat(failed).isLessThan(30);
-    isRepaired[0] = true;
     simulation.sleep(Duration.ofSeconds(75));
+    assertThat(isBlocked(sick)).isTrue();
+    isRepaired[0] = true;
+    add(40, 10);
+    awaitDone(items + 40, 20);
     assertThat(isBlocked(sick)).isFalse();
   }
 
@@ -145,6 +178,8 @@ class QueueWorkersTest {
     assertThat(cluster.members()).allMatch(QueueWorkersTest::isBlocked);
     awaitDone(1_000, 30);
     simulation.sleep(Duration.ofSeconds(75)); // for an instance that has got no item since
+    add(40, 10);
+    awaitDone(1_040, 5);
     assertThat(cluster.members()).noneMatch(QueueWorkersTest::isBlocked);
   }
 

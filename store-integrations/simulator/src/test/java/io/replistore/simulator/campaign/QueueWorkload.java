@@ -27,7 +27,6 @@ import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +34,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -61,10 +62,8 @@ final class QueueWorkload extends RecipeWorkload {
     /** By the revision that added it, which a redrive changes. */
     final Map<Revision, Stay> stays = new HashMap<>();
 
-    /**
-     * The tokens of the claims that a worker may have given back: it was closing, or kept failing.
-     */
-    final Set<Long> spared = new HashSet<>();
+    /** Whether a worker may have given a claim back without counting it, by its token. */
+    final Map<Long, BooleanSupplier> spared = new HashMap<>();
 
     Outcome added = Outcome.UNKNOWN;
     long dueMillis;
@@ -194,23 +193,39 @@ final class QueueWorkload extends RecipeWorkload {
   }
 
   private void runWorker(ReplicatedStore store, ItemQueue queue) {
+    boolean timesOut = oneIn(2);
+    AtomicBoolean mayAbandon = new AtomicBoolean(timesOut);
     QueueWorker worker =
         queue.worker(
-            claim -> handle(store, claim),
+            claim -> handle(store, claim, mayAbandon),
             o ->
                 o.concurrency(1 + random.nextInt(3))
                     .backoff(Duration.ofMillis(100), Duration.ofSeconds(2))
-                    .itemTimeout(Duration.ofSeconds(oneIn(2) ? 2 : 60))
+                    .itemTimeout(Duration.ofSeconds(timesOut ? 2 : 60))
                     .drainTimeout(Duration.ofSeconds(oneIn(3) ? 0 : 10)));
     try (worker) {
-      rest(15_000);
+      try {
+        rest(15_000);
+      } finally {
+        mayAbandon.set(true);
+      }
     }
   }
 
-  private void handle(ReplicatedStore store, Claim claim) {
+  /** A worker can give back only a claim whose handler it has abandoned, or that is left to it. */
+  private void handle(ReplicatedStore store, Claim claim, AtomicBoolean mayAbandon) {
     Item item = items.get(claim.utf8());
     check(item != null, "an unknown item: " + claim.utf8());
-    item.spared.add(claim.token().value());
+    item.spared.put(claim.token().value(), mayAbandon::get);
+    try {
+      handleItem(store, claim, item);
+    } finally {
+      boolean mayBeSpared = claim.isHeld() || mayAbandon.get();
+      item.spared.put(claim.token().value(), () -> mayBeSpared);
+    }
+  }
+
+  private void handleItem(ReplicatedStore store, Claim claim, Item item) {
     defect.accept(store);
     boolean[] isLeftToWorker = {false};
     attempt(
@@ -309,11 +324,11 @@ final class QueueWorkload extends RecipeWorkload {
           count >= previous + (isGivenBack ? 0 : 1) && count <= deliveriesMax,
           item.name + " has the delivery counts " + deliveries.values());
       previous = count;
-      isGivenBack = item.spared.contains(delivery.getKey());
+      isGivenBack = item.spared.getOrDefault(delivery.getKey(), () -> false).getAsBoolean();
     }
   }
 
-  /** The end of a session cuts a delay short , so the history decides. */
+  /** The end of a session cuts a delay short, so the history decides. */
   private void checkPreviousDelivery(ReplicatedStore store, Claim claim, Item item) {
     long previous = claim.deliveries() - 1;
     Stay stay = item.stay(claim);
