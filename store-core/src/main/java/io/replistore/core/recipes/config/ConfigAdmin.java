@@ -93,7 +93,10 @@ public record ConfigAdmin(AdminScope scope) {
             valid.size() < views.size()
                 ? Optional.empty()
                 : valid.stream().min(Comparator.naturalOrder()),
-            views.stream().flatMap(view -> view.reason().stream()).findFirst(),
+            views.stream()
+                .flatMap(view -> view.rejected().stream())
+                .map(why -> RejectionText.of(why.cause()))
+                .findFirst(),
             views.stream()
                 .limit(1)
                 .flatMap(

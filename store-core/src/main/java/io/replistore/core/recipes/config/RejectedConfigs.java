@@ -7,6 +7,7 @@ import io.replistore.core.recipes.session.SessionSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +17,12 @@ public final class RejectedConfigs {
   /** The namespace of each view. */
   private final Map<StoreConfig<?>, Bytes> open = new ConcurrentHashMap<>();
 
-  static RejectedConfigs of(SessionSource sessions) {
+  /** Implemented by the store's own {@code Coordination}. */
+  public interface Provider {
+    RejectedConfigs rejectedConfigs();
+  }
+
+  public static RejectedConfigs of(SessionSource sessions) {
     return sessions.registry().common(RejectedConfigs.class, RejectedConfigs::new);
   }
 
@@ -35,6 +41,14 @@ public final class RejectedConfigs {
         .filter(view -> view.getValue().equals(namespace))
         .<StoreConfig<?>>map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** Why a view of {@code prefix} rejects its values, without these values. */
+  public Optional<String> maskedReason(Bytes prefix) {
+    return open.keySet().stream()
+        .filter(view -> view.prefix().equals(prefix))
+        .flatMap(view -> view.reason().stream())
+        .findFirst();
   }
 
   /** The current rejections, ordered by prefix. */

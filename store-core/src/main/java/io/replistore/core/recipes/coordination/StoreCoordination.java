@@ -30,6 +30,7 @@ import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicOptions;
 import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.barrier.StoreBarrier;
+import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.config.StoreConfig;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.ephemeral.AttemptQueue;
@@ -54,7 +55,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The recipes of a store or scope. */
-final class StoreCoordination extends NamedRecipes implements Coordination, LocalJobs.Provider {
+final class StoreCoordination extends NamedRecipes
+    implements Coordination, LocalJobs.Provider, RejectedConfigs.Provider {
   /** The application's view of the scope, for recipes that call its code from their watchers. */
   private final ReplicatedStore application;
 
@@ -150,6 +152,11 @@ final class StoreCoordination extends NamedRecipes implements Coordination, Loca
   public Admin admin(UnaryOperator<AdminOptions> options) {
     AdminOptions chosen = Objects.requireNonNull(options.apply(AdminOptions.DEFAULT), "options");
     return new StoreAdmin(new AdminScope(sessions, chosen));
+  }
+
+  @Override
+  public RejectedConfigs rejectedConfigs() {
+    return RejectedConfigs.of(sessions);
   }
 
   @Override

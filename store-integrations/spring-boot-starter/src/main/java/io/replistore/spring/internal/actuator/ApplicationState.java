@@ -1,9 +1,10 @@
 package io.replistore.spring.internal.actuator;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.job.LocalJobs;
-import io.replistore.core.recipes.config.RejectionText;
+import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.spring.internal.jobs.Jobs;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,13 +56,18 @@ public record ApplicationState(ReplicatedStore store, Jobs jobs) {
                     prefix.utf8(),
                     Map.of(
                         "revision", rejection.revision().value(),
-                        "reason", reason(rejection.cause()))));
+                        "reason", reason(prefix, rejection.cause()))));
     return rejected;
   }
 
-  private static String reason(RuntimeException cause) {
-    return cause instanceof IllegalArgumentException && cause.getMessage() != null
-        ? RejectionText.of(cause.getMessage())
-        : RejectionText.of(cause);
+  /** A reader's message may quote values, and only its view knows which to mask. */
+  private String reason(Bytes prefix, RuntimeException cause) {
+    Optional<String> masked =
+        store.coordination() instanceof RejectedConfigs.Provider own
+            ? own.rejectedConfigs().maskedReason(prefix)
+            : Optional.empty();
+    return masked
+        .map(reason -> reason.replaceFirst("^IllegalArgumentException: ", ""))
+        .orElse(cause.getClass().getSimpleName() + "; the log has the reason");
   }
 }
