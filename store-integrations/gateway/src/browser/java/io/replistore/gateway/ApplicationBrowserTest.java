@@ -8,6 +8,7 @@ import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary.Outcome;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PartitionGroupStatus;
+import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.SharedQueue;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.openqa.selenium.By;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.logging.LogType;
 
 /** The console's pages for recipes. Pictures of them are left in {@code target/console}. */
@@ -164,6 +166,85 @@ class ApplicationBrowserTest {
 
     assertThat(browser.driver().executeScript("return window.ran")).isNull();
     assertThat(browser.driver().manage().logs().get(LogType.BROWSER).getAll()).isEmpty();
+  }
+
+  private static WebElement field(String label) {
+    return browser.driver().findElement(By.cssSelector("dialog [aria-label='" + label + "']"));
+  }
+
+  private static void type(String label, String text) {
+    field(label).clear();
+    field(label).sendKeys(text);
+  }
+
+  @Test
+  void maskedValues_areEdited_afterAReview() throws Exception {
+    open(InMemoryStore.create(), GatewayConfig.Builder::consoleConfigChanges);
+    shop.config("flags/").change(edit -> edit.put("card", TroubledShop.SECRET).put("old", "1"));
+    served.put("flags/", "limit: 7");
+    go("configurations/flags/", "the key that equals the prefix");
+    browser.picture("config-values");
+
+    click("main", "Edit values");
+    type("limit", "many");
+    field("Delete old").click();
+    click("dialog", "Add value");
+    type("Name", IMAGE);
+    type("Value", IMAGE + "\né");
+    browser.picture("config-editor");
+    click("dialog", "Review");
+    click("dialog", "Apply");
+    awaitText("dialog + dialog", "rejects");
+    click("dialog", "Cancel");
+    await().until(() -> browser.number("document.querySelectorAll('dialog').length") == 1);
+    type("limit", "200");
+    click("dialog", "Review");
+    assertThat(browser.text("dialog table"))
+        .contains("200", "deleted", IMAGE)
+        .doesNotContain("card");
+    assertThat(browser.driver().getPageSource()).doesNotContain(TroubledShop.SECRET);
+    browser.picture("config-difference");
+    click("dialog", "Apply");
+    awaitText(".outcome", "has the new values");
+
+    ConfigValues values = served.store().coordination().admin().values("flags/").value();
+    assertThat(values.names())
+        .map(name -> values.text(name, ""))
+        .containsExactly(IMAGE + "\né", TroubledShop.SECRET, "200");
+    assertThat(browser.driver().executeScript("return window.ran")).isNull();
+    awaitText("main", IMAGE);
+    operate("main", "Erase history", "Erased");
+  }
+
+  @Test
+  void changeAndRevert_afterAColleaguesChange_writeNothing() throws Exception {
+    open(InMemoryStore.create(), GatewayConfig.Builder::consoleConfigChanges);
+    ConfigView<Integer> config = shop.config("flags/");
+    config.change(edit -> edit.put("banner", "two\r\nlines"));
+    go("configurations/flags/", "banner");
+    click("main", "Reveal values");
+    awaitText("main", "two");
+
+    click("tbody", "Revert");
+    awaitText("dialog table", "deleted");
+    config.change(edit -> edit.put("limit", "60606"));
+    click("dialog", "Revert");
+    awaitText("dialog", "Nothing was written");
+    browser.picture("config-revert");
+    click("dialog", "Cancel");
+    awaitText("main", "60606");
+
+    click("main", "Edit values");
+    type("limit", "8");
+    browser.use(Screen.PHONE);
+    browser.picture("config-editor-phone");
+    config.change(edit -> edit.put("limit", "7"));
+    click("dialog", "Review");
+    assertThat(browser.text("dialog table")).contains("60606").doesNotContain("banner");
+    click("dialog", "Apply");
+    awaitText("dialog + dialog", "Nothing was written");
+    browser.picture("config-difference-phone");
+    assertThat(config.value()).isEqualTo(7);
   }
 
   @Test

@@ -42,6 +42,7 @@ public final class GatewayConfig {
   private final List<String> origins;
   private final boolean console;
   private final boolean consoleOperations;
+  private final boolean consoleConfigChanges;
 
   private GatewayConfig(Builder builder) {
     this.addresses = List.copyOf(builder.addresses);
@@ -63,6 +64,7 @@ public final class GatewayConfig {
     this.origins = List.copyOf(builder.origins);
     this.console = builder.console;
     this.consoleOperations = builder.consoleOperations;
+    this.consoleConfigChanges = builder.consoleConfigChanges;
   }
 
   /** Returns a builder with the default options. */
@@ -177,6 +179,15 @@ public final class GatewayConfig {
     return consoleOperations;
   }
 
+  /**
+   * See {@link Builder#consoleConfigChanges}.
+   *
+   * @since 0.6.0
+   */
+  public boolean hasConsoleConfigChanges() {
+    return consoleConfigChanges;
+  }
+
   /** All options except the view function, for logs; contains no secrets. */
   @Override
   public String toString() {
@@ -200,7 +211,8 @@ public final class GatewayConfig {
             "hosts=" + hosts,
             "origins=" + origins,
             "console=" + console,
-            "consoleOperations=" + consoleOperations)
+            "consoleOperations=" + consoleOperations,
+            "consoleConfigChanges=" + consoleConfigChanges)
         + "]";
   }
 
@@ -226,6 +238,7 @@ public final class GatewayConfig {
     private List<String> origins = List.of();
     private boolean console;
     private boolean consoleOperations;
+    private boolean consoleConfigChanges;
 
     private Builder() {}
 
@@ -406,6 +419,18 @@ public final class GatewayConfig {
      */
     public Builder consoleOperations() {
       consoleOperations = true;
+      return console();
+    }
+
+    /**
+     * Serves the {@link #console}, and lets its users change and revert configurations, and erase
+     * their histories. Each operation requires write access to the configuration's keys, and is
+     * logged with the user.
+     *
+     * @since 0.6.0
+     */
+    public Builder consoleConfigChanges() {
+      consoleConfigChanges = true;
       return console();
     }
 

@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -201,6 +203,59 @@ class ConsoleAdminTest {
     }
     assertResponse(served.post(revert, "", root), 200, "result");
     assertThat(view("history?" + FLAGS, root)).contains("\"user\":\"root\"");
+  }
+
+  private String seen() {
+    return FLAGS + "&seen=" + served.store().status().revision();
+  }
+
+  @Test
+  void configChanges_needTheirOwnOption() throws Exception {
+    open(GatewayConfig.Builder::consoleOperations);
+    for (String name : List.of("change", "erase-history")) {
+      assertResponse(served.post("/console/" + name, "", OWN_PAGE), 403, "consoleConfigChanges");
+    }
+  }
+
+  @Test
+  void change_ofHundredsOfValues_isAuthorized_attributed_andConditional() throws Exception {
+    open(GatewayConfig.Builder::consoleConfigChanges);
+    String version = "&revision=" + shop.config("flags/").change(e -> e.put("a", "1")).revision();
+    Login root = Login.enable(served.channel());
+    root.permit(Permission.Type.READ, "flags/", "flags0");
+    String[] user = as(Login.of(served.channel(), "u", "p"));
+    String seen = seen();
+    String change = "/console/change?" + seen;
+    String body =
+        IntStream.range(0, 500)
+            .mapToObj(i -> "\"v" + i + "\": \"é\\n\",")
+            .collect(Collectors.joining("", "{", "\"a\": null}"));
+
+    assertResponse(served.get("/console/values?prefix=" + base64("x/"), user), 403, "may not read");
+    assertResponse(served.post(change, body, user), 403, "may not write");
+    assertResponse(served.post(change, body), 403, "Replistore-Console");
+    assertResponse(served.post("/console/release", "", user), 403, "consoleOperations");
+    root.permit(Permission.Type.READWRITE, "flags/", "flags0");
+    for (String invalid : List.of("", "[]", "{a: 1}", "{\"\": \"\"}", "{\"a\": {}}", "{}{}")) {
+      assertResponse(served.post(change, invalid, user), 400, "JSON object");
+    }
+    assertResponse(served.post(change, body, user), 200, "result");
+
+    assertThat(view("values?reveal=true&" + FLAGS, user))
+        .contains("\"v499\",\"value\":\"" + base64("é\n"))
+        .doesNotContain("\"a\"");
+    assertThat(view("values?" + FLAGS + version, user)).contains("\"a\",\"after\":\"******\"");
+    assertThat(view("history?" + FLAGS, user)).contains("\"user\":\"u\"");
+    for (String stale : List.of("change?", "revert?", "erase-history?")) {
+      assertResponse(
+          served.post("/console/" + stale + seen + version, "{\"a\": \"2\"}", user),
+          409,
+          "nothing was changed");
+    }
+    assertResponse(served.post("/console/revert?seen=&" + FLAGS + version, "", user), 400, "seen");
+    assertResponse(served.post("/console/revert?" + seen() + version, "", user), 200, "result");
+    assertResponse(served.post("/console/erase-history?" + seen(), "", user), 200, "true");
+    assertThat(view("history?" + FLAGS, user)).doesNotContain("v499");
   }
 
   @ParameterizedTest

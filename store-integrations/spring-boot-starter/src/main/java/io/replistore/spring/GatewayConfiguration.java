@@ -54,6 +54,9 @@ class GatewayConfiguration {
   private static GatewayConfig config(ReplistoreProperties.Gateway properties, TlsBundles bundles) {
     GatewayConfig.Builder config =
         GatewayConfig.builder().listen(properties.listen()).clientUrls(properties.clientUrls());
+    if (properties.consoleConfigChanges()) {
+      config.consoleConfigChanges();
+    }
     if (properties.consoleOperations()) {
       config.consoleOperations();
     }

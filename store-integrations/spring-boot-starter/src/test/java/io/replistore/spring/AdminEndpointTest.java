@@ -46,6 +46,7 @@ import org.springframework.context.ApplicationContext;
 /** The routes as Spring Boot discovers them. The example service tests them over HTTP. */
 class AdminEndpointTest {
   static final String OPERATIONS = "management.endpoint.replistore.admin-operations=true";
+  static final String CHANGES = "management.endpoint.replistore.config-changes=true";
   private static final String SHOW = "management.endpoint.replistore.show-values=";
   private static final String NAME = "eu/a b%&é";
   private static final Duration WAIT = Duration.ofMinutes(1);
@@ -274,6 +275,71 @@ class AdminEndpointTest {
   }
 
   @Test
+  void configChanges_needTheirOwnProperty() {
+    ENABLED.run(
+        context -> {
+          for (String path : List.of("configurations/change", "configurations/erase-history")) {
+            assertThat(post(context, 403, path, Map.of()).toString()).contains(CHANGES);
+          }
+        });
+  }
+
+  private static Map<String, Object> limits(Object seen, String name, Object value) {
+    return Map.of("prefix", "/limits/", "seen", seen, name, value);
+  }
+
+  @Test
+  void change_ofHundredsOfValues_isAttributed_andConditional() {
+    EXPOSED
+        .withPropertyValues(CHANGES, SHOW + "always")
+        .run(
+            context -> {
+              plantLimits(context);
+              String change = "configurations/change";
+              String erase = "configurations/erase-history";
+              long good = get(context, 200, "history", LIMITS).at("/items/0/revision").asLong();
+              long seen = get(context, 200, "values", LIMITS).get("seen").asLong();
+              String lines =
+                  String.join(
+                      "\r\n", IntStream.range(0, 500).mapToObj(i -> "v" + i + "=a=\\d,é").toList());
+
+              post(context, 403, "locks/release", Map.of());
+              get(context, 404, "values", Map.of("prefix", "/"));
+              post(context, 404, erase, Map.of("prefix", "/limits", "seen", seen));
+              post(context, 400, change, limits(seen, "put", ""));
+              post(context, 400, change, limits(seen, "put", "rate=2\nrate"));
+              assertThat(post(context, 409, change, limits(seen, "put", "rate=x")).toString())
+                  .contains("rejects", "rate");
+              long next =
+                  post(context, 200, change, limits(seen, "put", lines)).get("revision").asLong();
+              post(context, 409, change, limits(seen, "delete", "v1"));
+              post(context, 409, "configurations/revert", limits(seen, "revision", good));
+              post(context, 400, "configurations/revert", limits("", "revision", good));
+              post(context, 409, erase, Map.of("prefix", "/limits/", "seen", seen));
+              next =
+                  post(context, 200, change, limits(next, "delete", "v1\nv2"))
+                      .get("revision")
+                      .asLong();
+
+              assertThat(get(context, 200, "values", LIMITS).findValuesAsText("value"))
+                  .hasSize(499)
+                  .containsOnly("1", "a=\\d,é");
+              assertThat(get(context, 200, "history", LIMITS).at("/items/0/user").asText())
+                  .isEqualTo("alice");
+              assertThat(
+                      get(context, 200, "values", Map.of("prefix", "/limits/", "revision", good))
+                          .findValuesAsText("name"))
+                  .containsExactly("rate");
+              next =
+                  post(context, 200, "configurations/revert", limits(next, "revision", good))
+                      .get("revision")
+                      .asLong();
+              post(context, 200, erase, Map.of("prefix", "/limits/", "seen", next));
+              assertThat(get(context, 200, "history", LIMITS).get("items")).hasSize(1);
+            });
+  }
+
+  @Test
   void revert_recordsThePrincipal() {
     ENABLED.run(
         context -> {
@@ -324,6 +390,7 @@ class AdminEndpointTest {
                   List.of(
                       letter.findValue("value"),
                       letter.findValue("error"),
+                      get(context, 200, "values", LIMITS).findValue("value"),
                       get(context, 200, "history", LIMITS).findValue("after"),
                       get(context, 200, "configurations", LIMITS).findValue("rejection"))) {
                 assertThat(value.asText().equals("******")).as("%s", value).isEqualTo(!isShown);

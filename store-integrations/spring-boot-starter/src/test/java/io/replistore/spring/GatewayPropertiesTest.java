@@ -70,7 +70,7 @@ class GatewayPropertiesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"console", "console-operations"})
+  @ValueSource(strings = {"console", "console-operations", "console-config-changes"})
   void console_isServed(String property) {
     LISTENING
         .withPropertyValues("replistore.gateway." + property + "=true")

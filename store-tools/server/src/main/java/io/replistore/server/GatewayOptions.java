@@ -62,6 +62,9 @@ final class GatewayOptions {
     if (flags.isOn("console")) {
       builder.console();
     }
+    if (flags.isOn("console-config-changes")) {
+      builder.consoleConfigChanges();
+    }
     if (flags.isOn("console-operations")) {
       builder.consoleOperations();
     }

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * The flags of etcd 3.4 to 3.6, and how each is handled; {@code --console}, {@code
- * --console-operations} and {@code --finalize-upgrade-after} are our own.
+ * --console-operations}, {@code --console-config-changes} and {@code --finalize-upgrade-after} are
+ * our own.
  */
 final class KnownFlags {
   private static final Set<String> USED =
@@ -24,7 +25,7 @@ final class KnownFlags {
           peer-key-file peer-trusted-ca-file peer-client-cert-auth watch-progress-notify-interval
           experimental-watch-progress-notify-interval host-whitelist cors log-level
           auth-token auth-token-ttl bcrypt-cost auto-tls peer-auto-tls self-signed-cert-validity
-          console console-operations
+          console console-operations console-config-changes
           finalize-upgrade-after client-crl-file peer-crl-file max-concurrent-streams
           peer-client-cert-file peer-client-key-file grpc-keepalive-min-time
           tls-min-version tls-max-version cipher-suites
@@ -104,7 +105,7 @@ final class KnownFlags {
           client-cert-auth peer-client-cert-auth auto-tls peer-auto-tls force-new-cluster
           strict-reconfig-check pre-vote initial-election-tick-advance enable-pprof enable-v2
           enable-grpc-gateway enable-log-rotation socket-reuse-port socket-reuse-address
-          unsafe-no-fsync memory-mlock console console-operations
+          unsafe-no-fsync memory-mlock console console-operations console-config-changes
           debug peer-skip-client-san-verification
           discovery-insecure-transport discovery-insecure-skip-tls-verify
           enable-distributed-tracing experimental-initial-corrupt-check

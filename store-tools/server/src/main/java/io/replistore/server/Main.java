@@ -17,6 +17,7 @@ public final class Main {
       Accepts the flags, environment variables (ETCD_*) and configuration file of etcd 3.6.
       --console serves a read-only web console at http://127.0.0.1:2379/console/
       --console-operations also lets its users release locks, rerun jobs and repair queues
+      --console-config-changes also lets them erase the histories of configurations
       --finalize-upgrade-after 7d is how long an upgrade can be rolled back; also 0 or never
       For the built-in client, run: store-server ctl --help
       The runnable jar takes the same arguments: java -jar store-server.jar --name a

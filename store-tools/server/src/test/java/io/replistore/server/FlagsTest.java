@@ -443,6 +443,17 @@ class FlagsTest {
   }
 
   @Test
+  void consoleConfigChanges_onlyIfRequested() throws IOException {
+    assertThat(new GatewayOptions(flags("--console-operations")).config().hasConsoleConfigChanges())
+        .isFalse();
+    assertThat(
+            new GatewayOptions(flags("--console-config-changes"))
+                .config()
+                .hasConsoleConfigChanges())
+        .isTrue();
+  }
+
+  @Test
   void consoleOperations_onlyIfRequested() throws IOException {
     assertThat(new GatewayOptions(flags("--console")).config().hasConsoleOperations()).isFalse();
     GatewayConfig config = new GatewayOptions(flags("--console-operations")).config();

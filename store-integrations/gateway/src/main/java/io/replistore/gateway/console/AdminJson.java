@@ -36,6 +36,7 @@ public final class AdminJson {
           .registerTypeAdapter(DeadItem.class, masking("valueStart"))
           .registerTypeAdapter(ConfigChange.Edit.class, masking("before", "after"))
           .registerTypeAdapter(ConfigStatus.class, masking("rejection"))
+          .registerTypeAdapter(ShownValues.Value.class, masking("value"))
           .create();
 
   private AdminJson() {}

@@ -2,15 +2,20 @@ package io.replistore.gateway.http;
 
 import static java.util.Map.entry;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
+import io.replistore.api.config.ConfigValues;
+import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.ConfigRejectedException;
+import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
 import io.replistore.gateway.console.AdminJson;
 import io.replistore.gateway.console.ApplicationOverview;
+import io.replistore.gateway.console.ShownValues;
 import io.replistore.gateway.service.AdminAccess;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.shaded.grpc.Status;
@@ -43,6 +48,7 @@ public final class AdminPages {
               (admin, q) -> admin.deadLetters(q.queueKind(), q.text("name"), q::page)),
           entry("configurations", (admin, q) -> admin.configurations(q::page)),
           entry("history", (admin, q) -> admin.history(q.bytes("prefix"))),
+          entry("values", AdminPages::values),
           entry("usage", (admin, q) -> admin.usage(q.bytes("prefix"))));
 
   private static final Map<String, Route> OPERATIONS =
@@ -59,20 +65,27 @@ public final class AdminPages {
               "redrive", (admin, q) -> admin.redrive(q.queueKind(), q.text("name"), q.texts("id"))),
           entry(
               "discard", (admin, q) -> admin.discard(q.queueKind(), q.text("name"), q.texts("id"))),
+          entry("revert", AdminPages::revert));
+
+  private static final Map<String, Route> CONFIG_CHANGES =
+      Map.ofEntries(
           entry(
-              "revert",
-              (admin, q) -> admin.revert(q.bytes("prefix"), Revision.of(q.number("revision")))));
+              "change", (admin, q) -> admin.change(q.bytes("prefix"), q.revision("seen"), q::edit)),
+          entry("revert", AdminPages::revert),
+          entry("erase-history", AdminPages::eraseHistory));
 
   private final AdminAccess access;
   private final boolean hasOperations;
+  private final boolean hasConfigChanges;
 
   private interface Route {
     Object call(Admin admin, ConsoleQuery query);
   }
 
-  public AdminPages(AdminAccess access, boolean hasOperations) {
+  public AdminPages(AdminAccess access, boolean hasOperations, boolean hasConfigChanges) {
     this.access = access;
     this.hasOperations = hasOperations;
+    this.hasConfigChanges = hasConfigChanges;
   }
 
   /** Returns whether one run was requested, or how many runs of a series were. */
@@ -84,25 +97,50 @@ public final class AdminPages {
     return admin.rerun(job, query.time("first"), query.time("last"));
   }
 
+  private static Object values(Admin admin, ConsoleQuery query) {
+    Bytes prefix = query.bytes("prefix");
+    ConfigVersion<ConfigValues> now = admin.values(prefix);
+    return ShownValues.of(
+        now,
+        query.has("revision") ? admin.values(prefix, query.revision("revision")) : now.value());
+  }
+
+  private static Object revert(Admin admin, ConsoleQuery query) {
+    Bytes prefix = query.bytes("prefix");
+    Revision version = query.revision("revision");
+    return query.has("seen")
+        ? admin.revert(prefix, version, query.revision("seen"))
+        : admin.revert(prefix, version);
+  }
+
+  private static Object eraseHistory(Admin admin, ConsoleQuery query) {
+    admin.eraseHistory(query.bytes("prefix"), query.revision("seen"));
+    return true;
+  }
+
   /** Responds, or returns false if there is no endpoint with that name. */
   boolean handle(Exchange exchange, Caller caller, String name) {
-    ConsoleQuery query = new ConsoleQuery(exchange);
     Route view = VIEWS.get(name);
-    Route operation = OPERATIONS.get(name);
+    Route operation = OPERATIONS.getOrDefault(name, CONFIG_CHANGES.get(name));
     if (view != null) {
+      ConsoleQuery query = new ConsoleQuery(exchange);
       respond(query, access.view(caller, json(view, query)));
     } else if (operation != null) {
-      operate(query, caller, operation);
+      operate(exchange, caller, name, operation);
     }
     return view != null || operation != null;
   }
 
-  private void operate(ConsoleQuery query, Caller caller, Route operation) {
-    Exchange exchange = query.exchange();
-    if (!hasOperations) {
+  private void operate(Exchange exchange, Caller caller, String name, Route operation) {
+    boolean isEnabled =
+        (hasOperations && OPERATIONS.containsKey(name))
+            || (hasConfigChanges && CONFIG_CHANGES.containsKey(name));
+    if (!isEnabled) {
       exchange.fail(
           Status.PERMISSION_DENIED.withDescription(
-              "console operations are off; enable consoleOperations (--console-operations)"));
+              OPERATIONS.containsKey(name)
+                  ? "console operations are off; enable consoleOperations (--console-operations)"
+                  : "configuration changes are off; enable consoleConfigChanges (--console-config-changes)"));
     } else if (!exchange.isPost()) {
       Status status = Status.UNIMPLEMENTED.withDescription("operations require POST");
       exchange.with("Allow", "POST").respond(405, "application/json", ErrorText.of(status));
@@ -110,6 +148,7 @@ public final class AdminPages {
       exchange.fail(
           Status.PERMISSION_DENIED.withDescription("operations require the header " + OWN_PAGE));
     } else {
+      ConsoleQuery query = new ConsoleQuery(exchange, exchange.body());
       respond(query, access.operate(caller, json(operation, query)));
     }
   }
@@ -118,7 +157,14 @@ public final class AdminPages {
     boolean reveals = query.revealsValues();
     return admin ->
         AdminJson.of(
-            Map.of("result", route.call(admin, query), "hasOperations", hasOperations), reveals);
+            Map.of(
+                "result",
+                route.call(admin, query),
+                "hasOperations",
+                hasOperations,
+                "hasConfigChanges",
+                hasConfigChanges),
+            reveals);
   }
 
   private static void respond(ConsoleQuery query, CompletableFuture<String> response) {
@@ -138,7 +184,17 @@ public final class AdminPages {
   private static Status status(Throwable failure, ConsoleQuery query) {
     if (failure instanceof ConfigRejectedException && !query.revealsValues()) {
       return Status.INVALID_ARGUMENT.withDescription(
-          "the application rejects this version; reveal values and retry to see why");
+          "the application rejects this version; nothing was changed; reveal values and retry to see why");
+    }
+    if (failure instanceof ConfigRejectedException
+        && failure.getCause() instanceof IllegalArgumentException masked
+        && masked.getCause() instanceof RuntimeException ofReader) {
+      return Status.INVALID_ARGUMENT.withDescription(
+          "the application rejects this version; nothing was changed: "
+              + StoreException.describe(ofReader));
+    }
+    if (failure instanceof GuardFailedException) {
+      return Status.ABORTED.withDescription(failure.getMessage());
     }
     boolean isInvalid =
         failure instanceof RequestException && !(failure instanceof NotPermittedException);

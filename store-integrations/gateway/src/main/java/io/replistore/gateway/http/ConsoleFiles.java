@@ -40,6 +40,7 @@ final class ConsoleFiles {
           "partitions.js",
           "queues.js",
           "configurations.js",
+          "editor.js",
           "usage.js");
 
   private static final Map<String, String> TYPES =

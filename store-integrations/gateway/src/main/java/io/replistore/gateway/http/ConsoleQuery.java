@@ -1,10 +1,18 @@
 package io.replistore.gateway.http;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
 import io.replistore.api.admin.LockKind;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.admin.QueueKind;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigEdit;
+import io.replistore.api.error.StoreException;
+import io.replistore.gateway.shaded.google.gson.stream.JsonReader;
+import io.replistore.gateway.shaded.google.gson.stream.JsonToken;
 import io.replistore.gateway.shaded.grpc.Status;
+import java.io.IOException;
+import java.io.StringReader;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
@@ -12,10 +20,18 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The parameters of a console request. Each method throws the rejection of an invalid one. */
-record ConsoleQuery(Exchange exchange) {
+record ConsoleQuery(Exchange exchange, Bytes body) {
+  ConsoleQuery(Exchange exchange) {
+    this(exchange, Bytes.empty());
+  }
+
   /** Empty if the parameter is absent. */
   String optional(String name) {
     return exchange.parameter(name).stream().findFirst().orElse("");
+  }
+
+  boolean has(String name) {
+    return !exchange.parameter(name).isEmpty();
   }
 
   String text(String name) {
@@ -36,6 +52,32 @@ record ConsoleQuery(Exchange exchange) {
 
   long number(String name) {
     return parse(name, "an integer", Long::valueOf);
+  }
+
+  Revision revision(String name) {
+    return Revision.of(number(name));
+  }
+
+  /** Applies the body. A parser's message could quote a value, so the rejection omits it. */
+  void edit(ConfigEdit edit) {
+    try (JsonReader json = new JsonReader(new StringReader(Codec.utf8().decode(body)))) {
+      json.beginObject();
+      while (json.hasNext()) {
+        String name = json.nextName();
+        if (json.peek() == JsonToken.NULL) {
+          json.nextNull();
+          edit.delete(name);
+        } else {
+          edit.put(name, json.nextString());
+        }
+      }
+      json.endObject();
+      JsonToken unused = json.peek(); // Throws if more text follows.
+    } catch (IOException | IllegalStateException | StoreException | IllegalArgumentException e) {
+      throw invalid(
+          "body",
+          "a JSON object in UTF-8 that maps non-empty names to strings, or to null for a delete; nothing was changed");
+    }
   }
 
   Instant time(String name) {

@@ -2,8 +2,10 @@ package io.replistore.gateway.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.Bytes;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.netty.buffer.ByteBuf;
+import io.replistore.gateway.shaded.netty.buffer.ByteBufUtil;
 import io.replistore.gateway.shaded.netty.buffer.Unpooled;
 import io.replistore.gateway.shaded.netty.channel.ChannelFuture;
 import io.replistore.gateway.shaded.netty.channel.ChannelFutureListener;
@@ -36,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Exchange {
   private final ChannelHandlerContext context;
   private final HttpHeaders requested;
+  private final ByteBuf content;
   private final boolean keepsAlive;
   private final boolean isPost;
   private final OriginCheck originCheck;
@@ -59,6 +62,7 @@ final class Exchange {
       Runnable onEnd) {
     this.context = context;
     this.requested = request.headers();
+    this.content = request.content();
     this.isPost = request.method().equals(HttpMethod.POST);
     // Nothing after a malformed request is read.
     this.keepsAlive = HttpUtil.isKeepAlive(request) && request.decoderResult().isSuccess();
@@ -73,6 +77,11 @@ final class Exchange {
 
   boolean isPost() {
     return isPost;
+  }
+
+  /** A copy of the request's body. Call it on the connection's thread, before the response. */
+  Bytes body() {
+    return Bytes.of(ByteBufUtil.getBytes(content));
   }
 
   boolean hasHeader(String name) {

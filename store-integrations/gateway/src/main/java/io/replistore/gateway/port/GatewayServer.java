@@ -106,7 +106,7 @@ public final class GatewayServer implements AutoCloseable {
                     identity,
                     core.threads.blocking()),
                 config.hasConsole()
-                    ? Optional.of(console(store, context, config.hasConsoleOperations()))
+                    ? Optional.of(console(store, context, config))
                     : Optional.empty()),
             originCheck,
             core.callers,
@@ -170,7 +170,7 @@ public final class GatewayServer implements AutoCloseable {
   }
 
   private ConsolePages console(
-      ReplicatedStore store, GatewayContext context, boolean hasOperations) {
+      ReplicatedStore store, GatewayContext context, GatewayConfig config) {
     RequestMetrics metrics = new RequestMetrics();
     core.own(store.monitoring().addTimingListener(metrics));
     long millis = RequestMetrics.INTERVAL.toMillis();
@@ -183,7 +183,10 @@ public final class GatewayServer implements AutoCloseable {
         core.limiter,
         caller -> ClusterOverview.of(caller.store(), metrics, context.lastSnapshot().get()),
         core.threads.blocking(),
-        new AdminPages(new AdminAccess(core.limiter, core.threads.blocking()), hasOperations));
+        new AdminPages(
+            new AdminAccess(core.limiter, core.threads.blocking()),
+            config.hasConsoleOperations(),
+            config.hasConsoleConfigChanges()));
   }
 
   public List<InetSocketAddress> addresses() {

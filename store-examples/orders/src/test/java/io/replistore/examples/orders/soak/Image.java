@@ -127,6 +127,7 @@ final class Image {
       command.add("--spring.ssl.bundle.jks.store." + store + ".password=" + PASSWORD);
     }
     command.add("--management.endpoint.replistore.admin-operations=true");
+    command.add("--management.endpoint.replistore.config-changes=true");
     return command;
   }
 

@@ -32,9 +32,16 @@ record Operator(Fleet fleet, Http gateways) {
   }
 
   void revertLastFlag() {
+    JsonNode history = flagHistory();
     repair(
         "/configurations/revert",
-        Map.of("prefix", "/flags/", "revision", flagHistory().requiredAt("/1/revision").asLong()));
+        Map.of(
+            "prefix",
+            "/flags/",
+            "revision",
+            history.requiredAt("/1/revision").asLong(),
+            "seen",
+            history.requiredAt("/0/revision").asLong()));
   }
 
   /** A field of the queue; 0 if it is not listed. */

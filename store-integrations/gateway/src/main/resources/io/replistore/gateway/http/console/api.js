@@ -102,8 +102,8 @@ export const queryOf = parameters =>
   new URLSearchParams(Object.entries(parameters).flatMap(([name, values]) => [values].flat().filter(Boolean).map(value => [name, value])));
 
 /** A view or an operation of the admin API. Other sites cannot set the header. */
-export const admin = (name, parameters = {}, method = "GET") =>
-  json(`console/${name}?${queryOf(parameters)}`, { method, headers: { "Replistore-Console": "1" } });
+export const admin = (name, parameters = {}, method = "GET", body) =>
+  json(`console/${name}?${queryOf(parameters)}`, { method, body, headers: { "Replistore-Console": "1" } });
 
 /** Keys and folders below `prefix`, starting at `from`, and where the next page starts. */
 export async function keys(prefix, from) {

@@ -1,8 +1,14 @@
-// The configurations page, and the history of one configuration.
+// The configurations page, and the values and the history of one configuration.
 
+import { difference, editValues } from "./editor.js";
 import { page } from "./page.js";
 import { el, line, link, number, textOf, visible } from "./text.js";
 import { empty, heading, instance, label, note, status, table, time, value } from "./widgets.js";
+
+const OFF = "Editing is off. Enable it with replistore.gateway.console-config-changes or consoleConfigChanges().";
+const NO_VIEW = "To edit the values, use the console of a member that reads this configuration, because it validates them.";
+
+const unreadName = name => (name ? label(name) : "(the key that equals the prefix)");
 
 function state({ rejection, inEffect }) {
   if (rejection !== undefined) {
@@ -14,7 +20,7 @@ function state({ rejection, inEffect }) {
 const STATUS = [
   ["State", state],
   ["Keys that nothing reads", ({ unread, inEffect }) =>
-    unread.length > 0 ? el("code", { class: "poor" }, unread.map(label).join(", ")) : note(inEffect ? "none" : "–")],
+    unread.length > 0 ? el("code", { class: "poor" }, unread.map(unreadName).join(", ")) : note(inEffect ? "none" : "–")],
   ["Stored revision", config => number(config.revision), "number"],
   ["Revision in effect", config => (config.inEffect ? number(config.inEffect) : note("–")), "number"],
 ];
@@ -30,30 +36,67 @@ function edit({ name, before, after }) {
   return el("div", {}, el("code", {}, el("b", {}, label(name))), ": ", side(before, "unset"), " → ", side(after, "deleted"));
 }
 
-const revert = (prefix, { revision }) => ({
+const revert = (visit, prefix, { revision }) => ({
   name: "revert",
-  parameters: { prefix: btoa(prefix), revision },
+  async start(confirm) {
+    const parameters = { prefix: btoa(prefix), revision };
+    const { edits, revision: seen } = await visit.read("values", parameters);
+    return confirm({ parameters: { ...parameters, seen }, details: difference(edits) });
+  },
   label: "Revert to this",
   question: `Revert “${line(prefix)}” to revision ${number(revision)}?`,
-  effect: "This member validates the values of that version, and stores them as a new change. All later changes are undone on every instance.",
+  effect: "This member validates the values of that version, and stores them as a new change. All later changes are undone on every instance. Values that had a TTL are not restored.",
   outcome: stored => `Revision ${number(stored)} has the values of revision ${number(revision)}.`,
 });
+
+const changeValues = (prefix, { values, revision }) => ({
+  name: "change",
+  start: confirm => editValues(`Edit “${line(prefix)}”`, values, more => confirm({ ...more, label: "Apply" })),
+  parameters: { prefix: btoa(prefix), seen: revision },
+  label: "Edit values",
+  question: `Change “${line(prefix)}”?`,
+  effect: "This member validates the result, and stores all edits as one change for every instance.",
+  outcome: stored => `Revision ${number(stored)} has the new values.`,
+});
+
+const erase = (prefix, { revision }) => ({
+  name: "erase-history",
+  parameters: { prefix: btoa(prefix), seen: revision },
+  label: "Erase history",
+  question: `Erase the history of “${line(prefix)}”?`,
+  effect: "The old versions are deleted permanently, and the current values stay. To remove a secret, also compact the store and replace its backups.",
+  outcome: () => "Erased the old versions.",
+});
+
+function currentValues(visit, config, current) {
+  const hasView = Boolean(config.inEffect) || config.rejection !== undefined;
+  const obstacle = hasView ? !visit.hasConfigChanges && OFF : NO_VIEW;
+  const rows = table(["Name", ({ name }) => el("code", {}, label(name))], ["Value", each => value(each.value)]);
+  return [
+    heading("h2", "Values", !obstacle && visit.button(changeValues(visit.key, current), true)),
+    current.values.length > 0 ? rows(current.values) : empty("No values are stored."),
+    obstacle && el("small", {}, obstacle),
+  ];
+}
 
 async function detail(visit) {
   const prefix = btoa(visit.key);
   const [history, all] = await Promise.all([visit.read("history", { prefix }), visit.read("configurations", { filter: textOf(visit.key) })]);
   const config = all.items.find(each => each.prefix === prefix);
+  // Read last: masked values that are older than the status would never be redrawn.
+  const current = config && (await visit.read("values", { prefix }));
   const rows = table(
     ["Revision", ({ revision }) => [number(revision), revision === config?.inEffect && el("span", { class: "badge leader" }, "in effect")]],
     ["Changes", change => (change.edits.length > 0 ? change.edits.map(edit) : note(change === history.at(-1) ? "oldest known version" : "none"))],
     ["Time", change => time(change.time)],
     ["Changed by", change => [instance(change.instance), change.user && el("small", {}, `user ${label(change.user)}`)]],
-    ["", change => change.revision !== config?.revision && visit.button(revert(visit.key, change)), "buttons"],
+    ["", change => change.revision !== config?.revision && visit.button(revert(visit, visit.key, change), visit.hasConfigChanges), "buttons"],
   );
   return [
     heading("h1", line(visit.key), visit.revealButton()),
     config && table(...STATUS)([config]),
-    heading("h2", "History"),
+    config && currentValues(visit, config, current),
+    heading("h2", "History", config && visit.hasConfigChanges && visit.button(erase(visit.key, current), true)),
     history.length > 0 ? rows(history) : empty("No version has been recorded."),
   ];
 }

@@ -3,10 +3,12 @@
 import { admin } from "./api.js";
 import { el } from "./text.js";
 
+const ABORTED = 10;
 const UNAVAILABLE = 14;
+const STALE = "the configuration has changed since these values were read. Nothing was written. Cancel, and start again from the current values";
 
 /** Resolves with `outcome(result)`, or with undefined if the user cancels. */
-export function operate({ name, parameters, label, question, effect, outcome }, common) {
+export function operate({ name, parameters, body, label, question, effect, details, outcome }, common) {
   return new Promise(resolve => {
     const problem = el("p", { class: "problem", role: "alert" });
     const cancel = el("button", { type: "button", autofocus: true, onclick: () => dialog.close() }, "Cancel");
@@ -14,9 +16,10 @@ export function operate({ name, parameters, label, question, effect, outcome }, 
     const dialog = el(
       "dialog",
       // A request that was sent cannot be cancelled.
-      { class: "confirm", "aria-label": question, oncancel: event => cancel.disabled && event.preventDefault(), onclose: () => end() },
+      { class: details ? "confirm large" : "confirm", "aria-label": question, oncancel: event => cancel.disabled && event.preventDefault(), onclose: () => end() },
       el("h1", {}, question),
       el("p", {}, effect),
+      details,
       problem,
       el("div", { class: "actions" }, cancel, confirm),
     );
@@ -29,13 +32,15 @@ export function operate({ name, parameters, label, question, effect, outcome }, 
     async function run() {
       cancel.disabled = confirm.disabled = true;
       try {
-        end(outcome((await admin(name, { ...common, ...parameters }, "POST")).result));
+        end(outcome((await admin(name, { ...common, ...parameters }, "POST", body)).result));
         dispatchEvent(new Event("operation"));
       } catch (failure) {
+        const isStale = failure.code === ABORTED && parameters.seen !== undefined;
         problem.textContent = failure.code === UNAVAILABLE
           ? `The outcome is unknown: ${failure.message}. It is safe to retry.`
-          : `Failed: ${failure.message}.`;
-        cancel.disabled = confirm.disabled = false;
+          : `Failed: ${isStale ? STALE : failure.message}.`;
+        cancel.disabled = false;
+        confirm.disabled = isStale;
       }
     }
 

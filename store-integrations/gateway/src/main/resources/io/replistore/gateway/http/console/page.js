@@ -35,6 +35,7 @@ export function page(options) {
 
 /** One URL of a page, for as long as it is shown. */
 class Visit {
+  hasConfigChanges = false;
   #options;
   #timer;
   #round = 0;
@@ -87,6 +88,7 @@ class Visit {
     const { filter, after } = this.query;
     const response = await admin(name, { kind: this.kind, filter, after, reveal: this.#reveal, ...parameters });
     this.#hasOperations = response.hasOperations;
+    this.hasConfigChanges = response.hasConfigChanges;
     return response.result;
   }
 
@@ -101,15 +103,20 @@ class Visit {
     ];
   }
 
-  /** The button for an operation, if they are enabled. */
-  button(operation) {
-    this.#off.hidden = this.#hasOperations;
+  /**
+   * The button for an operation, if they are enabled. Its `start(confirm)` may add to the operation
+   * before the confirmation.
+   */
+  button(operation, isEnabled = false) {
+    isEnabled ||= this.#hasOperations;
+    this.#off.hidden = isEnabled;
+    const confirm = more => operate({ ...operation, ...more }, { kind: this.kind, reveal: this.#reveal });
     const onclick = async () => {
-      const outcome = await operate(operation, { kind: this.kind, reveal: this.#reveal });
+      const outcome = await (operation.start?.(confirm) ?? confirm()).catch(failure => `Failed: ${failure.message}.`);
       this.#outcome.textContent = outcome ?? "";
       this.refresh();
     };
-    return this.#hasOperations && el("button", { type: "button", class: "quiet", title: operation.question, onclick }, operation.label);
+    return isEnabled && el("button", { type: "button", class: "quiet", title: operation.question, onclick }, operation.label);
   }
 
   revealButton() {

@@ -3,7 +3,7 @@
 import { queryOf, session } from "./api.js";
 import { bytesOf, duration, el, line, link, visible } from "./text.js";
 
-const MASK = "******";
+export const MASK = "******";
 const NAME_LENGTH_MAX = 200;
 const VALUE_BYTES_MAX = 1024;
 

@@ -18,12 +18,14 @@ public final class AdminAccess {
   static final String SHOW_VALUES = "management.endpoint.replistore.show-values";
   private static final String ROLES = "management.endpoint.replistore.roles";
   private static final String OPERATIONS = "management.endpoint.replistore.admin-operations";
+  private static final String CONFIG_CHANGES = "management.endpoint.replistore.config-changes";
 
   private final ReplicatedStore store;
   private final Sanitizer sanitizer;
   private final Show showValues;
   private final Set<String> roles;
   private final boolean hasOperations;
+  private final boolean hasConfigChanges;
 
   public AdminAccess(
       ReplicatedStore store,
@@ -35,6 +37,7 @@ public final class AdminAccess {
     this.showValues = binder.bind(SHOW_VALUES, Show.class).orElse(Show.NEVER);
     this.roles = binder.bind(ROLES, Bindable.setOf(String.class)).orElse(Set.of());
     this.hasOperations = binder.bind(OPERATIONS, Boolean.class).orElse(false);
+    this.hasConfigChanges = binder.bind(CONFIG_CHANGES, Boolean.class).orElse(false);
   }
 
   Caller caller(SecurityContext security) {
@@ -50,12 +53,16 @@ public final class AdminAccess {
   }
 
   void checkEnabled(Route operation) {
-    if (!hasOperations) {
+    boolean isRepair = AdminOperations.REPAIRS.contains(operation);
+    boolean isEnabled =
+        (hasOperations && isRepair)
+            || (hasConfigChanges && ConfigOperations.ROUTES.contains(operation));
+    if (!isEnabled) {
       throw new Rejection(
           Rejection.FORBIDDEN,
           operation.path()
               + " is disabled; restrict the endpoint to operators, and set "
-              + OPERATIONS
+              + (isRepair ? OPERATIONS : CONFIG_CHANGES)
               + "=true");
     }
   }

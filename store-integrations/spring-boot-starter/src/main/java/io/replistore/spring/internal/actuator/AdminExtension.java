@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.actuator;
 
 import io.replistore.api.admin.Admin;
+import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.RequestException;
@@ -39,6 +40,7 @@ public abstract class AdminExtension {
       @Selector String view,
       @Nullable String name,
       @Nullable String kind,
+      @Nullable String revision,
       @Nullable String prefix,
       @Nullable String after,
       @Nullable String limit) {
@@ -49,6 +51,7 @@ public abstract class AdminExtension {
               new Parameters(route)
                   .with("name", name)
                   .with("kind", kind)
+                  .with("revision", revision)
                   .with("prefix", prefix)
                   .with("after", after)
                   .with("limit", limit);
@@ -74,6 +77,9 @@ public abstract class AdminExtension {
       @Nullable String last,
       @Nullable String ids,
       @Nullable String revision,
+      @Nullable String seen,
+      @Nullable String put,
+      @Nullable String delete,
       @Nullable String prefix,
       @Nullable String after,
       @Nullable String limit) {
@@ -91,6 +97,9 @@ public abstract class AdminExtension {
                   .with("last", last)
                   .with("ids", ids)
                   .with("revision", revision)
+                  .with("seen", seen)
+                  .with("put", put)
+                  .with("delete", delete)
                   .with("prefix", prefix)
                   .with("after", after)
                   .with("limit", limit);
@@ -179,6 +188,9 @@ public abstract class AdminExtension {
   }
 
   private static int statusOf(StoreException failure) {
+    if (failure instanceof GuardFailedException) {
+      return Rejection.CONFLICT;
+    }
     if (failure instanceof RequestException) {
       return WebEndpointResponse.STATUS_BAD_REQUEST;
     }

@@ -1,7 +1,5 @@
 package io.replistore.spring.internal.actuator;
 
-import io.replistore.api.Bytes;
-import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.LockKind;
@@ -9,8 +7,6 @@ import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.coordination.FencingToken;
-import io.replistore.api.error.ConfigRejectedException;
-import io.replistore.api.error.StoreException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +21,7 @@ final class AdminOperations {
   private static final String SERIES_EXAMPLE =
       "{\"id\": \"ID\", \"first\": \"2026-01-23T03:00:00Z\", \"last\": \"2026-01-31T03:00:00Z\"}";
 
-  static final List<Route> ROUTES =
+  static final List<Route> REPAIRS =
       List.of(
           new Route(
               "locks/release",
@@ -51,11 +47,10 @@ final class AdminOperations {
               AdminOperations::redrive),
           new Route(
               "dead-letters/discard", "name, kind, ids", IDS_EXAMPLE, AdminOperations::discard),
-          new Route(
-              "configurations/revert",
-              "prefix, revision",
-              "{\"prefix\": \"/flags/\", \"revision\": 42}",
-              AdminOperations::revert));
+          ConfigOperations.REVERT);
+
+  static final List<Route> ROUTES =
+      Stream.concat(REPAIRS.stream(), ConfigOperations.ROUTES.stream()).distinct().toList();
 
   private AdminOperations() {}
 
@@ -184,26 +179,7 @@ final class AdminOperations {
     return false;
   }
 
-  private static Map<String, Object> revert(Caller caller, Parameters request) {
-    Bytes prefix = Bytes.utf8(request.text("prefix"));
-    Revision version = Revision.of(request.number("revision", Long.MAX_VALUE));
-    Revision before = caller.kv().get(prefix).revision();
-    try {
-      Revision after = caller.admin().revert(prefix, version);
-      if (!after.isAfter(before)) {
-        throw unchanged("'" + prefix.utf8() + "' already has the values of revision " + version);
-      }
-      return Map.of("revision", after.value());
-    } catch (ConfigRejectedException e) {
-      throw unchanged(
-          "this instance rejects the values of revision "
-              + version
-              + "; choose another of GET history. Reason: "
-              + caller.maskRejection(prefix, StoreException.describe(e)));
-    }
-  }
-
-  private static Rejection unchanged(String reason) {
+  static Rejection unchanged(String reason) {
     return new Rejection(Rejection.CONFLICT, "nothing has changed: " + reason);
   }
 }

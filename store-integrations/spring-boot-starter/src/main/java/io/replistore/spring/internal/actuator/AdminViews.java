@@ -12,6 +12,8 @@ import io.replistore.api.admin.PageOptions;
 import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
+import io.replistore.api.config.ConfigValues;
+import io.replistore.api.config.ConfigVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ final class AdminViews {
           new Route("dead-letters", NAMED, "?name=mail", AdminViews::deadLetters),
           new Route("configurations", PAGED, "?prefix=/flags/", AdminViews::configurations),
           new Route("history", "prefix", "?prefix=/flags/", AdminViews::history),
+          new Route("values", "prefix, revision", "?prefix=/flags/", AdminViews::values),
           new Route("usage", "prefix", "?prefix=/orders/", AdminViews::usage));
 
   private AdminViews() {}
@@ -110,6 +113,40 @@ final class AdminViews {
             one -> one.prefix().utf8());
     return withNames(
         caller, request, page, (status, names) -> RecipeJson.configuration(status, caller, names));
+  }
+
+  static Optional<ConfigStatus> configuration(Admin admin, Bytes prefix) {
+    Optional<ConfigStatus> found = Optional.empty();
+    Optional<String> next = Optional.of("");
+    while (found.isEmpty() && next.isPresent()) {
+      String after = next.get();
+      Page<ConfigStatus> page = admin.configurations(o -> o.prefix(prefix.utf8()).after(after));
+      found = page.items().stream().filter(one -> one.prefix().equals(prefix)).findFirst();
+      next = page.next();
+    }
+    return found;
+  }
+
+  private static Map<String, Object> values(Caller caller, Parameters request) {
+    Bytes prefix = request.configuration(caller.admin());
+    ConfigVersion<ConfigValues> now = caller.admin().values(prefix);
+    ConfigValues values =
+        request.optional("revision").isPresent()
+            ? caller.admin().values(prefix, request.revision("revision"))
+            : now.value();
+    ValueMask mask = caller.mask();
+    Function<String, Map<String, Object>> item =
+        name ->
+            new Fields()
+                .put("name", mask.name(name, request))
+                .put("value", values.find(name).map(value -> mask.setting(prefix, name, value)))
+                .toMap();
+    return marked(
+        caller,
+        new Fields()
+            .put("seen", now.revision())
+            .put("items", values.names().stream().map(item).toList())
+            .toMap());
   }
 
   private static Map<String, Object> history(Caller caller, Parameters request) {

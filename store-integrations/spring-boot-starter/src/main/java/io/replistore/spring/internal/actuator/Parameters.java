@@ -1,5 +1,7 @@
 package io.replistore.spring.internal.actuator;
 
+import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.QueueKind;
@@ -23,7 +25,8 @@ final class Parameters {
 
   /** Rejects a parameter of another route, as the caller expects it to have an effect. */
   Parameters with(String name, @Nullable String value) {
-    if (value != null && !value.isEmpty()) {
+    // An unset shell variable must not make a revert unconditional.
+    if (value != null && (!value.isEmpty() || name.equals("seen"))) {
       if (!route.accepts(name)) {
         throw invalid(name + " does not apply here");
       }
@@ -53,6 +56,23 @@ final class Parameters {
       throw invalid(name + " must be a positive number" + bound + ": " + text);
     }
     return number;
+  }
+
+  Revision revision(String name) {
+    return Revision.of(number(name, Long.MAX_VALUE));
+  }
+
+  /** The prefix of a known configuration, because the endpoint must not expose other keys. */
+  Bytes configuration(Admin admin) {
+    Bytes prefix = Bytes.utf8(text("prefix"));
+    if (AdminViews.configuration(admin, prefix).isEmpty()) {
+      throw new Rejection(
+          Rejection.NOT_FOUND,
+          "'"
+              + prefix.utf8()
+              + "' is not a configuration; GET configurations lists the exact prefixes");
+    }
+    return prefix;
   }
 
   Instant time(String name) {

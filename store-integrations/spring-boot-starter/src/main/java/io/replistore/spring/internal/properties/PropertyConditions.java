@@ -49,6 +49,7 @@ public final class PropertyConditions {
       String listen = "replistore.gateway.listen";
       String console = "replistore.gateway.console";
       String operations = "replistore.gateway.console-operations";
+      String changes = "replistore.gateway.console-config-changes";
       Optional<Boolean> explicit = flag(environment, enabled);
       if (explicit.isPresent()) {
         return explicit.filter(isOn -> isOn).map(isOn -> enabled);
@@ -56,7 +57,8 @@ public final class PropertyConditions {
       return PropertyReader.text(environment, listen)
           .map(address -> listen)
           .or(() -> flag(environment, console).filter(isOn -> isOn).map(isOn -> console))
-          .or(() -> flag(environment, operations).filter(isOn -> isOn).map(isOn -> operations));
+          .or(() -> flag(environment, operations).filter(isOn -> isOn).map(isOn -> operations))
+          .or(() -> flag(environment, changes).filter(isOn -> isOn).map(isOn -> changes));
     }
 
     @Override

@@ -209,12 +209,14 @@ public record ReplistoreProperties(
   /**
    * The port for etcd clients.
    *
-   * @param enabled Whether to serve the etcd API. By default only if listen, console or
-   *     console-operations is set.
+   * @param enabled Whether to serve the etcd API. By default only if listen or one of the console
+   *     properties is set.
    * @param listen Address to listen on, as host:port.
    * @param console Whether to serve the web console at /console/.
    * @param consoleOperations Whether to serve the console with its operations, such as releasing a
-   *     lock. Otherwise it is read-only.
+   *     lock.
+   * @param consoleConfigChanges Whether to serve the console, and let it change and revert
+   *     configurations, and erase their histories.
    * @param clientUrls URLs that are advertised to clients. By default the listen address.
    * @param plaintextAllowed Whether to listen beyond loopback without TLS. Anyone who reaches the
    *     port can then read and write all data.
@@ -225,6 +227,7 @@ public record ReplistoreProperties(
       @DefaultValue("127.0.0.1:2379") String listen,
       @DefaultValue("false") boolean console,
       @DefaultValue("false") boolean consoleOperations,
+      @DefaultValue("false") boolean consoleConfigChanges,
       @DefaultValue List<String> clientUrls,
       @DefaultValue("false") boolean plaintextAllowed,
       @DefaultValue Tls tls) {}
