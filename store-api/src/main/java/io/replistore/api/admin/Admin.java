@@ -265,6 +265,7 @@ public interface Admin {
    * @param seen the revision of the {@link #values(Bytes) values} that the operator saw
    * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing was
    *     erased
+   * @throws InvalidArgumentException if the prefix has neither a history nor an open view
    * @since 0.6.0
    */
   default void eraseHistory(Bytes prefix, Revision seen) {

@@ -112,6 +112,15 @@ record ConfigEditor(
     return retry(
         () -> {
           List<KeyValue> records = keys.read(scope.store().kv(), "eraseHistory", o -> o);
+          if (records.isEmpty()
+              && views.isEmpty()
+              && scope.firstKeys(keys.unprotected(), 1).isEmpty()) {
+            // A success would make the operator believe that a secret is gone.
+            throw new InvalidArgumentException(
+                "prefix",
+                keys.prefix().toString(),
+                "must be that of a configuration with a history; check the prefix, including a final slash");
+          }
           ConfigHistory history = withCurrentValues(records);
           checkSeen(history);
           TxnResult result =

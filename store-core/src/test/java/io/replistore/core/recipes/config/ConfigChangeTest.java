@@ -178,6 +178,8 @@ class ConfigChangeTest {
     Revision rotated = put("password", "second-secret");
     assertThat(allValues()).contains("first-secret");
 
+    assertThatThrownBy(() -> admin.eraseHistory("/config", rotated))
+        .hasMessageContaining("a final slash");
     admin.eraseHistory(PREFIX, rotated);
     clock.advance(Duration.ofMinutes(1));
     Revision next = put("rate", "7");
@@ -255,7 +257,9 @@ class ConfigChangeTest {
     HistoryKeys keys = new HistoryKeys(Bytes.utf8(PREFIX));
     put("password", "first-secret");
     StoredValues local = StoredValues.readAll(store.kv(), keys.prefix());
-    admin.eraseHistory(PREFIX, put("password", "second-secret"));
+    try (ConfigView<Integer> view = open(20)) {
+      admin.eraseHistory(PREFIX, put("password", "second-secret"));
+    }
     store.kv().compact(put("rate", "7"));
     var caughtUp =
         new HistoryWriter.Observation(
