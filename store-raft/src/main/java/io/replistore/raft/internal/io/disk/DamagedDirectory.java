@@ -54,7 +54,7 @@ public final class DamagedDirectory {
       List.of(ASIDE, KeptData.NAME, DirectoryReplacement.OLD, "staging");
 
   private static final String FIRST_FILES =
-      "(IDENTITY|REPAIRS)(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|meta/WITNESS|"
+      "(IDENTITY|REPAIRS)(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|meta/WITNESS|FAILED_START.*|"
           + EtcdMarker.NAME;
 
   /** The free space that the new copy needs, as a multiple of the old one. */

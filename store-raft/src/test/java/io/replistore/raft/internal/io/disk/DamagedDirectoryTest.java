@@ -195,6 +195,7 @@ class DamagedDirectoryTest {
     assertThat(directory.isOfMember()).isTrue();
 
     Files.createFile(root.resolve("state/LOCK"));
+    Files.createFile(root.resolve("FAILED_START"));
     Files.createFile(root.resolve("member"));
     assertThat(directory.isOfMember()).isTrue();
 
