@@ -53,6 +53,13 @@ class CloudAndJasyptTest extends StoredPropertiesFixture {
     }
   }
 
+  @RefreshScope
+  public static class Client {
+    Client(Cloud application) {
+      application.created.incrementAndGet();
+    }
+  }
+
   @EnableScheduling
   @EnableConfigurationProperties({Flags.class, Db.class})
   @ImportAutoConfiguration({
@@ -73,6 +80,14 @@ class CloudAndJasyptTest extends StoredPropertiesFixture {
 
   private ConfigurableApplicationContext startCloud() {
     return application(store, Cloud.class, Job.class).run();
+  }
+
+  @Test
+  void refreshedBeanWithoutJobs_isNotCreatedBeforeItsNextCall() {
+    try (var context = application(store, Cloud.class, Client.class).run()) {
+      put(context, "flags/beta", "true");
+      assertThat(context.getBean(Cloud.class).created).hasValue(1);
+    }
   }
 
   @Test
@@ -137,13 +152,9 @@ class CloudAndJasyptTest extends StoredPropertiesFixture {
           .isEqualTo(new Db("hunter2", 4711))
           .isEqualTo(view.value());
 
-      put(context, "foreign", "ENC(damaged)");
+      put(context, "db/password", "ENC(foreign)");
       assertThat(status().rejection()).isEmpty();
-      put(context, "db/password", "ENC(damaged)");
-      assertThat(status().rejection().orElseThrow())
-          .contains("cannot decrypt")
-          .doesNotContain("damaged");
-      assertThat(view.rejected()).isPresent();
+      assertThat(view.value().password()).isEqualTo("ENC(foreign)");
     }
   }
 }

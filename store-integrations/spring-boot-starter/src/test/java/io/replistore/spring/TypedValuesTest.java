@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.config.ConfigView;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -41,35 +42,44 @@ class TypedValuesTest extends StoredPropertiesFixture {
     context.close();
   }
 
-  private void assertBothReject(String reason) {
-    awaitApplied(context);
-    assertThat(status().rejection().orElseThrow()).contains(reason);
-    assertThat(view.rejected().orElseThrow().cause()).hasMessageContaining(reason);
+  /** Starts with a configuration of which no earlier version is known. */
+  private void startWith(Map<String, Bytes> values) {
+    stop();
+    values.forEach((name, value) -> store.kv().put(Bytes.utf8("/new/shop/" + name), value));
+    store.kv().compact(store.status().revision());
+    context = application(store, Application.class).run("--replistore.config.prefix=/new/");
+    view = context.getBean(LiveConfigurations.class).view("/new/shop/", Shop.class);
+    assertThat(context.getBean(Shop.class)).isEqualTo(view.value());
+    assertThat(store.status().alarms()).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"blocked/N", "blocked.N", "blocked[N]", "replicas/N/host"})
-  void listWithAGap_isRejected(String form) {
-    for (String index : List.of("0", "1", "2")) {
-      put(context, "shop/" + form.replace("N", index), "host");
+  @ValueSource(strings = {"/%d", ".%d", "[%d]"})
+  void listWithGaps_hasAllEntriesInOrder(String form) {
+    Map<String, Bytes> values = new HashMap<>(Map.of("pages/404", Bytes.utf8("missing")));
+    for (int i : List.of(1, 2, 10)) {
+      values.put("blocked" + form.formatted(i), Bytes.utf8("host" + i));
+      values.put("replicas" + form.formatted(i) + "/pool", Bytes.utf8("" + i));
     }
-    put(context, "shop/pages/404", "a map may have gaps");
-    assertThat(store.status().alarms()).isEmpty();
+    startWith(values);
+    assertThat(view.value().blocked()).containsExactly("host1", "host2", "host10");
+    assertThat(view.value().replicas()).extracting(Db::pool).containsExactly(1, 2, 10);
+    assertThat(view.value().pages()).containsOnlyKeys(404);
 
-    store.kv().delete("/app/shop/" + form.replace("N", "1"));
-    assertBothReject("has no index 1");
+    store.kv().delete("/new/shop/blocked" + form.formatted(2));
+    awaitApplied(context);
+    assertThat(view.value().blocked()).containsExactly("host1", "host10");
+
+    String key = "/new/shop/replicas" + form.formatted(10) + "/pool";
+    store.kv().put(key, "many");
+    awaitApplied(context);
+    assertThat(view.rejected().orElseThrow().cause()).hasMessageContaining(key);
   }
 
   @Test
-  void textThatIsNotUtf8_isRejectedIfItIsUsed() {
-    Bytes latin = Bytes.of("Müller".getBytes(ISO_8859_1));
-    store.kv().put(Bytes.utf8("/app/shop/unused"), latin);
-    put(context, "shop/name", "\uFEFFMüller\r\n");
-    assertThat(view.value().name()).isEqualTo("Müller");
-    assertThat(store.status().alarms()).isEmpty();
-
-    store.kv().put(Bytes.utf8("/app/shop/name"), latin);
-    assertBothReject("\"/app/shop/name\" is not valid UTF-8");
+  void textThatIsNotUtf8_doesNotFailTheStart() {
+    startWith(Map.of("name", Bytes.of("Müller".getBytes(ISO_8859_1))));
+    assertThat(view.value().name()).isEqualTo("M\uFFFDller");
   }
 
   @Test

@@ -42,8 +42,9 @@ record CloudRefresh(ConfigurableApplicationContext context) {
     if (scope != null) {
       isComplete &= attempt("the refresh scope", () -> call(scope, "refreshAll"));
       // Spring Cloud would wait for the next call, which a bean with scheduled methods never gets.
+      // Other beans do wait: their creation may block, or depend on the listeners of this change.
       for (ConfiguredBean bean : beans) {
-        if (bean.isEagerlyRefreshed()) {
+        if (bean.losesJobsOnRefresh()) {
           isComplete &= attempt(bean.name(), () -> context.getBean(bean.name()));
         }
       }

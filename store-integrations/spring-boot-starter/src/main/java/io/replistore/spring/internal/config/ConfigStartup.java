@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -30,10 +29,12 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * Opens configuration views for beans. Local data is normally good enough to start with. It is not
  * on a new member, which would start with the defaults, or if it is invalid, which the cluster may
- * have corrected meanwhile, or if beans copy the values. In these cases this waits for the cluster.
- * Without a quorum it waits only briefly, because the quorum may need this instance and those that
- * are started after it. No quorum needs a client, so a client fails instead of starting with the
- * defaults.
+ * have corrected meanwhile. In these cases this waits for the cluster, but only briefly: the quorum
+ * may need this instance and those that are started after it. No quorum needs a client, so a client
+ * fails instead of starting with the defaults.
+ *
+ * <p>Beans copy the values of the property source, so that view always waits, and for longer if
+ * there is a quorum.
  */
 final class ConfigStartup {
   private static final Logger log = LoggerFactory.getLogger(ConfigStartup.class);
@@ -47,8 +48,8 @@ final class ConfigStartup {
   /** How long a member that has valid data looks for a quorum at most. */
   private static final Duration WITH_DATA_MAX = Duration.ofSeconds(5);
 
-  /** How long to wait with a quorum but without progress, which includes receiving a snapshot. */
-  private static final Duration STALLED_MAX = Duration.ofMinutes(5);
+  /** A member may never catch up, and its health is only visible once the application runs. */
+  private static final Duration WITH_QUORUM_MAX = Duration.ofMinutes(5);
 
   private final ConfigOptions options;
   private final Duration timeout;
@@ -82,7 +83,7 @@ final class ConfigStartup {
    * Opens a view.
    *
    * @param relax called while no valid configuration is known; true if the reader now accepts more
-   * @param needsCurrent whether to wait for the cluster even if the local data is valid
+   * @param needsCurrent whether to wait until this member has caught up, even if its data is valid
    */
   <T> ConfigView<T> open(
       Coordination coordination,
@@ -100,7 +101,7 @@ final class ConfigStartup {
             ? coordination.config(prefix, explained)
             : coordination.config(prefix, explained, o -> options);
     boolean isUsable = current(view).filter(now -> now.revision().isAfter(EMPTY_STORE)).isPresent();
-    boolean isCurrent = (needsCurrent || !isUsable) && awaitReady(view, isUsable);
+    boolean isCurrent = (needsCurrent || !isUsable) && awaitReady(view, isUsable, needsCurrent);
     while (current(view).isEmpty() && relax.getAsBoolean()) {
       reread(view);
     }
@@ -154,11 +155,11 @@ final class ConfigStartup {
         failure instanceof ExecutionException ? failure.getCause() : null);
   }
 
-  /** Waits for as long as this member catches up, and for {@code limit} without a quorum. */
-  static void await(Future<?> ready, Cluster cluster, Duration limit)
+  /** Waits for {@code limit} without a quorum, and for up to {@code withQuorum} more with one. */
+  static void await(Future<?> ready, Cluster cluster, Duration limit, Duration withQuorum)
       throws InterruptedException, ExecutionException, TimeoutException {
     long quorumNanos = System.nanoTime();
-    long progressNanos = quorumNanos;
+    long startNanos = quorumNanos;
     long logNanos = quorumNanos;
     while (true) {
       try {
@@ -175,10 +176,7 @@ final class ConfigStartup {
                   cluster.leader().filter(one -> !one.equals(cluster.self())).isPresent();
               default -> cluster.leader().isPresent();
             };
-        if (hasQuorum && Set.of("JOINING", "REPAIRING", "CATCHING_UP").contains(state)) {
-          progressNanos = now;
-        }
-        if (hasQuorum && now - progressNanos < STALLED_MAX.toNanos()) {
+        if (hasQuorum && now - startNanos < withQuorum.toNanos()) {
           quorumNanos = now;
         } else if (now - quorumNanos >= limit.toNanos()) {
           throw e;
@@ -191,14 +189,14 @@ final class ConfigStartup {
     }
   }
 
-  private boolean awaitReady(ConfigView<?> view, boolean isUsable) {
+  private boolean awaitReady(ConfigView<?> view, boolean isUsable, boolean needsCurrent) {
     Duration limit =
         hasTimedOut
             ? Duration.ZERO
             : isUsable ? Collections.min(List.of(timeout, WITH_DATA_MAX)) : timeout;
     try {
-      if (!isClient && !hasTimedOut && view instanceof StoreConfig<?> config) {
-        await(view.ready(), config.cluster(), limit);
+      if (needsCurrent && !isClient && view instanceof StoreConfig<?> config) {
+        await(view.ready(), config.cluster(), limit, WITH_QUORUM_MAX);
       } else {
         view.ready().get(limit.toNanos(), TimeUnit.NANOSECONDS);
       }

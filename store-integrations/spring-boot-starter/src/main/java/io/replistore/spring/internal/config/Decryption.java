@@ -1,8 +1,13 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.core.recipes.config.RejectionText;
 import java.lang.reflect.Method;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
@@ -14,6 +19,8 @@ import org.springframework.util.ReflectionUtils;
  * that exist before the store opens, and the checks need plain text before a version is installed.
  */
 final class Decryption {
+  private static final Logger log = LoggerFactory.getLogger(Decryption.class);
+
   private final @Nullable Object converter;
 
   Decryption(ApplicationContext context) {
@@ -46,14 +53,20 @@ final class Decryption {
     PropertySource<?> decrypted =
         (PropertySource<?>)
             Objects.requireNonNull(ReflectionUtils.invokeMethod(convert, converter, stored));
+    Set<String> warned = ConcurrentHashMap.newKeySet();
     return new MapPropertySource(stored.getName(), stored.getSource()) {
       @Override
       public @Nullable Object getProperty(String property) {
         try {
           return decrypted.getProperty(property);
         } catch (RuntimeException e) {
-          // Without the cause, which quotes the value.
-          throw new IllegalStateException("Jasypt cannot decrypt the stored property " + property);
+          // The application may decrypt it with another key. The exception quotes the value.
+          if (warned.add(property)) {
+            log.warn(
+                "Jasypt cannot decrypt a stored value, so beans get it as it is property={}",
+                RejectionText.of(property));
+          }
+          return stored.getProperty(property);
         }
       }
     };

@@ -1,8 +1,12 @@
 package io.replistore.spring.internal.config;
 
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
@@ -10,16 +14,55 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.core.env.PropertySource;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.EnumerablePropertySource;
 
 /**
- * Rejects a stored list with a missing index. Spring Boot does so only for indexes in brackets, and
- * otherwise drops the rest of the list.
+ * Renumbers stored lists with a missing index, because Spring Boot drops the entries after it. Only
+ * a binding can tell a list from a map with numeric keys, so it is aborted at a gap and repeated.
  */
 final class ListGaps extends AbstractBindHandler {
+  private static final Pattern ELEMENT = Pattern.compile("(?<=\\[)[^]]+|[^.\\[\\]]+");
+
+  private static final class GapException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    final transient Map<String, String> newNames;
+
+    GapException(Map<String, String> newNames) {
+      this.newNames = newNames;
+    }
+  }
+
   ListGaps(BindHandler parent) {
     super(parent);
+  }
+
+  /**
+   * Calls {@code bind}, which must pass its failures to {@link #rethrowGap}, until it finds no gap.
+   */
+  static <T> T closing(StoredProperties stored, Function<StoredProperties, T> bind) {
+    while (true) {
+      try {
+        return bind.apply(stored);
+      } catch (GapException gap) {
+        stored = stored.renamed(gap.newNames);
+      }
+    }
+  }
+
+  static void rethrowGap(Throwable failure) {
+    if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof GapException gap) {
+      throw gap;
+    }
+  }
+
+  @Override
+  public Object onFailure(
+      ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
+      throws Exception {
+    rethrowGap(error); // also with ignoreInvalidFields
+    return super.onFailure(name, target, context, error);
   }
 
   @Override
@@ -42,33 +85,44 @@ final class ListGaps extends AbstractBindHandler {
         return;
       }
       if (source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) {
-        if (source instanceof IterableConfigurationPropertySource names
-            && source.getUnderlyingSource() instanceof PropertySource<?> origin
+        if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> origin
             && origin.getName().equals(StorePropertySource.NAME)) {
-          checkIndexes(name, names);
+          checkIndexes(name, origin.getPropertyNames());
         }
         return;
       }
     }
   }
 
-  private static void checkIndexes(
-      ConfigurationPropertyName list, IterableConfigurationPropertySource names) {
-    Set<String> indexes =
-        names.stream()
-            .filter(list::isAncestorOf)
-            .map(
-                name ->
-                    name.getElement(
-                        list.getNumberOfElements(), ConfigurationPropertyName.Form.UNIFORM))
-            .filter(element -> element.matches("\\d+"))
-            .collect(Collectors.toSet());
-    for (int i = 0; i < indexes.size(); i++) {
-      if (!indexes.contains(Integer.toString(i))) {
-        throw new IllegalArgumentException(
-            "the list \"%s\" has no index %d; number its keys from 0 without gaps"
-                .formatted(list.getLastElement(ConfigurationPropertyName.Form.DASHED), i));
+  private static void checkIndexes(ConfigurationPropertyName list, String[] properties) {
+    Map<String, MatchResult> indexes = new HashMap<>();
+    for (String property : properties) {
+      if (list.isAncestorOf(StoredInputs.relaxed(property))) {
+        ELEMENT
+            .matcher(property)
+            .results()
+            .skip(list.getNumberOfElements())
+            .findFirst()
+            .filter(element -> element.group().matches("0|[1-9]\\d{0,17}"))
+            .ifPresent(index -> indexes.put(property, index));
       }
+    }
+    long[] used =
+        indexes.values().stream()
+            .mapToLong(index -> Long.parseLong(index.group()))
+            .distinct()
+            .sorted()
+            .toArray();
+    if (used.length > 0 && used[used.length - 1] >= used.length) {
+      Map<String, String> newNames = new HashMap<>();
+      indexes.forEach(
+          (property, index) -> {
+            int position = Arrays.binarySearch(used, Long.parseLong(index.group()));
+            newNames.put(
+                property,
+                property.substring(0, index.start()) + position + property.substring(index.end()));
+          });
+      throw new GapException(newNames);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigListener;
 import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
+import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -69,20 +71,21 @@ public final class LiveViews {
     PropertySources environment = with.context().getEnvironment().getPropertySources();
     boolean hasPropertySource = with.context().containsBean(StorePropertySource.BEAN);
     AtomicBoolean hasPlaceholders = new AtomicBoolean();
-    ConfigReader<T> reader =
-        values -> {
-          StoredProperties stored = new StoredProperties(prefix, values, ROOT + ".");
+    Set<String> warnings = ConcurrentHashMap.newKeySet();
+    BiFunction<StoredProperties, ConfigValues, T> bind =
+        (stored, values) -> {
           hasPlaceholders.compareAndSet(false, stored.hasPlaceholders());
           Set<String> read = new HashSet<>();
           PropertySource<?> source = with.binding().decrypted(stored.recording(read));
           BoundValues bound = new BoundValues(environment);
           try {
             T value = creator.apply(with.binding().binder(List.of(source), bound));
-            stored.requireText(read::contains);
+            stored.warn(read::contains, warnings);
             stored.reportUnread(
                 values, property -> !read.contains(property) || stored.isSkippedFile(property));
             return value;
           } catch (BindException e) {
+            ListGaps.rethrowGap(e);
             RuntimeException rejection = StoredProperties.rejection(stored.explain(e, bound));
             // The property source cannot check its values against views that open after it.
             throw hasPropertySource && stored.hasPlaceholders()
@@ -90,6 +93,11 @@ public final class LiveViews {
                 : rejection;
           }
         };
+    ConfigReader<T> reader =
+        values ->
+            ListGaps.closing(
+                new StoredProperties(prefix, values, ROOT + "."),
+                stored -> bind.apply(stored, values));
     ConfigView<T> view =
         open(
             prefix,

@@ -181,17 +181,22 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
       try {
         bind.accept(binding.binder(sources, values), sources);
         return List.of();
-      } catch (BindException e) {
-        return stored.explain(e, values);
       } catch (RuntimeException | LinkageError e) {
-        return List.of(values.mask(StoreException.describe(e)));
+        ListGaps.rethrowGap(e);
+        return e instanceof BindException failure
+            ? stored.explain(failure, values)
+            : List.of(values.mask(StoreException.describe(e)));
       }
     };
   }
 
   @Override
   public Map<String, Object> read(ConfigValues values) {
-    StoredProperties stored = new StoredProperties(prefix, values, "");
+    return ListGaps.closing(
+        new StoredProperties(prefix, values, ""), stored -> check(stored, values));
+  }
+
+  private Map<String, Object> check(StoredProperties stored, ConfigValues values) {
     if (stored.hasAnyIn("replistore")) {
       throw new IllegalArgumentException(
           "replistore.* properties cannot be set under \""
@@ -201,7 +206,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     MutablePropertySources sources = sourcesWith(stored.asMap());
     StoredInputs inputs = new StoredInputs(stored.asMap(), sources);
     Predicate<String> isDeclared = misspellings.declaredGiven(inputs.textsWithPlaceholders());
-    checkForms(stored, inputs, isDeclared);
+    stored.warn(isDeclared, warnings);
     List<String> problems =
         Stream.concat(
                 trials.stream().map(trial -> problems(trial, tolerance, stored, sources)),
@@ -218,20 +223,6 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
             .given(inputs.textsWithPlaceholders())
             .or(name -> stored.isFile(name) && !isDeclared.test(name)));
     return stored.asMap();
-  }
-
-  /** A key that no bean declares may be another application's, so it only causes a warning. */
-  private void checkForms(
-      StoredProperties stored, StoredInputs inputs, Predicate<String> isDeclared) {
-    stored.requireText(
-        isDeclared.and(name -> inputs.value(name).orElse("").equals(stored.asMap().get(name))));
-    List<String> found = stored.warnings(isDeclared.negate());
-    warnings.retainAll(found);
-    for (String warning : found) {
-      if (warnings.add(warning)) {
-        log.warn("stored property may be misread: {}", warning);
-      }
-    }
   }
 
   private List<String> classProblems(

@@ -99,7 +99,7 @@ final class StoredInputs {
         }
       }
     } catch (RuntimeException e) {
-      // It cannot be decrypted.
+      // Jasypt cannot decrypt the value of another source.
     }
     return Optional.ofNullable(stored.get(name)).map(Object::toString);
   }

@@ -6,18 +6,22 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.config.RejectionText;
 import io.replistore.core.recipes.config.TrackedValues;
 import io.replistore.spring.internal.properties.PropertyFormats;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -34,6 +38,7 @@ import org.springframework.validation.ObjectError;
  * reach the log and the actuator, so they contain no values.
  */
 final class StoredProperties {
+  private static final Logger log = LoggerFactory.getLogger(StoredProperties.class);
   private static final Pattern FILE_NAME = Pattern.compile("\\.(ya?ml|properties)$");
   private static final Pattern FILE_LINE = Pattern.compile("(?m)^[\\w.-]++(:\\s| ?=[^=\\r\\n])");
 
@@ -42,38 +47,58 @@ final class StoredProperties {
   private final Map<String, Object> properties = new LinkedHashMap<>();
   private final Map<ConfigurationPropertyName, String> descriptions = new HashMap<>();
 
-  /** The key of each property whose value is not UTF-8. */
-  private final Map<String, String> malformed = new LinkedHashMap<>();
+  private final List<Entry> entries;
 
-  /** The key of each property whose value looks like a YAML or properties file. */
-  private final Map<String, String> files = new LinkedHashMap<>();
+  /** The properties whose values look like a YAML or properties file. */
+  private final Set<String> files = new HashSet<>();
+
+  /** A stored value; {@code name} is its key without the prefix. */
+  private record Entry(String name, String property, Bytes value) {}
 
   /** No values. */
   StoredProperties(String prefix) {
-    this.prefix = prefix;
-    this.root = "";
+    this(prefix, List.of(), "");
   }
 
   /** Converts {@code values}; {@code root} is prepended to each property name. */
   StoredProperties(String prefix, ConfigValues values, String root) {
+    this(
+        prefix,
+        values.names().stream()
+            .map(name -> new Entry(name, root + dotted(name), values.find(name).orElseThrow()))
+            .toList(),
+        root);
+  }
+
+  private StoredProperties(String prefix, List<Entry> entries, String root) {
     this.prefix = prefix;
     this.root = root;
-    for (String name : values.names()) {
-      Bytes bytes = values.find(name).orElseThrow();
-      String text = bytes.utf8();
-      String value = StringUtils.trimLeadingCharacter(text, '\uFEFF').strip();
-      String property = root + dotted(name);
-      if (!Bytes.utf8(text).equals(bytes)) {
-        malformed.put(property, prefix + name);
-      } else if ((value.lines().count() > 1 || FILE_NAME.matcher(name).find())
+    this.entries = entries;
+    for (Entry entry : entries) {
+      String value = StringUtils.trimLeadingCharacter(entry.value().utf8(), '\uFEFF').strip();
+      if ((value.lines().count() > 1 || FILE_NAME.matcher(entry.name()).find())
           && FILE_LINE.matcher(value).find()) {
-        files.put(property, prefix + name);
+        files.add(entry.property());
       }
-      properties.put(property, value);
+      properties.put(entry.property(), value);
       descriptions.put(
-          ConfigurationPropertyName.adapt(property, '.'),
-          "key \"" + prefix + name + "\" has an invalid value");
+          ConfigurationPropertyName.adapt(entry.property(), '.'),
+          key(entry) + " has an invalid value");
     }
+  }
+
+  private String key(Entry entry) {
+    return "key \"" + prefix + entry.name() + "\"";
+  }
+
+  /** The same keys, with other names for some properties. */
+  StoredProperties renamed(Map<String, String> newNames) {
+    List<Entry> renamed = new ArrayList<>();
+    for (Entry entry : entries) {
+      String property = newNames.getOrDefault(entry.property(), entry.property());
+      renamed.add(new Entry(entry.name(), property, entry.value()));
+    }
+    return new StoredProperties(prefix, renamed, root);
   }
 
   /** Replaces slashes with dots, except in the brackets around a map key. */
@@ -85,39 +110,32 @@ final class StoredProperties {
     return Collections.unmodifiableMap(properties);
   }
 
-  /** Throws if a property that {@code isUsed} would have replacement characters. */
-  void requireText(Predicate<String> isUsed) {
-    List<String> problems = notText(isUsed).toList();
-    if (!problems.isEmpty()) {
-      throw rejection(problems);
+  /**
+   * Warns of values that are not text, or are files that no bean takes. They are not rejected,
+   * because the application may work with them.
+   *
+   * @param logged the view's previous warnings, which are not repeated; updated by this call
+   */
+  void warn(Predicate<String> isBound, Set<String> logged) {
+    Set<String> found = new TreeSet<>();
+    for (Entry entry : entries) {
+      if (!Bytes.utf8(entry.value().utf8()).equals(entry.value())) {
+        found.add(key(entry) + " is not valid UTF-8; store it as UTF-8 text");
+      } else if (isFile(entry.property()) && !isBound.test(entry.property())) {
+        found.add(
+            key(entry) + " holds a whole file, which is not parsed; store one key per property");
+      }
+    }
+    logged.retainAll(found);
+    for (String warning : found) {
+      if (logged.add(warning)) {
+        log.warn("stored property may be misread: {}", RejectionText.of(warning));
+      }
     }
   }
 
-  /** Describes the values that are not text or are whole files, among those selected. */
-  List<String> warnings(Predicate<String> isSelected) {
-    return Stream.concat(
-            notText(isSelected),
-            describe(
-                files,
-                isSelected,
-                "holds a whole file, which is not parsed; store one key per property"))
-        .map(RejectionText::of)
-        .toList();
-  }
-
-  private Stream<String> notText(Predicate<String> isSelected) {
-    return describe(malformed, isSelected, "is not valid UTF-8; store it as UTF-8 text");
-  }
-
-  private static Stream<String> describe(
-      Map<String, String> keys, Predicate<String> isSelected, String problem) {
-    return keys.keySet().stream()
-        .filter(isSelected)
-        .map(property -> "key \"" + keys.get(property) + "\" " + problem);
-  }
-
   boolean isFile(String property) {
-    return files.containsKey(property);
+    return files.contains(property);
   }
 
   /** Whether it holds a file that Spring Boot looks up, but then skips for the keys below it. */
@@ -130,8 +148,9 @@ final class StoredProperties {
   void reportUnread(ConfigValues values, Predicate<String> isUnread) {
     TrackedValues.reportUnread(
         values,
-        values.names().stream()
-            .filter(name -> isUnread.test(root + dotted(name)))
+        entries.stream()
+            .filter(entry -> isUnread.test(entry.property()))
+            .map(Entry::name)
             .collect(Collectors.toSet()));
   }
 

@@ -54,10 +54,18 @@ class ConfigStartupTest {
             Proxy.newProxyInstance(
                 Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, member);
 
-    Throwable failure = catchThrowable(() -> ConfigStartup.await(ready, cluster, Duration.ZERO));
+    Throwable failure =
+        catchThrowable(
+            () -> ConfigStartup.await(ready, cluster, Duration.ZERO, Duration.ofHours(1)));
 
     assertThat(failure == null ? null : failure.getClass())
         .isEqualTo(waits ? null : TimeoutException.class);
+    assertThatThrownBy(
+            () ->
+                ConfigStartup.await(
+                    new CompletableFuture<>(), cluster, Duration.ZERO, Duration.ZERO))
+        .as("a member that never catches up")
+        .isInstanceOf(TimeoutException.class);
   }
 
   /** Failing would keep the member from ever learning that the value has been corrected. */
