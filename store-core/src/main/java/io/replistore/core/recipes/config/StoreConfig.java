@@ -5,7 +5,6 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigListener;
@@ -386,8 +385,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
         this, scope, application, recorder.isPresent() && options.historyVersions() > 0);
   }
 
-  public Cluster cluster() {
-    return scope.cluster();
+  public ReplicatedStore store() {
+    return updater.store();
   }
 
   boolean isLive() {

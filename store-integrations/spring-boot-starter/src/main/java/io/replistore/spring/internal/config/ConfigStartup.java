@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.config.ConfigOptions;
@@ -22,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
@@ -49,7 +51,7 @@ final class ConfigStartup {
   private static final Duration WITH_DATA_MAX = Duration.ofSeconds(5);
 
   /** A member may never catch up, and its health is only visible once the application runs. */
-  private static final Duration WITH_QUORUM_MAX = Duration.ofMinutes(5);
+  private static final Duration STALLED_MAX = Duration.ofMinutes(5);
 
   private final ConfigOptions options;
   private final Duration timeout;
@@ -155,11 +157,16 @@ final class ConfigStartup {
         failure instanceof ExecutionException ? failure.getCause() : null);
   }
 
-  /** Waits for {@code limit} without a quorum, and for up to {@code withQuorum} more with one. */
-  static void await(Future<?> ready, Cluster cluster, Duration limit, Duration withQuorum)
+  /**
+   * Waits for {@code limit} without a quorum, and with one until {@code progress} has not changed
+   * for {@code stalledMax}.
+   */
+  static void await(
+      Future<?> ready, Cluster cluster, LongSupplier progress, Duration limit, Duration stalledMax)
       throws InterruptedException, ExecutionException, TimeoutException {
     long quorumNanos = System.nanoTime();
-    long startNanos = quorumNanos;
+    long progressNanos = quorumNanos;
+    long reached = progress.getAsLong();
     long logNanos = quorumNanos;
     while (true) {
       try {
@@ -176,7 +183,12 @@ final class ConfigStartup {
                   cluster.leader().filter(one -> !one.equals(cluster.self())).isPresent();
               default -> cluster.leader().isPresent();
             };
-        if (hasQuorum && now - startNanos < withQuorum.toNanos()) {
+        long position = progress.getAsLong();
+        if (position != reached) {
+          reached = position;
+          progressNanos = now;
+        }
+        if (hasQuorum && now - progressNanos < stalledMax.toNanos()) {
           quorumNanos = now;
         } else if (now - quorumNanos >= limit.toNanos()) {
           throw e;
@@ -189,6 +201,14 @@ final class ConfigStartup {
     }
   }
 
+  /**
+   * Changes with each applied write, and with each 16 MiB of a snapshot, but not with heartbeats.
+   */
+  private static long progressOf(ReplicatedStore member) {
+    return member.status().revision().value()
+        + (member.monitoring().peerTraffic().receivedBytes() >> 24);
+  }
+
   private boolean awaitReady(ConfigView<?> view, boolean isUsable, boolean needsCurrent) {
     Duration limit =
         hasTimedOut
@@ -196,7 +216,12 @@ final class ConfigStartup {
             : isUsable ? Collections.min(List.of(timeout, WITH_DATA_MAX)) : timeout;
     try {
       if (needsCurrent && !isClient && view instanceof StoreConfig<?> config) {
-        await(view.ready(), config.cluster(), limit, WITH_QUORUM_MAX);
+        await(
+            view.ready(),
+            config.store().cluster(),
+            () -> progressOf(config.store()),
+            limit,
+            STALLED_MAX);
       } else {
         view.ready().get(limit.toNanos(), TimeUnit.NANOSECONDS);
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
@@ -12,6 +13,7 @@ import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.InMemoryStore;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.lang.reflect.InvocationHandler;
@@ -20,6 +22,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,16 +60,34 @@ class ConfigStartupTest {
 
     Throwable failure =
         catchThrowable(
-            () -> ConfigStartup.await(ready, cluster, Duration.ZERO, Duration.ofHours(1)));
+            () -> ConfigStartup.await(ready, cluster, () -> 0, Duration.ZERO, Duration.ofHours(1)));
 
     assertThat(failure == null ? null : failure.getClass())
         .isEqualTo(waits ? null : TimeoutException.class);
     assertThatThrownBy(
             () ->
                 ConfigStartup.await(
-                    new CompletableFuture<>(), cluster, Duration.ZERO, Duration.ZERO))
+                    new CompletableFuture<>(), cluster, () -> 0, Duration.ZERO, Duration.ZERO))
         .as("a member that never catches up")
         .isInstanceOf(TimeoutException.class);
+  }
+
+  @Test
+  void await_hasNoLimitWhileTheMemberMakesProgress() throws Exception {
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    AtomicLong applied = new AtomicLong();
+    LongSupplier progress =
+        () -> {
+          if (applied.incrementAndGet() == 4) {
+            ready.complete(null);
+          }
+          return applied.get();
+        };
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      ConfigStartup.await(ready, store.cluster(), progress, Duration.ZERO, Duration.ofNanos(1));
+    }
+
+    assertThat(ready).isDone();
   }
 
   /** Failing would keep the member from ever learning that the value has been corrected. */
