@@ -57,7 +57,7 @@ spec:
         part: voter
     spec:
       terminationGracePeriodSeconds: 30
-      enableServiceLinks: false # a service named "store" would set STORE_PORT to a URL
+      enableServiceLinks: false # a service named "http" would set HTTP_PORT to a URL
       topologySpreadConstraints: # losing a node should cost at most one voter
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
@@ -90,8 +90,26 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: STORE_SERVICE
-              value: orders-store.$(POD_NAMESPACE).svc
+            - name: REPLISTORE_CLUSTER
+              value: orders
+            - name: REPLISTORE_MEMBER
+              value: $(POD_NAME)
+            - name: REPLISTORE_BIND_HOST
+              value: $(POD_IP) # the name of the pod may not be in the DNS yet
+            - name: REPLISTORE_ADDRESS
+              value: $(POD_NAME).orders-store.$(POD_NAMESPACE).svc:7400
+            - name: REPLISTORE_VOTERS
+              value: "3"
+            - name: REPLISTORE_ELECTION_TIMEOUT
+              value: 1s # containers may get little CPU time
+            - name: REPLISTORE_DATA_DIRECTORY
+              value: /data/store
+            - name: REPLISTORE_TLS_CERTIFICATE
+              value: /certificates/tls.crt
+            - name: REPLISTORE_TLS_PRIVATE_KEY
+              value: /certificates/tls.key
+            - name: REPLISTORE_TLS_TRUSTED_CA
+              value: /certificates/ca.crt
             - name: JDK_JAVA_OPTIONS
               value: -XX:MaxRAMPercentage=50 # the rest is for RocksDB and the JVM itself
           ports:

@@ -43,6 +43,7 @@ public final class Architecture {
                 "health",
                 "memory",
                 "recipes",
+                "settings",
                 "threads",
                 "time",
                 "tls",

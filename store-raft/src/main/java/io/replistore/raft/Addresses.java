@@ -13,10 +13,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Parses and validates the addresses in a configuration. */
 final class Addresses {
   private Addresses() {}
+
+  /** Keeps empty items, so that a variable that was not filled in is rejected. */
+  static List<String> split(String... lists) {
+    return Stream.of(lists)
+        .flatMap(list -> Stream.of(list.split(",", -1)))
+        .map(String::strip)
+        .toList();
+  }
+
+  static String ofPeer(MemberId self, List<String> peers) {
+    String address = parse("peers", peers).get(self);
+    if (address == null) {
+      throw new InvalidConfigException(
+          "peers", String.join(",", peers), "must contain this member as " + self + "=host:port");
+    }
+    return address;
+  }
 
   /**
    * Throws if {@code address} does not have the form {@code host:port}. Does not resolve the host.

@@ -8,7 +8,11 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.settings.Settings;
+import io.replistore.core.settings.SettingsReader;
+import io.replistore.core.settings.StoreKind;
 import io.replistore.core.util.HostPort;
+import io.replistore.raft.internal.MemberOptions;
 import io.replistore.raft.internal.common.identity.RecoveryPoint;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -498,8 +502,44 @@ public final class RaftStoreConfig {
     private String zone = "";
     private boolean neverVotes;
     private int learnersMax = 100;
+    private @Nullable Settings settings;
 
     private Builder() {}
+
+    /**
+     * Sets options from the {@code replistore.*} properties of the Spring Boot starter, such as
+     * {@code replistore.data-directory} or {@code REPLISTORE_DATA_DIRECTORY}. Other keys are
+     * ignored. An absent or empty property leaves its option unchanged, and {@code false} does not
+     * undo a call such as {@link #allowPlaintextOutsideLoopback}.
+     *
+     * @param sources {@code Properties}, {@code System.getenv()} or other maps; the last value of a
+     *     property wins
+     * @throws InvalidConfigException if a property is unknown or malformed. An unknown environment
+     *     variable is only logged, unless it looks like a typo
+     * @since 0.6.0
+     */
+    public Builder settings(Map<?, ?>... sources) {
+      return apply(SettingsReader.read(StoreKind.RAFT, null, sources));
+    }
+
+    /**
+     * Like {@link #settings(Map...)}, with a properties file as the first source.
+     *
+     * @throws InvalidConfigException also if the file cannot be read
+     * @since 0.6.0
+     */
+    public Builder settings(Path file, Map<?, ?>... overrides) {
+      return apply(
+          SettingsReader.read(StoreKind.RAFT, Objects.requireNonNull(file, "file"), overrides));
+    }
+
+    private Builder apply(Settings read) {
+      if (read.hasAny("tls.private-key", "tls.trusted-ca")) {
+        read.required("tls.certificate", Path.class, "tls.*");
+      }
+      settings = read;
+      return read.translating(() -> MemberOptions.apply(read, this, limits));
+    }
 
     /**
      * The name of the cluster. Required. It must be the same on all members, and clusters that can
@@ -527,8 +567,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Sets only the name of this member, for {@link #discover}: its address then defaults to that
-     * of the machine.
+     * Sets only the name of this member. Its address is then its entry in {@link #peers}, or with
+     * {@link #discover} that of the machine.
      *
      * @since 0.2.0
      */
@@ -550,9 +590,9 @@ public final class RaftStoreConfig {
 
     /**
      * The initial members that bootstrap the cluster, including this one, each as {@code
-     * name=host:port}. The list must be the same on all of them, and no name or address may occur
-     * twice. Addresses are compared as text, so {@code localhost} and {@code 127.0.0.1} count as
-     * different. Default: this member alone.
+     * name=host:port}; an argument may hold several, separated by commas. The list must be the same
+     * on all of them, and no name or address may occur twice. Addresses are compared as text, so
+     * {@code localhost} and {@code 127.0.0.1} count as different. Default: this member alone.
      *
      * <p>The names are only used at bootstrap. After that, the cluster itself stores its
      * membership, including all changes through {@link io.replistore.api.cluster.Membership}, and
@@ -563,7 +603,7 @@ public final class RaftStoreConfig {
      * alone: it adds the listed peers when they start with this option and an empty directory.
      */
     public Builder peers(String... nameAndAddress) {
-      peers = List.of(nameAndAddress);
+      peers = Addresses.split(nameAndAddress);
       return this;
     }
 
@@ -577,7 +617,7 @@ public final class RaftStoreConfig {
      *     name=host:port}
      */
     public Builder join(String... nameAndAddress) {
-      contacts = List.of(nameAndAddress);
+      contacts = Addresses.split(nameAndAddress);
       return this;
     }
 
@@ -1041,7 +1081,10 @@ public final class RaftStoreConfig {
       return MemberId.of(ConfigChecks.require("self", isDefault ? LocalHost.name() : selfName));
     }
 
-    private String addressOrDefault() {
+    private String addressOrDefault(MemberId self) {
+      if (selfAddress == null && !peers.isEmpty()) {
+        return Addresses.ofPeer(self, peers);
+      }
       boolean isDefault = selfAddress == null && discovery.isPresent();
       String address =
           ConfigChecks.require(
@@ -1060,10 +1103,19 @@ public final class RaftStoreConfig {
      *     value
      */
     public RaftStoreConfig build() {
+      if (settings == null) {
+        return validated();
+      }
+      RaftStoreConfig config = settings.translating(this::validated);
+      settings.requireOthers(voters.orElse(1), config.peers().size());
+      return config;
+    }
+
+    private RaftStoreConfig validated() {
       ConfigChecks.requireName("clusterName", clusterName);
       ConfigChecks.require("dataDirectory", dataDirectory);
       MemberId self = nameOrDefault();
-      String address = addressOrDefault();
+      String address = addressOrDefault(self);
       Founders known =
           new Founders(peers, contacts, initialMembers, voters, discovery.isPresent(), neverVotes);
       RaftStoreConfig config =

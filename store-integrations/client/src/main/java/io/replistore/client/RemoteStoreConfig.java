@@ -5,19 +5,26 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.client.internal.Client;
+import io.replistore.client.internal.ClientOptions;
 import io.replistore.client.internal.route.Login;
 import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.settings.Settings;
+import io.replistore.core.settings.SettingsReader;
+import io.replistore.core.settings.StoreKind;
 import io.replistore.core.tls.Plaintext;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a {@link RemoteStore}. Immutable.
@@ -72,8 +79,41 @@ public final class RemoteStoreConfig {
     private StoreLimits limits = StoreLimits.DEFAULT;
     private OptionalLong memoryBytes = OptionalLong.empty();
     private boolean isPlaintextAllowed;
+    private @Nullable Settings properties;
 
     private Builder() {}
+
+    /**
+     * Sets options from the {@code replistore.*} properties of the Spring Boot starter, such as
+     * {@code replistore.client.endpoints} or {@code REPLISTORE_CLIENT_ENDPOINTS}. Other keys are
+     * ignored. An absent or empty property leaves its option unchanged, and {@code false} does not
+     * undo a call such as {@link #allowPlaintextOutsideLoopback}.
+     *
+     * @param sources {@code Properties}, {@code System.getenv()} or other maps; the last value of a
+     *     property wins
+     * @throws InvalidConfigException if a property is unknown or malformed. An unknown environment
+     *     variable is only logged, unless it looks like a typo
+     * @since 0.6.0
+     */
+    public Builder settings(Map<?, ?>... sources) {
+      return apply(SettingsReader.read(StoreKind.CLIENT, null, sources));
+    }
+
+    /**
+     * Like {@link #settings(Map...)}, with a properties file as the first source.
+     *
+     * @throws InvalidConfigException also if the file cannot be read
+     * @since 0.6.0
+     */
+    public Builder settings(Path file, Map<?, ?>... overrides) {
+      return apply(
+          SettingsReader.read(StoreKind.CLIENT, Objects.requireNonNull(file, "file"), overrides));
+    }
+
+    private Builder apply(Settings read) {
+      properties = read;
+      return read.translating(() -> ClientOptions.apply(read, this, limits));
+    }
 
     /**
      * Sets the servers, all of one cluster, as {@code host:port} or as URLs. The default port is
@@ -168,6 +208,10 @@ public final class RemoteStoreConfig {
      * @throws InvalidConfigException if they are incomplete or contradict each other
      */
     public RemoteStoreConfig build() {
+      return properties == null ? validated() : properties.translating(this::validated);
+    }
+
+    private RemoteStoreConfig validated() {
       if (endpoints.isEmpty()) {
         throw new InvalidConfigException("endpoints", "[]", "must name at least one server");
       }

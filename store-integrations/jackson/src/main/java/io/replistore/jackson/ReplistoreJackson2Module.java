@@ -36,6 +36,7 @@ public final class ReplistoreJackson2Module extends SimpleModule {
     super("replistore");
     JsonForm.ALL.forEach(this::add);
     Mixins.ALL.forEach(this::setMixInAnnotation);
+    setSerializerModifier(new Jackson2Fallback());
   }
 
   private <T> void add(JsonForm<T> form) {

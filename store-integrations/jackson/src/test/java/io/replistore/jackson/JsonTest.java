@@ -8,14 +8,19 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.LeaderAbsence;
+import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -26,6 +31,32 @@ class JsonTest {
   @AfterEach
   void close() {
     store.close();
+  }
+
+  record Own(Duration time) {}
+
+  @Test
+  void healthAndStatus_needNoOtherModuleOfJackson2() throws IOException {
+    var mapper =
+        new com.fasterxml.jackson.databind.ObjectMapper()
+            .registerModule(new ReplistoreJackson2Module());
+    MemberHealth own = store.cluster().health().members().get(0);
+    MemberHealth other =
+        new MemberHealth(
+            own.member(),
+            own.condition(),
+            0,
+            Optional.of(Duration.ofSeconds(2)),
+            Optional.empty(),
+            own.report());
+
+    for (Object result :
+        List.of(store.status(), store.cluster().health(), store.cluster().localHealth(), other)) {
+      assertThat(mapper.readTree(mapper.writeValueAsString(result)))
+          .isEqualTo(mapper.readTree(Jackson.THREE.write(result)));
+    }
+    assertThatThrownBy(() -> mapper.writeValueAsString(new Own(Duration.ZERO)))
+        .hasMessageContaining("jsr310");
   }
 
   enum Jackson {

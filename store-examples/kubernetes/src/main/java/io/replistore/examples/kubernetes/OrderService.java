@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.RaftStore;
+import io.replistore.raft.RaftStoreConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
@@ -14,6 +15,8 @@ import java.util.concurrent.Executors;
 
 /** Keeps orders in the store, and serves them by HTTP: {@code PUT} and {@code GET /orders/7}. */
 public final class OrderService implements AutoCloseable {
+  static final String HTTP_PORT = "8080";
+
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
   private static final int UNAVAILABLE = 503;
@@ -37,10 +40,10 @@ public final class OrderService implements AutoCloseable {
 
   /** Serves until the process is terminated. */
   public static void main(String[] args) throws IOException {
-    Pod pod = Pod.of(System.getenv());
+    RaftStoreConfig config = RaftStoreConfig.builder().settings(System.getenv()).build();
+    int port = Integer.parseInt(System.getenv().getOrDefault("HTTP_PORT", HTTP_PORT));
     OrderService service =
-        new OrderService(
-            RaftStore.open(pod.config()), new InetSocketAddress(pod.ip(), pod.httpPort()));
+        new OrderService(RaftStore.open(config), new InetSocketAddress(config.bindHost(), port));
     Runtime.getRuntime().addShutdownHook(new Thread(service::close, "shutdown"));
   }
 

@@ -38,8 +38,10 @@ class DeploymentIT {
             System.getProperty("java.class.path"),
             OrderService.class.getName());
     builder.environment().putAll(environment);
-    builder.environment().put("STORE_DATA", volume.toString());
-    builder.environment().put("STORE_CERTIFICATES", certificates.toString());
+    builder.environment().put("REPLISTORE_DATA_DIRECTORY", volume.toString());
+    builder
+        .environment()
+        .replaceAll((name, value) -> value.replace("/certificates/", certificates + "/"));
     return builder;
   }
 

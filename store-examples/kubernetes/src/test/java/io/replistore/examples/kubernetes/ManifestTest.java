@@ -14,10 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,24 +45,19 @@ class ManifestTest {
   void environment_ofAPod_isWhatTheProgramReads(String file, String pod) throws IOException {
     Manifest set = Manifest.read(file, "StatefulSet");
     Map<String, String> environment = set.environment(pod, IP);
-    Set<String> read = new HashSet<>(Set.of("POD_NAMESPACE", "JDK_JAVA_OPTIONS"));
-    Pod program =
-        new Pod(
-            name -> {
-              read.add(name);
-              return environment.getOrDefault(name, "");
-            });
 
-    RaftStoreConfig config = program.config();
+    RaftStoreConfig config = config(environment);
 
-    assertThat(read).containsAll(environment.keySet());
+    assertThat(config.bindHost()).isEqualTo(IP);
+    assertThat(config.tls()).isPresent();
+    assertThat(config.electionTimeout()).hasSeconds(1);
     Manifest container = set.container();
     assertThat(config.bindPort()).isEqualTo(port(container, "store"));
-    assertThat(program.httpPort()).isEqualTo(port(container, "http"));
+    assertThat(Integer.parseInt(OrderService.HTTP_PORT)).isEqualTo(port(container, "http"));
     assertThat(config.dataDirectory().getParent())
         .hasToString(container.text("volumeMounts", "data", "mountPath"));
-    assertThat(program.text("STORE_CERTIFICATES", Pod.CERTIFICATES))
-        .isEqualTo(container.text("volumeMounts", "certificates", "mountPath"));
+    assertThat(environment.get("REPLISTORE_TLS_CERTIFICATE"))
+        .startsWith(container.text("volumeMounts", "certificates", "mountPath"));
     Manifest certificate = Manifest.read("certificate.yaml", "Certificate");
     String names = certificate.list("spec", "dnsNames").get(0).yaml().toString();
     assertThat(config.selfAddress()).matches(names.replace("*", "[^.]+") + ":7400");
@@ -80,7 +73,7 @@ class ManifestTest {
 
     assertThat(service.text("spec", "clusterIP")).isEqualTo("None");
     assertThat(set.text("spec", "serviceName")).isEqualTo(service.text("metadata", "name"));
-    assertThat(Pod.of(set.environment(pod, IP)).config().selfAddress())
+    assertThat(config(set.environment(pod, IP)).selfAddress())
         .isEqualTo(pod + "." + set.text("spec", "serviceName") + ".default.svc:7400");
   }
 
@@ -106,6 +99,10 @@ class ManifestTest {
     assertThat(Duration.parse("PT" + ca.text("duration"))).isGreaterThan(Duration.ofDays(5 * 365));
   }
 
+  private static RaftStoreConfig config(Map<String, String> environment) {
+    return RaftStoreConfig.builder().settings(environment).build();
+  }
+
   private static int port(Manifest container, String name) {
     return container.number("ports", name, "containerPort");
   }
@@ -113,10 +110,9 @@ class ManifestTest {
   @Test
   void voters_ofTheStatefulSet_bootstrapWithoutReaders() throws IOException {
     Manifest set = Manifest.read("orders.yaml", "StatefulSet");
-    RaftStoreConfig voter = Pod.of(set.environment("orders-1", IP)).config();
+    RaftStoreConfig voter = config(set.environment("orders-1", IP));
     RaftStoreConfig reader =
-        Pod.of(Manifest.read("readers.yaml", "StatefulSet").environment("orders-reader-0", IP))
-            .config();
+        config(Manifest.read("readers.yaml", "StatefulSet").environment("orders-reader-0", IP));
 
     assertThat(voter.peers()).hasSize(set.number("spec", "replicas"));
     assertThat(voter.voters()).hasValue(voter.peers().size());

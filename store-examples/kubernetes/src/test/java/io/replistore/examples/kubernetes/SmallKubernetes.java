@@ -109,8 +109,8 @@ final class SmallKubernetes implements AutoCloseable {
     started++;
     String ip = network + started / 250 + "." + (1 + started % 250);
     Map<String, String> environment = new TreeMap<>(manifest.environment(name, ip));
-    environment.put("STORE_GRACE_PERIOD", TIMEOUT.toString());
-    environment.put("STORE_PORT", Integer.toString(storePort));
+    environment.put("REPLISTORE_AUTOPILOT_GRACE_PERIOD", TIMEOUT.toString());
+    environment.replaceAll((variable, value) -> value.replace(":7400", ":" + storePort));
     environment.put("HTTP_PORT", Integer.toString(httpPort));
     environment.merge("JDK_JAVA_OPTIONS", options(manifest), (given, more) -> given + " " + more);
     Path volume = Files.createDirectories(volume(name));

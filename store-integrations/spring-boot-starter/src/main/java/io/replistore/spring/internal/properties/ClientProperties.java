@@ -1,6 +1,9 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.settings.Options;
+import io.replistore.core.settings.StoreKind;
+import io.replistore.core.settings.Typos;
 import io.replistore.spring.internal.properties.ReplistoreProperties.Mode;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,8 +16,8 @@ import org.springframework.core.env.Environment;
 /** Separates the properties of a client from those of a member, and hides its password. */
 public final class ClientProperties {
   public static final String SECTION = "replistore.client.";
-  public static final String PASSWORD = SECTION + "password";
-  public static final String HIDDEN = "******";
+  public static final String PASSWORD = Options.PASSWORD;
+  public static final String HIDDEN = Typos.HIDDEN;
 
   private static final Logger log = LoggerFactory.getLogger(ClientProperties.class);
 
@@ -35,7 +38,7 @@ public final class ClientProperties {
     new TreeMap<>(texts)
         .forEach(
             (property, text) -> {
-              if (text.isEmpty() || Options.applies(property, Mode.CLIENT)) {
+              if (text.isEmpty() || Options.applies(property, StoreKind.CLIENT)) {
                 return;
               }
               if (Options.isLenient(property)) {
@@ -51,10 +54,5 @@ public final class ClientProperties {
                           ? "use " + SECTION + connection.group(1)
                           : "remove it, or set it to an empty value"));
             });
-  }
-
-  /** {@code text} without the credentials of any URL in it. */
-  static String withoutCredentials(String text) {
-    return text.replaceFirst("(?s)^(\\w+://)?.*@", "$1" + HIDDEN + "@");
   }
 }

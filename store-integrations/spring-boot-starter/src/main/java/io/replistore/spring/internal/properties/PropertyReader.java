@@ -1,6 +1,11 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.settings.FormerProperties;
+import io.replistore.core.settings.Options;
+import io.replistore.core.settings.Settings;
+import io.replistore.core.settings.Typos;
+import io.replistore.core.settings.ValueFormats;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -28,6 +34,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -129,12 +136,30 @@ public final class PropertyReader {
 
   static void collect(String name, Class<?> type, Map<String, Class<?>> types) {
     if (!type.isRecord()) {
-      types.put(name.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT), type);
+      types.put(hyphenated(name), type);
       return;
     }
     for (RecordComponent component : type.getRecordComponents()) {
       collect(name + "." + component.getName(), component.getType(), types);
     }
+  }
+
+  /** Adds the bound values, with their defaults, in the types that {@link Settings} takes. */
+  static void flatten(String name, @Nullable Object value, Map<String, Object> values) {
+    if (value instanceof Record) {
+      for (RecordComponent part : value.getClass().getRecordComponents()) {
+        flatten(
+            name + "." + part.getName(),
+            ReflectionUtils.invokeMethod(part.getAccessor(), value),
+            values);
+      }
+    } else if (value != null) {
+      values.put(hyphenated(name), value instanceof DataSize size ? size.toBytes() : value);
+    }
+  }
+
+  private static String hyphenated(String name) {
+    return name.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
   }
 
   private void read(String name, Class<?> type) {
@@ -163,7 +188,7 @@ public final class PropertyReader {
 
   private void put(String name, String text, List<String> items) {
     boolean hasUrls = name.startsWith(ClientProperties.SECTION);
-    written.put(name, hasUrls ? ClientProperties.withoutCredentials(text) : text);
+    written.put(name, hasUrls ? Typos.withoutCredentials(text) : text);
     for (int i = 0; i < items.size(); i++) {
       normalized.put(name + "[" + i + "]", items.get(i));
     }
@@ -171,10 +196,10 @@ public final class PropertyReader {
 
   private static Object parse(String name, Class<?> type, String text) {
     if (type == Duration.class) {
-      return PropertyFormats.duration(name, text);
+      return ValueFormats.duration(name, text);
     }
     if (type == DataSize.class) {
-      return PropertyFormats.size(name, text);
+      return DataSize.ofBytes(ValueFormats.size(name, text));
     }
     if (type == Path.class) {
       // Certificates are only read, so they may well be on the class path.

@@ -1,12 +1,8 @@
 package io.replistore.spring.internal.properties;
 
-import io.replistore.api.StoreLimits;
 import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.maintenance.AutoCompaction;
-import io.replistore.core.BackupFolder;
-import io.replistore.core.InMemoryOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -138,8 +134,6 @@ public record ReplistoreProperties(
     @DefaultValue Backup backup,
     @DefaultValue Config config) {
 
-  private static final Duration HISTORY_DEFAULT = Duration.ofHours(1);
-
   /** The clock by which scheduled jobs fall due. */
   public enum JobClock {
     SYSTEM,
@@ -148,28 +142,6 @@ public record ReplistoreProperties(
 
   public String clusterOr(String applicationName) {
     return cluster == null ? applicationName : cluster;
-  }
-
-  StoreLimits limits() {
-    StoreLimits defaults =
-        mode == Mode.MEMORY ? InMemoryOptions.DEFAULT.limits() : StoreLimits.DEFAULT;
-    return defaults.toBuilder().quotaBytes(quota.toBytes()).build();
-  }
-
-  Duration rollbackWindow() {
-    return PropertyFormats.durationOrNever(
-        "replistore.finalize-upgrade-after", finalizeUpgradeAfter);
-  }
-
-  @Nullable BackupFolder restoreFolder() {
-    return restoreFrom == null ? null : new BackupFolder(restoreFrom);
-  }
-
-  AutoCompaction compaction() {
-    if (history == null) {
-      return new AutoCompaction.NearQuota(AutoCompaction.keepFor(HISTORY_DEFAULT));
-    }
-    return history.isZero() ? AutoCompaction.off() : AutoCompaction.keepFor(history);
   }
 
   /** The storage mode. */

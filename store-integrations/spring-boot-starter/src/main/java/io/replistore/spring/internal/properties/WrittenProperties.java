@@ -1,10 +1,11 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.tls.Plaintext;
+import io.replistore.core.settings.Settings;
+import io.replistore.core.settings.StoreKind;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -21,10 +22,6 @@ public record WrittenProperties(
     Function<InvalidConfigException, WrittenProperties> withoutVariable) {
   public WrittenProperties {
     texts = new TreeMap<>(texts);
-  }
-
-  public boolean isSetButEmpty(String property) {
-    return "".equals(texts.get(property));
   }
 
   /**
@@ -48,52 +45,14 @@ public record WrittenProperties(
         });
   }
 
-  /**
-   * {@code failure} in terms of the property that caused it; unchanged if there is none, as for an
-   * option of a customizer.
-   *
-   * @param section the prefix of the {@code tls} and {@code plaintext-allowed} properties
-   */
+  /** The properties in the form that fills a builder. */
+  public Settings settings() {
+    Map<String, Object> values = new HashMap<>();
+    PropertyReader.flatten(PropertyReader.PREFIX, bound, values);
+    return new Settings(StoreKind.valueOf(bound.mode().name()), values, texts);
+  }
+
   public InvalidConfigException translate(InvalidConfigException failure, String section) {
-    String reason =
-        failure
-            .reason()
-            .replace(
-                Plaintext.REMEDY,
-                "set %1$stls.*, or %1$splaintext-allowed=true".formatted(section));
-    boolean hasFiles =
-        texts.containsKey(section + "tls.certificate")
-            || (bound.mode() == ReplistoreProperties.Mode.CLIENT
-                && bound.client().tls().trustedCa() != null);
-    if (failure.option().equals("tls") && hasFiles) {
-      return restated(failure, section + "tls.*", failure.value(), reason);
-    }
-    return origin(failure)
-        .map(property -> restated(failure, property, texts.getOrDefault(property, ""), reason))
-        .orElse(failure);
-  }
-
-  /** Prefers a property that contains the rejected value; for a name, requires one. */
-  private Optional<String> origin(InvalidConfigException failure) {
-    List<String> set =
-        Options.origins(failure.option(), bound.mode())
-            .filter(property -> !texts.getOrDefault(property, "").isEmpty())
-            .toList();
-    boolean isName = failure.option().equals(Options.MEMBER_NAME);
-    return set.stream()
-        .filter(property -> texts.getOrDefault(property, "").contains(failure.value()))
-        .findFirst()
-        .or(() -> isName ? Optional.empty() : set.stream().findFirst());
-  }
-
-  /** Has no cause: Spring reports the root cause, which would name the option again. */
-  private static InvalidConfigException restated(
-      InvalidConfigException failure, String property, String text, String reason) {
-    boolean isPart = !text.equals(failure.value()) && text.contains(failure.value());
-    InvalidConfigException restated =
-        new InvalidConfigException(
-            property, text, isPart ? "has \"" + failure.value() + "\", which " + reason : reason);
-    restated.setStackTrace(failure.getStackTrace());
-    return restated;
+    return settings().translate(failure, section);
   }
 }

@@ -2,6 +2,7 @@ package io.replistore.spring.internal.store;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryOptions;
 import io.replistore.core.InMemoryStore;
@@ -9,12 +10,12 @@ import io.replistore.core.util.HostPort;
 import io.replistore.core.util.LocalAddresses;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.spring.RaftStoreCustomizer;
-import io.replistore.spring.internal.properties.Options;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.properties.ReplistoreProperties.Mode;
 import io.replistore.spring.internal.properties.WrittenProperties;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
@@ -24,6 +25,9 @@ import org.springframework.util.ClassUtils;
  * store-raft} or {@code store-client}, because either may be absent.
  */
 public final class StoreFactory {
+  static final AutoCompaction HISTORY_DEFAULT =
+      new AutoCompaction.NearQuota(AutoCompaction.keepFor(Duration.ofHours(1)));
+
   private static final String RAFT_CLASS = "io.replistore.raft.RaftStore";
   private static final String CLIENT_CLASS = "io.replistore.client.RemoteStore";
 
@@ -119,7 +123,13 @@ public final class StoreFactory {
     written.requireExpanded("replistore.backup.");
     try {
       return InMemoryStore.create(
-          defaults -> Options.apply(properties, InMemoryOptions.class, defaults));
+          defaults ->
+              written
+                  .settings()
+                  .applyTo(
+                      InMemoryOptions.class,
+                      defaults.autoCompaction(HISTORY_DEFAULT),
+                      defaults.limits()));
     } catch (InvalidConfigException e) {
       throw written.translate(e, "replistore.");
     }

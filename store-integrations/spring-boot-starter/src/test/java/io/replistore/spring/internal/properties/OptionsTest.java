@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.client.RemoteStoreConfig;
 import io.replistore.core.InMemoryOptions;
+import io.replistore.core.settings.Format;
+import io.replistore.core.settings.Option;
+import io.replistore.core.settings.Options;
+import io.replistore.core.settings.StoreKind;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.spring.internal.properties.ReplistoreProperties.Mode;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +20,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.util.unit.DataSize;
 
 class OptionsTest {
-  /** The options that take code, which no property can express. */
-  private static final Set<String> EXEMPT = Set.of("ticker");
+  /** The options that take code, which no property can express, or the properties themselves. */
+  private static final Set<String> EXEMPT = Set.of("ticker", "settings");
 
   @ParameterizedTest
   @EnumSource
-  void eachBuilderMethod_hasARowUnlessDeprecatedOrExempt(Mode mode) {
+  void eachBuilderMethod_hasARowUnlessDeprecatedOrExempt(StoreKind mode) {
     Class<?> builder =
         switch (mode) {
           case RAFT -> RaftStoreConfig.Builder.class;
@@ -39,6 +45,34 @@ class OptionsTest {
 
     assertThat(Options.of(mode).map(Option::setter).filter(name -> !name.isEmpty()))
         .hasSameElementsAs(methods);
+  }
+
+  @Test
+  void formats_matchTheTypesThatSpringBinds() {
+    Map<String, Class<?>> types = new HashMap<>();
+    PropertyReader.collect(PropertyReader.PREFIX, ReplistoreProperties.class, types);
+    Map<Class<?>, Format> formats =
+        Map.of(
+            String.class,
+            Format.TEXT,
+            List.class,
+            Format.LIST,
+            boolean.class,
+            Format.FLAG,
+            Integer.class,
+            Format.INT,
+            Long.class,
+            Format.LONG,
+            DataSize.class,
+            Format.SIZE,
+            Duration.class,
+            Format.DURATION,
+            Path.class,
+            Format.PATH);
+
+    assertThat(Options.TABLE)
+        .filteredOn(row -> row.format() != Format.SPRING)
+        .allMatch(row -> row.format() == formats.get(types.get(row.property())));
   }
 
   @Test

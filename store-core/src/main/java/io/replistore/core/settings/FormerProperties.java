@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.properties;
+package io.replistore.core.settings;
 
 import io.replistore.api.error.InvalidConfigException;
 import java.util.HashMap;
@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The deprecated names of properties, which still work. */
-final class FormerProperties {
+public final class FormerProperties {
   private static final Logger log = LoggerFactory.getLogger(FormerProperties.class);
 
   /** The former name of each renamed property. */
@@ -26,7 +26,7 @@ final class FormerProperties {
   }
 
   /** Adds the former names to the known properties, each with the type of its current name. */
-  static void addTo(Map<String, Class<?>> types) {
+  public static void addTo(Map<String, Class<?>> types) {
     NAMES.forEach(
         (name, former) -> {
           Class<?> type = types.get(name);
@@ -42,7 +42,7 @@ final class FormerProperties {
    * @param texts what the user wrote, by property
    * @throws InvalidConfigException if a property has different values under its two names
    */
-  static Map<String, Object> rename(Map<String, Object> values, Map<String, String> texts) {
+  public static Map<String, Object> rename(Map<String, Object> values, Map<String, String> texts) {
     Map<String, Object> renamed = new HashMap<>(values);
     NAMES.forEach(
         (name, former) -> {

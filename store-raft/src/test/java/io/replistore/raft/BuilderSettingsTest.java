@@ -1,0 +1,118 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.error.InvalidConfigException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BuilderSettingsTest {
+  private static final String FILE =
+      """
+      replistore.cluster=orders
+      replistore.member=b
+      replistore.peers=a=127.0.0.1:7400, b=127.0.0.1:7401
+      replistore.data-directory=data
+      server.port=8080
+      """;
+
+  @TempDir Path folder;
+
+  private RaftStoreConfig read(String more, Map<?, ?>... overrides) throws IOException {
+    Path file = Files.writeString(folder.resolve("store.properties"), FILE + more);
+    return RaftStoreConfig.builder().settings(file, overrides).build();
+  }
+
+  @Test
+  void self_findsItsAddressInAListOfPeers() throws IOException {
+    assertThat(
+            RaftStoreConfig.builder()
+                .clusterName("orders")
+                .self("b")
+                .peers("a=127.0.0.1:7400, b=127.0.0.1:7401")
+                .dataDirectory(Path.of("data"))
+                .build())
+        .hasToString(read("").toString());
+    assertThat(read("").selfAddress()).isEqualTo("127.0.0.1:7401");
+  }
+
+  @Test
+  void environment_overridesTheFile() throws IOException {
+    RaftStoreConfig config =
+        read(
+            "replistore.never-bootstraps=true\nreplistore.quota=1Gi\nreplistore.sessionTtl=1m",
+            Map.of(
+                "REPLISTORE_NEVER_BOOTSTRAPS",
+                "false",
+                "REPLISTORE_RESTORE_FROM",
+                folder,
+                "REPLISTORE_FORCE_NEW_CLUSTER",
+                "b:7c0e51d29a4b8f63:12"));
+
+    assertThat(config.neverBootstraps()).isFalse();
+    assertThat(config.limits().quotaBytes()).isEqualTo(1L << 30);
+    assertThat(config.sessionTtl()).hasMinutes(1);
+    assertThat(config.restoreFrom()).isPresent();
+    assertThat(config.forceNewCluster()).hasValue("b:7c0e51d29a4b8f63:12");
+  }
+
+  @Test
+  void variables_ofOtherPrograms_areNoTypos() throws IOException {
+    Map<String, String> others =
+        Map.of(
+            "REPLISTORE_PORT",
+            "tcp://127.0.0.1:1",
+            "REPLISTORE_BIND_PORT",
+            "tcp://127.0.0.1:1",
+            "REPLISTORE_PEERS_SERVICE_HOST",
+            "127.0.0.1",
+            "REPLISTORE_PEERS_PORT_1_TCP_PORT",
+            "1",
+            "REPLISTORE_VERSION",
+            "1");
+
+    assertThat(read("", others)).hasToString(read("").toString());
+    assertThatThrownBy(() -> read("", Map.of("REPLISTORE_VOTER", "3")))
+        .hasMessageContaining("did you mean replistore.voters?");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void file_withByteOrderMarkQuotesAndBlanks_meansTheSame(String charset) throws IOException {
+    String text = "\uFEFF" + FILE.replaceAll("=(.*)\n", " = \"$1\" \t\r\n");
+    Path file = Files.write(folder.resolve("windows.properties"), text.getBytes(charset));
+
+    assertThat(RaftStoreConfig.builder().settings(file).build()).hasToString(read("").toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "qouta=1GB | did you mean replistore.quota?",
+        "session-ttl=15 | has no unit",
+        "voters=2 | replistore.voters must be 1, 3, 5 or 7",
+        "member= | replistore.member must be given",
+        "member=c | replistore.peers must contain this member as c=",
+        "peers[0]=a=127.0.0.1:1 | separated by commas",
+        "tls.private-key=key.pem | replistore.tls.certificate must be set",
+        "backup.directory=backups | only read by the Spring Boot starter",
+        "client.password=hunter2 | of a client; remove it: ******",
+        "data-directory=C:\\data | has a backslash",
+        "data-directory=data # fast disk | has a comment",
+        "data-directory=${HOME} | unresolved placeholder"
+      })
+  void mistake_isExplained(String line, String message) {
+    assertThatThrownBy(() -> read("replistore." + line))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining(message);
+  }
+}
