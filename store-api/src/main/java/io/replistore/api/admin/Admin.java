@@ -10,6 +10,7 @@ import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.internal.ProblemCheck;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -44,6 +45,23 @@ import java.util.function.UnaryOperator;
  * @since 0.5.0
  */
 public interface Admin {
+  /**
+   * What needs attention in this store and the namespaces inside it, warnings first. The members'
+   * health is not included.
+   *
+   * <p>The cost is bounded: the call checks 1,000 recipes per list and 100 namespaces, and cuts the
+   * check short after 3 s. A limit that is reached, or a read that fails, is listed as {@link
+   * Problem.Kind#UNCHECKED}. The default implementation omits namespaces, the quota and recent
+   * changes.
+   *
+   * @since 0.6.0
+   */
+  default List<Problem> problems() {
+    ProblemCheck check = new ProblemCheck(revision -> Optional.empty());
+    check.recipes(this, "");
+    return check.problems();
+  }
+
   /** The locks, semaphores or elections that are held. */
   Page<LockStatus> locks(LockKind kind, UnaryOperator<PageOptions> options);
 

@@ -58,4 +58,15 @@ public final class MessageText {
     }
     return line.toString();
   }
+
+  /** The two largest units of {@code age}. */
+  public static String age(Duration age) {
+    if (age.toDays() > 0) {
+      return age.toDays() + " d " + age.toHoursPart() + " h";
+    }
+    if (age.toHours() > 0) {
+      return age.toHours() + " h " + age.toMinutesPart() + " min";
+    }
+    return (age.toMinutes() > 0 ? age.toMinutes() + " min " : "") + age.toSecondsPart() + " s";
+  }
 }

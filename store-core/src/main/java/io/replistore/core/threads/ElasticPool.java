@@ -260,7 +260,7 @@ public final class ElasticPool extends DaemonPool {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(first.progress().lastedNanos());
     String entry = StackInspector.entry(first);
     Object caller = first.progress().caller();
-    if (caller != null) { // else it has just returned
+    if (caller != null && seconds > 0) { // else the long call has just returned
       String waiting =
           caller instanceof CallTracker.Caller known ? known.waiting() : "its next calls";
       reports.accept(

@@ -82,7 +82,8 @@ final class ThreadActivity {
    * threshold, then each time the duration doubles.
    */
   boolean takeReport(long nanos) {
-    if (nanos < reportNanos) {
+    // A new thread has no threshold until its first call is sampled.
+    if (nanos == 0 || nanos < reportNanos) {
       return false;
     }
     reportNanos = 2 * nanos;

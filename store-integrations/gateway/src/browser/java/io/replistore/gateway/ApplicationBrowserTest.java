@@ -16,6 +16,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.gateway.Chromium.Screen;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
@@ -252,7 +253,7 @@ class ApplicationBrowserTest {
     open(InMemoryStore.create(), GatewayConfig.Builder::consoleOperations);
     shop.missedRuns("Billing.settle", 9);
 
-    go("", "has 9 missed runs");
+    go("", "9 missed runs");
     click("main", "9 missed runs");
     awaitText("main", "from 9 h ago to ");
     operate("tbody", "Rerun these 9", "Requested 9 reruns");
@@ -277,7 +278,7 @@ class ApplicationBrowserTest {
     shop.job("Billing.settle", Outcome.SUCCEEDED, Duration.ofHours(2));
 
     go("", "is overdue");
-    awaitText(".headline.poor", "Only the first");
+    awaitText(".headline.poor", "partitions is incomplete");
     click("main", "4 unowned partitions");
     awaitText("tbody", "0–3");
   }
@@ -287,8 +288,12 @@ class ApplicationBrowserTest {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, arguments) ->
-                method.getName().equals(name) ? result : method.invoke(target, arguments)));
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("problems")) {
+                return InvocationHandler.invokeDefault(proxy, method);
+              }
+              return method.getName().equals(name) ? result : method.invoke(target, arguments);
+            }));
   }
 
   @Test
@@ -306,7 +311,7 @@ class ApplicationBrowserTest {
         show("jobs/", "Failed", screen);
         show("partitions/", "All owned", screen);
         show("queues/", "payments", screen);
-        show("queues/payments", "card declined", screen);
+        show("queues/payments", "******", screen);
         show("configurations/", "limti", screen);
         show("configurations/flags/", "History", screen);
         show("usage/", "flags/", screen);
@@ -315,7 +320,7 @@ class ApplicationBrowserTest {
       show("", "dead letters", Screen.WALL);
 
       cluster.followers().forEach(TestMember::stop);
-      go("queues/payments", "card declined");
+      go("queues/payments", "******");
     }
   }
 
@@ -330,7 +335,7 @@ class ApplicationBrowserTest {
   private void plantProblems() {
     SharedQueue payments =
         shop.deadLetters(
-            "payments", "card declined", "java.net.SocketTimeoutException: Read timed out");
+            "payments", "******", "java.net.SocketTimeoutException: Read timed out");
     IntStream.range(0, 5).forEach(i -> payments.add("payment " + i));
     assertThat(payments.consumer().poll()).isPresent();
     served.store().coordination().queue("emails").add("welcome");
@@ -347,5 +352,27 @@ class ApplicationBrowserTest {
             browser.number(
                 "document.documentElement.scrollWidth - document.documentElement.clientWidth"))
         .isNotPositive();
+  }
+
+  @Test
+  void overview_reportsTheQuota_andLeadsIntoANamespace() throws Exception {
+    open(
+        InMemoryStore.create(o -> o.limits(o.limits().toBuilder().quotaBytes(1 << 20).build())),
+        GatewayConfig.Builder::consoleOperations);
+    TroubledShop team = new TroubledShop(served.store().namespace("/team-a/"));
+    team.deadLetters("mails", "declined " + TroubledShop.SECRET, "b");
+    team.config("flags/");
+    shop.job("poll", Outcome.SUCCEEDED, Duration.ofSeconds(3605));
+    served.put("big", "x".repeat(900_000));
+
+    go("jobs/", "due now");
+    go("", "was changed");
+    awaitText(".headline.poor h1", "of its quota");
+    browser.picture("overview-problems");
+    click("main", "2 dead letters");
+    awaitText("tbody", "******");
+    assertThat(browser.text("main")).contains("/team-a/").doesNotContain(TroubledShop.SECRET);
+    browser.picture("queue-namespace");
+    operate("tbody", "Discard", "Discarded 1 dead letter.");
   }
 }

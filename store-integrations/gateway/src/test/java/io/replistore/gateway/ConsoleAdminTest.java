@@ -275,4 +275,22 @@ class ConsoleAdminTest {
     open(GatewayConfig.Builder::consoleOperations);
     assertResponse(served.post("/console/" + path, "", OWN_PAGE), 400, text);
   }
+
+  @Test
+  void recipesInANamespace_areListedAndRepaired_withPermissionsForTheWholeKeys() throws Exception {
+    open(GatewayConfig.Builder::consoleOperations);
+    TroubledShop team = new TroubledShop(served.store().namespace("team/"));
+    team.deadLetters("q", "declined " + TroubledShop.SECRET);
+    String release = lockToRelease(team, "a") + "&namespace=team/";
+    assertMasked("dead-letters?kind=FIFO&name=q&namespace=team/", TroubledShop.SECRET);
+    Login root = Login.enable(served.channel());
+    root.permit(Permission.Type.READWRITE, "/coordination/", "/coordination0");
+    String[] user = as(Login.of(served.channel(), "u", "p"));
+    assertThat(view("problems", user)).doesNotContain("team");
+    assertResponse(served.post(release, "", user), 403, "may not read");
+
+    root.permit(Permission.Type.READWRITE, "team/", "team0");
+    assertThat(view("problems", user)).contains("DEAD_LETTERS", "\"namespace\":\"team/\"");
+    assertResponse(served.post(release, "", user), 200, "\"result\":true");
+  }
 }

@@ -271,6 +271,26 @@ class AdminEndpointTest {
           assertThat(get(context, 200, "queues", Map.of()).at("/items/0/depth").asInt())
               .isEqualTo(2);
           assertThat(attention(context)).doesNotContain("dead-letters");
+
+          SharedQueue inner =
+              context
+                  .getBean(ReplicatedStore.class)
+                  .namespace("t/")
+                  .coordination()
+                  .queue("q", o -> o.deliveriesMax(1));
+          inner.add("a");
+          try (QueueConsumer consumer = inner.consumer()) {
+            consumer.take(WAIT).orElseThrow().release(Duration.ZERO, "declined");
+          }
+          assertThat(get(context, 200, "problems", Map.of()).findValuesAsText("see"))
+              .contains("dead-letters?name=q&kind=fifo&namespace=t%2F");
+          post(
+              context,
+              200,
+              "dead-letters/redrive",
+              Map.of("name", "q", "limit", 1, "namespace", "t/"));
+          assertThat(inner.size()).isEqualTo(1);
+          get(context, 400, "usage", Map.of("namespace", "t"));
         });
   }
 

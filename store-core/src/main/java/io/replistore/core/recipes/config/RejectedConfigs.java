@@ -43,6 +43,15 @@ public final class RejectedConfigs {
         .toList();
   }
 
+  /** The namespaces inside {@code store} that have open views, relative to {@code store}. */
+  public List<Bytes> namespacesIn(RecipeStore store) {
+    Bytes outer = store.prefix();
+    return open.values().stream()
+        .filter(inner -> inner.startsWith(outer) && !inner.equals(outer))
+        .map(inner -> ConfigContent.name(outer, inner))
+        .toList();
+  }
+
   /** Why a view of {@code prefix} rejects its values, without these values. */
   public Optional<String> maskedReason(Bytes prefix) {
     return open.keySet().stream()

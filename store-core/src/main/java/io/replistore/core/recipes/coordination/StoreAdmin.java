@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.coordination;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ClaimedItem;
@@ -20,8 +21,13 @@ import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.error.InvalidBackupException.Problem;
+import io.replistore.api.internal.NamespaceAdmins;
+import io.replistore.api.internal.ProblemCheck;
 import io.replistore.core.recipes.admin.AdminScope;
+import io.replistore.core.recipes.admin.NamespaceSearch;
 import io.replistore.core.recipes.config.ConfigAdmin;
+import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.job.JobAdmin;
 import io.replistore.core.recipes.lock.LockAdmin;
 import io.replistore.core.recipes.partition.PartitionAdmin;
@@ -31,11 +37,42 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Passes each call to the package of its recipe, which alone knows its keys. */
-record StoreAdmin(AdminScope scope) implements Admin {
+record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
+  private static final int NAMESPACES_MAX = 100;
+
+  @Override
+  public List<Problem> problems() {
+    ProblemCheck check = new ProblemCheck(revision -> Optional.of(scope.ageOf(revision)));
+    check.quota(store);
+    check.recipes(this, "");
+    // A configuration that was never valid may have no history, so only its view reveals it.
+    Set<Bytes> namespaces =
+        new TreeSet<>(RejectedConfigs.of(scope.sessions()).namespacesIn(scope.store()));
+    check.attempt(
+        "namespaces",
+        () -> {
+          if (!new NamespaceSearch(scope, namespaces::add).run(check::hasTime)) {
+            check.truncated("namespaces", "only the start of large folders was searched");
+          }
+        });
+    int checked = 0;
+    for (Bytes namespace : namespaces) {
+      if (checked == NAMESPACES_MAX || !check.hasTime()) {
+        check.truncated("namespaces", "there are more than " + checked);
+        break;
+      }
+      check.recipes(NamespaceAdmins.of(store, namespace, scope.options()), namespace.utf8());
+      checked++;
+    }
+    return check.problems();
+  }
+
   @Override
   public Page<LockStatus> locks(LockKind kind, UnaryOperator<PageOptions> options) {
     return new LockAdmin(scope, kind).locks(options.apply(PageOptions.DEFAULT));

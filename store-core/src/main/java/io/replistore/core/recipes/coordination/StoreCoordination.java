@@ -151,7 +151,7 @@ final class StoreCoordination extends NamedRecipes
   @Override
   public Admin admin(UnaryOperator<AdminOptions> options) {
     AdminOptions chosen = Objects.requireNonNull(options.apply(AdminOptions.DEFAULT), "options");
-    return new StoreAdmin(new AdminScope(sessions, chosen));
+    return new StoreAdmin(application, new AdminScope(sessions, chosen));
   }
 
   @Override

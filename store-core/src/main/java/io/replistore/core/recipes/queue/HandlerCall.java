@@ -10,6 +10,7 @@ import io.replistore.core.threads.NeverBlocks;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.util.LoggedFailure;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -129,7 +130,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
         claim.deliveries(),
         claim.added().value(),
         logged,
-        cause);
+        cause == null ? null : LoggedFailure.of(cause));
   }
 
   private void release(String error, @Nullable Throwable cause, boolean waits) {

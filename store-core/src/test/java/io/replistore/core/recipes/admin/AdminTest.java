@@ -4,6 +4,7 @@ import static io.replistore.api.admin.LockKind.LOCK;
 import static io.replistore.api.admin.QueueKind.FIFO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
@@ -14,6 +15,7 @@ import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.error.InvalidBackupException.Problem;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
@@ -174,5 +176,44 @@ class AdminTest extends AdminContract {
     assertThat(queue("lock/a").get(0).key()).isEqualTo(key);
     assertThat(canWrite(next)).isTrue();
     assertLost(stuck);
+  }
+
+  @Test
+  void problems_listLocksWithoutWaiters_alsoInNamespacesBehindMuchData() {
+    try (ReplicatedStore large = InMemoryStore.create(o -> o.ticker(ticker))) {
+      for (int i = 0; i < 7_000; i++) {
+        large.kv().put("/a/" + i, "");
+      }
+      List<String> namespaces = List.of("/a", "/teams/b/", "c:");
+      namespaces.forEach(name -> large.namespace(name).coordination().lock("l").lock(LONG));
+      assertThat(large.coordination().admin().problems())
+          .map(Problem::kind)
+          .containsExactly(Problem.Kind.UNCHECKED);
+      ticker.advance(MINUTE.multipliedBy(2));
+
+      assertThat(large.coordination().admin().problems())
+          .filteredOn(problem -> problem.kind() == Problem.Kind.LOCK_STUCK)
+          .map(Problem::namespace)
+          .isEqualTo(namespaces);
+      Admin limited =
+          large.coordination().admin(o -> o.readable(keys -> keys.start().utf8().startsWith("c:")));
+      assertThat(limited.problems().toString()).contains("'c:'").doesNotContain("teams");
+    }
+  }
+
+  @Test
+  void problems_listARejectionInANamespace_andAChangeForAnHour() {
+    store.kv().put("t/flags/limit", "many");
+    var view =
+        store
+            .namespace("t/")
+            .coordination()
+            .config("flags/", values -> Integer.valueOf(values.text("limit", "0")));
+    await().until(() -> view.rejected().isPresent());
+    assertThat(admin.problems())
+        .map(problem -> problem.kind() + " " + problem.severity())
+        .containsExactly("CONFIG_REJECTED WARNING", "CONFIG_CHANGED INFO");
+    ticker.advance(MINUTE.multipliedBy(70));
+    assertThat(admin.problems()).map(Problem::kind).containsExactly(Problem.Kind.CONFIG_REJECTED);
   }
 }

@@ -33,7 +33,7 @@ public final class AdminJson {
   private static final Gson MASKED =
       REVEALED
           .newBuilder()
-          .registerTypeAdapter(DeadItem.class, masking("valueStart"))
+          .registerTypeAdapter(DeadItem.class, as(AdminJson::maskedDeadItem))
           .registerTypeAdapter(ConfigChange.Edit.class, masking("before", "after"))
           .registerTypeAdapter(ConfigStatus.class, masking("rejection"))
           .registerTypeAdapter(ShownValues.Value.class, masking("value"))
@@ -71,6 +71,16 @@ public final class AdminJson {
   private static JsonObject job(JobSummary job) {
     JsonObject json = PLAIN.toJsonTree(job).getAsJsonObject();
     json.addProperty("condition", JobCondition.of(job, Instant.now()).name());
+    return json;
+  }
+
+  /** A handler's error may quote the value. */
+  private static JsonObject maskedDeadItem(DeadItem item) {
+    JsonObject json = PLAIN.toJsonTree(item).getAsJsonObject();
+    json.addProperty("valueStart", MASK);
+    if (item.reason().filter(reason -> !reason.error().isEmpty()).isPresent()) {
+      json.getAsJsonObject("reason").addProperty("error", MASK);
+    }
     return json;
   }
 

@@ -1,9 +1,11 @@
 package io.replistore.gateway.console;
 
 import io.replistore.api.admin.JobSummary;
-import io.replistore.api.internal.job.JobDelays;
-import io.replistore.api.internal.job.JobFailures;
+import io.replistore.api.error.InvalidBackupException.Problem;
+import io.replistore.api.internal.ProblemRules;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Whether a job needs attention. This member's clock decides, because a browser's may be wrong. */
 enum JobCondition {
@@ -12,9 +14,11 @@ enum JobCondition {
   HEALTHY;
 
   static JobCondition of(JobSummary job, Instant now) {
-    if (JobDelays.overdueSince(job, now).isPresent()) {
-      return OVERDUE;
+    List<Problem> problems = new ArrayList<>();
+    new ProblemRules("", problems::add).job(job, now);
+    if (problems.isEmpty()) {
+      return HEALTHY;
     }
-    return JobFailures.toShow(job, now).isPresent() ? FAILED : HEALTHY;
+    return problems.get(0).kind() == Problem.Kind.JOB_OVERDUE ? OVERDUE : FAILED;
   }
 }

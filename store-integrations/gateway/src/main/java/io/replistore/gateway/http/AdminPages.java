@@ -21,7 +21,6 @@ import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Outcomes;
-import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -36,7 +35,8 @@ public final class AdminPages {
 
   private static final Map<String, Route> VIEWS =
       Map.ofEntries(
-          entry("application", (admin, q) -> ApplicationOverview.of(admin, Instant.now())),
+          entry("application", (admin, q) -> ApplicationOverview.of(admin)),
+          entry("problems", (admin, q) -> Map.of("items", admin.problems())),
           entry("locks", (admin, q) -> admin.locks(q.lockKind(), q::page)),
           entry("lock", (admin, q) -> admin.lock(q.lockKind(), q.text("name"))),
           entry("jobs", (admin, q) -> admin.jobs(q::page)),
@@ -124,7 +124,7 @@ public final class AdminPages {
     Route operation = OPERATIONS.getOrDefault(name, CONFIG_CHANGES.get(name));
     if (view != null) {
       ConsoleQuery query = new ConsoleQuery(exchange);
-      respond(query, access.view(caller, json(view, query)));
+      respond(query, access.view(caller, query.namespace(), json(view, query)));
     } else if (operation != null) {
       operate(exchange, caller, name, operation);
     }
@@ -149,7 +149,7 @@ public final class AdminPages {
           Status.PERMISSION_DENIED.withDescription("operations require the header " + OWN_PAGE));
     } else {
       ConsoleQuery query = new ConsoleQuery(exchange, exchange.body());
-      respond(query, access.operate(caller, json(operation, query)));
+      respond(query, access.operate(caller, query.namespace(), json(operation, query)));
     }
   }
 

@@ -50,6 +50,11 @@ record ConsoleQuery(Exchange exchange, Bytes body) {
     return parse(name, "Base64", text -> Bytes.of(Base64.getDecoder().decode(text)));
   }
 
+  /** Sent as text, as a problem has it. Empty if the parameter is absent. */
+  Bytes namespace() {
+    return Bytes.utf8(optional("namespace"));
+  }
+
   long number(String name) {
     return parse(name, "an integer", Long::valueOf);
   }

@@ -1,8 +1,10 @@
 package io.replistore.gateway.service;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.AdminOptions;
+import io.replistore.api.internal.NamespaceAdmins;
 import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.auth.Users;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
@@ -23,18 +25,24 @@ public final class AdminAccess {
   }
 
   /** Reads local data, authorized by users that are at least as new as that data. */
-  public <T> CompletableFuture<T> view(Caller caller, Function<Admin, T> view) {
-    return asUser(caller, user -> user.permit().confirm().thenCompose(granted -> read(user, view)));
+  public <T> CompletableFuture<T> view(Caller caller, Bytes namespace, Function<Admin, T> view) {
+    return asUser(
+        caller,
+        user -> user.permit().confirm().thenCompose(granted -> read(user, namespace, view)));
   }
 
   /**
    * Runs an operation after a read barrier, so it misses only an auth change that is committed
    * while it is in flight.
    */
-  public <T> CompletableFuture<T> operate(Caller caller, Function<Admin, T> operation) {
+  public <T> CompletableFuture<T> operate(
+      Caller caller, Bytes namespace, Function<Admin, T> operation) {
     return asUser(
         caller,
-        user -> user.permit().refresh(user.timeout()).thenCompose(granted -> run(user, operation)));
+        user ->
+            user.permit()
+                .refresh(user.timeout())
+                .thenCompose(granted -> run(user, namespace, operation)));
   }
 
   /** Admits every user, like a status request: only {@link Admin} knows which keys a call needs. */
@@ -43,11 +51,11 @@ public final class AdminAccess {
     return limiter.respondLike(StatusRequest.getDefaultInstance(), caller, action, failure -> {});
   }
 
-  private <T> CompletableFuture<T> read(Caller user, Function<Admin, T> view) {
+  private <T> CompletableFuture<T> read(Caller user, Bytes namespace, Function<Admin, T> view) {
     Permit permit = user.permit();
     Users before = permit.users();
     return permit
-        .after(run(user, view))
+        .after(run(user, namespace, view))
         .thenApply(
             result -> {
               if (!permit.users().isSameAs(before)) {
@@ -59,7 +67,7 @@ public final class AdminAccess {
             });
   }
 
-  private <T> CompletableFuture<T> run(Caller user, Function<Admin, T> call) {
+  private <T> CompletableFuture<T> run(Caller user, Bytes namespace, Function<Admin, T> call) {
     Access access = user.permit().access();
     AdminOptions options =
         new AdminOptions(
@@ -67,7 +75,7 @@ public final class AdminAccess {
             range -> isVisible(range) && access.mayRead(range),
             range -> isVisible(range) && access.mayWrite(range));
     return GatewayContext.on(
-        blocking, () -> call.apply(user.store().coordination().admin(defaults -> options)));
+        blocking, () -> call.apply(NamespaceAdmins.of(user.store(), namespace, options)));
   }
 
   private static boolean isVisible(KeyRange range) {

@@ -3,6 +3,7 @@ package io.replistore.core.recipes.job.schedule;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.threads.Tasks;
+import io.replistore.core.util.LoggedFailure;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -40,7 +41,7 @@ public record LoggingExecutor(String job, Executor threads, boolean isInline)
         throw failed; // to the test that advances the clock
       }
       Throwable cause = e instanceof UndeclaredThrowableException ? e.getCause() : e;
-      log.warn("a job has failed job={}", MessageText.line(job, 300), cause);
+      log.warn("a job has failed job={}", MessageText.line(job, 300), LoggedFailure.of(cause));
     } finally {
       onReady.accept(Optional.empty());
     }

@@ -1,48 +1,36 @@
 // The application's part of the overview: its problems, and a tile for each kind of recipe.
 
 import { admin } from "./api.js";
-import { failedRuns } from "./jobs.js";
-import { unowned } from "./partitions.js";
-import { el, line, link, number, plural } from "./text.js";
-import { label, recipeUrl, withQuery } from "./widgets.js";
+import { bytesOf, el, link, number, plural } from "./text.js";
+import { withQuery } from "./widgets.js";
 
 const EVERY_MILLIS = 15_000;
 
-const trouble = job => (job.condition === "OVERDUE" ? "is overdue" : `has ${failedRuns(job)}`);
-
-/** `problem` returns the sentence and the URL for a recipe that needs attention. */
 const TILES = [
-  {
-    view: "locks", title: "Locks", fine: "held", poor: "held long, with waiters",
-    problem: lock => [`Lock “${label(lock.name)}” has been held for over a minute, and has ${plural(lock.waiterCount, "waiter")}`, recipeUrl("locks", lock)],
-  },
+  { view: "locks", title: "Locks", fine: "held", poor: "held for over a minute" },
   { view: "elections", title: "Elections", fine: "with a leader" },
-  {
-    view: "jobs", title: "Jobs", fine: "on schedule", poor: "failed or overdue",
-    problem: job => [
-      `Job “${label(job.name)}” ${trouble(job)}`,
-      withQuery(link("jobs"), { filter: job.id }),
-    ],
-  },
-  {
-    view: "partitions", title: "Partition groups", fine: "fully owned", poor: "not fully owned",
-    problem: group => [
-      `Group “${label(group.name)}” has ${plural(unowned(group).length, "unowned partition")}`,
-      withQuery(link("partitions"), { filter: group.name }),
-    ],
-  },
-  {
-    view: "queues", title: "Queues", fine: "no dead letters", poor: "with dead letters or old items",
-    problem: queue => [`Queue “${label(queue.name)}” has ${queue.deadLetters > 0 ? plural(queue.deadLetters, "dead letter") : "an item that is over a minute old"}`, recipeUrl("queues", queue)],
-  },
-  {
-    view: "configurations", title: "Configurations", fine: "none rejected here", poor: "with a problem",
-    problem: ({ prefix, rejection, unread }) => [
-      `Configuration “${line(atob(prefix), 200)}” ${rejection ? "is rejected" : `has ${plural(unread.length, "key")} that nothing reads`}`,
-      link("configurations", atob(prefix)),
-    ],
-  },
+  { view: "jobs", title: "Jobs", fine: "on schedule", poor: "failed or overdue" },
+  { view: "partitions", title: "Partition groups", fine: "fully owned", poor: "not fully owned" },
+  { view: "queues", title: "Queues", fine: "no dead letters", poor: "with dead letters or old items" },
+  { view: "configurations", title: "Configurations", fine: "none rejected here", poor: "with a problem" },
 ];
+
+/** The page that has the details of each kind of problem. */
+const VIEWS = {
+  QUOTA_FILLING: "usage",
+  LOCK_STUCK: "locks",
+  JOB_OVERDUE: "jobs",
+  JOB_FAILED: "jobs",
+  PARTITIONS_UNOWNED: "partitions",
+  DEAD_LETTERS: "queues",
+  QUEUE_STALLED: "queues",
+  CONFIG_REJECTED: "configurations",
+  CONFIG_UNREAD: "configurations",
+  CONFIG_CHANGED: "configurations",
+};
+
+/** For each kind, so that many problems of one kind do not hide the others. */
+const SENTENCES_MAX = 3;
 
 let latest;
 let readAt = -Infinity;
@@ -61,23 +49,27 @@ export function expireApplication() {
   readAt = -Infinity;
 }
 
-/** At most one sentence for each kind of recipe. */
-export function applicationProblems({ result, failure }) {
-  if (failure) {
-    return [`Cannot check the application: ${failure.message}`];
-  }
-  return TILES.filter(({ view }) => result[view].first).map(({ view, problem }) => {
-    const { first, troubled } = result[view];
-    const [text, href] = problem(first);
-    const others = troubled > 1 && el("a", { href: link(view) }, ` (and ${plural(troubled - 1, "other")})`);
-    return el("span", {}, el("a", { href }, text), others);
+function sentence({ kind, namespace, name, recipeKind, description }, omitted) {
+  const view = VIEWS[kind];
+  const text = description[0].toUpperCase() + description.slice(1);
+  const href = ["jobs", "partitions"].includes(view)
+    ? withQuery(link(view), { namespace, filter: name })
+    : withQuery(link(view, bytesOf(name)), { namespace, kind: recipeKind });
+  return el("span", {}, view ? el("a", { href }, text) : text, omitted > 0 && ` (and ${plural(omitted, "other")})`);
+}
+
+function sentences({ problems }, severity) {
+  return [...new Set(problems.map(problem => problem.kind))].flatMap(kind => {
+    const all = problems.filter(problem => problem.kind === kind && problem.severity === severity);
+    return all.slice(0, SENTENCES_MAX).map((problem, index) => sentence(problem, index === SENTENCES_MAX - 1 ? all.length - SENTENCES_MAX : 0));
   });
 }
 
-/** Says which lists were too long to check, since they may hide a problem. Many locks are normal, so only their tile says it. */
-export const unchecked = ({ result }) =>
-  TILES.filter(({ view, problem }) => problem && view !== "locks" && result?.[view].isPartial)
-    .map(({ view, title }) => `Only the first ${number(result[view].count)} ${title.toLowerCase()} were checked`);
+export const applicationProblems = ({ result, failure }) =>
+  failure ? [`Cannot check the application: ${failure.message}`] : sentences(result, "WARNING");
+
+/** Information that does not change the headline's colour. */
+export const applicationNotes = ({ result }) => (result ? sentences(result, "INFO") : []);
 
 function tile({ view, title, fine, poor }, { count, isPartial, troubled }) {
   const calm = count === 0 ? "none" : isPartial && poor ? "not all checked" : fine;
@@ -91,7 +83,7 @@ export function tiles({ result }) {
   return el(
     "section",
     { class: "application", hidden: !isUsed },
-    el("h2", {}, "Application"),
+    el("h2", {}, result?.problems.some(problem => problem.namespace) ? "Application, outside namespaces" : "Application"),
     isUsed && el("dl", { class: "facts" }, TILES.map(each => tile(each, result[each.view]))),
   );
 }

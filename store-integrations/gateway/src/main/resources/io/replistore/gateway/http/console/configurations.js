@@ -3,7 +3,7 @@
 import { difference, editValues } from "./editor.js";
 import { page } from "./page.js";
 import { el, line, link, number, textOf, visible } from "./text.js";
-import { empty, heading, instance, label, note, status, table, time, value } from "./widgets.js";
+import { empty, heading, instance, label, note, status, table, time, value, withQuery } from "./widgets.js";
 
 const OFF = "Editing is off. Enable it with replistore.gateway.console-config-changes or consoleConfigChanges().";
 const NO_VIEW = "To edit the values, use the console of a member that reads this configuration, because it validates them.";
@@ -26,7 +26,7 @@ const STATUS = [
 ];
 
 async function list(visit) {
-  const name = ({ prefix }) => el("a", { href: link("configurations", atob(prefix)) }, line(atob(prefix)));
+  const name = ({ prefix }) => el("a", { href: withQuery(link("configurations", atob(prefix))) }, line(atob(prefix)));
   const nothing = "No configurations. They are listed once the application has opened them.";
   return visit.paged(await visit.read("configurations"), table(["Prefix", name], ...STATUS), nothing);
 }

@@ -75,12 +75,15 @@ function failures(visit, jobs) {
   return shown.length > 0 ? [heading("h2", "Missed and failed runs"), rows(shown), ...omitted] : [];
 }
 
+/** The record of a frequent job lags behind its runs, so a past time does not mean that the job is late. */
+const nextRun = job => (Date.parse(job.nextRun) <= Date.now() ? el("time", { datetime: job.nextRun, title: job.nextRun }, "due now") : time(job.nextRun));
+
 async function list(visit) {
   const rows = table(
     ["Job and ID", job => [label(job.name), scope(job)]],
     ["Last run", job => (job.lastRun ? run(job, job.lastRun) : note("none yet"))],
     ["Last success", job => time(job.lastSuccess), "wide"],
-    ["Next run", job => (job.condition === "OVERDUE" ? [status("bad", "Overdue"), el("small", {}, "due ", time(job.nextRun))] : time(job.nextRun))],
+    ["Next run", job => (job.condition === "OVERDUE" ? [status("bad", "Overdue"), el("small", {}, "due ", time(job.nextRun))] : nextRun(job))],
     ["Last failure", job => (job.lastFailure ? run(job, job.lastFailure) : note("none"))],
     ["", job => job.lastFailure && visit.button(rerun(job)), "buttons"],
   );

@@ -1,6 +1,6 @@
 // The overview page: problems first, then the members, this member's metrics, and the store's totals.
 
-import { applicationProblems, tiles, unchecked } from "./application.js";
+import { applicationNotes, applicationProblems, tiles } from "./application.js";
 import { chart } from "./charts.js";
 import { duration, el, number, plural, short, size } from "./text.js";
 
@@ -83,7 +83,7 @@ function headline(state) {
   const level = !worst ? "good" : isCritical ? "bad" : "poor";
   const count = state.members.length;
   const healthy = `${number(count)} of ${plural(count, "member")} healthy`;
-  const notes = [...unchecked(state.application), ...(worst && clusterProblems(state).length === 0 ? [healthy] : [])];
+  const notes = [...applicationNotes(state.application), ...(worst && clusterProblems(state).length === 0 ? [healthy] : [])];
   return el(
     "section",
     { class: `headline ${level}` },
@@ -175,7 +175,7 @@ function facts({ store, ...state }, newest) {
         "Quota",
         store.quotaBytes === 0 ? "None" : size(store.quotaBytes),
         store.quotaBytes > 0 && `${share < 1 ? "< 1" : number(Math.round(share))} % used`,
-        share > 80,
+        state.application.result?.problems.some(problem => problem.kind === "QUOTA_FILLING"),
       ),
       fact("Revision", number(store.revision), `history from revision ${number(store.oldestRevision ?? 1)}`),
       fact("Leases", number(store.leases)),

@@ -4,9 +4,10 @@
 import { admin } from "./api.js";
 import { operate } from "./operations.js";
 import { el, link } from "./text.js";
-import { empty, withQuery } from "./widgets.js";
+import { empty, label, withQuery } from "./widgets.js";
 
 const EVERY_MILLIS = 5_000;
+const DESTRUCTIVE = ["discard", "dismiss", "erase-history"];
 const OFF = "Operations are off. Enable them with --console-operations, replistore.gateway.console-operations or consoleOperations().";
 
 /**
@@ -60,7 +61,8 @@ class Visit {
       this.key && detail
         ? el("a", { href: withQuery(link(view), { kind: this.kind }) }, `‹ ${title}`)
         : el("div", { class: "heading" }, el("h1", {}, title), this.#tabs(), filter && this.#filter(filter));
-    return [heading, this.#outcome, this.#problem, this.#content, this.#off];
+    const scope = this.query.namespace ? [el("p", { class: "note" }, "Namespace ", el("code", {}, label(this.query.namespace)))] : [];
+    return [heading, ...scope, this.#outcome, this.#problem, this.#content, this.#off];
   }
 
   #tabs() {
@@ -85,8 +87,8 @@ class Visit {
 
   /** A view of the admin API, by default for the kind, the filter and the page in the URL. */
   async read(name, parameters) {
-    const { filter, after } = this.query;
-    const response = await admin(name, { kind: this.kind, filter, after, reveal: this.#reveal, ...parameters });
+    const { filter, after, namespace } = this.query;
+    const response = await admin(name, { kind: this.kind, namespace, filter, after, reveal: this.#reveal, ...parameters });
     this.#hasOperations = response.hasOperations;
     this.hasConfigChanges = response.hasConfigChanges;
     return response.result;
@@ -110,13 +112,13 @@ class Visit {
   button(operation, isEnabled = false) {
     isEnabled ||= this.#hasOperations;
     this.#off.hidden = isEnabled;
-    const confirm = more => operate({ ...operation, ...more }, { kind: this.kind, reveal: this.#reveal });
+    const confirm = more => operate({ ...operation, ...more }, { namespace: this.query.namespace, kind: this.kind, reveal: this.#reveal });
     const onclick = async () => {
       const outcome = await (operation.start?.(confirm) ?? confirm()).catch(failure => `Failed: ${failure.message}.`);
       this.#outcome.textContent = outcome ?? "";
       this.refresh();
     };
-    return isEnabled && el("button", { type: "button", class: "quiet", title: operation.question, onclick }, operation.label);
+    return isEnabled && el("button", { type: "button", class: DESTRUCTIVE.includes(operation.name) ? "quiet destructive" : "quiet", title: operation.question, onclick }, operation.label);
   }
 
   revealButton() {

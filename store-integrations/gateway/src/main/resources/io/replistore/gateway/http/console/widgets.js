@@ -1,7 +1,7 @@
 // What the application's pages are built from.
 
 import { queryOf, session } from "./api.js";
-import { bytesOf, duration, el, line, link, visible } from "./text.js";
+import { bytesOf, duration, el, line, link, parseLink, visible } from "./text.js";
 
 export const MASK = "******";
 const NAME_LENGTH_MAX = 200;
@@ -11,7 +11,9 @@ const VALUE_BYTES_MAX = 1024;
 export const label = text =>
   visible(text.slice(0, NAME_LENGTH_MAX)).replaceAll("\n", "\\n") + (text.length > NAME_LENGTH_MAX ? "…" : "");
 
-export const withQuery = (url, parameters) => `${url}?${queryOf(parameters)}`.replace(/\?$/, "");
+/** A link stays in the namespace of the current page, unless `parameters` has another. */
+export const withQuery = (url, parameters) =>
+  `${url}?${queryOf({ namespace: parseLink(location.hash).query.namespace, ...parameters })}`.replace(/\?$/, "");
 
 /** The URL of a lock or a queue. */
 export const recipeUrl = (view, { name, kind }) => withQuery(link(view, bytesOf(name)), { kind });

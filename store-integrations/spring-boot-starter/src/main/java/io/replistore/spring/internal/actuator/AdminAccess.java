@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.actuator;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import java.security.Principal;
 import java.util.Optional;
@@ -40,12 +41,13 @@ public final class AdminAccess {
     this.hasConfigChanges = binder.bind(CONFIG_CHANGES, Boolean.class).orElse(false);
   }
 
-  Caller caller(SecurityContext security) {
+  Caller caller(SecurityContext security, Optional<String> namespace) {
+    ReplicatedStore scope = namespace.map(Bytes::utf8).map(store::namespace).orElse(store);
     String user = Optional.ofNullable(security.getPrincipal()).map(Principal::getName).orElse("");
     try {
       return new Caller(
-          store.kv(),
-          store.coordination().admin(o -> o.user(user)),
+          scope.kv(),
+          scope.coordination().admin(o -> o.user(user)),
           new ValueMask(sanitizer, showValues.isShown(security, roles)));
     } catch (UnsupportedOperationException e) {
       throw new Rejection(Rejection.NOT_IMPLEMENTED, HolderKeys.NO_ADMIN);

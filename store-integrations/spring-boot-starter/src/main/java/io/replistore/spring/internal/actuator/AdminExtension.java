@@ -43,7 +43,8 @@ public abstract class AdminExtension {
       @Nullable String revision,
       @Nullable String prefix,
       @Nullable String after,
-      @Nullable String limit) {
+      @Nullable String limit,
+      @Nullable String namespace) {
     return respond(
         () -> {
           Route route = Route.find(AdminViews.ROUTES, view);
@@ -54,7 +55,8 @@ public abstract class AdminExtension {
                   .with("revision", revision)
                   .with("prefix", prefix)
                   .with("after", after)
-                  .with("limit", limit);
+                  .with("limit", limit)
+                  .with("namespace", namespace);
           return handle(route, security, request);
         });
   }
@@ -82,7 +84,8 @@ public abstract class AdminExtension {
       @Nullable String delete,
       @Nullable String prefix,
       @Nullable String after,
-      @Nullable String limit) {
+      @Nullable String limit,
+      @Nullable String namespace) {
     return post(
         subject + "/" + action,
         route -> {
@@ -102,7 +105,8 @@ public abstract class AdminExtension {
                   .with("delete", delete)
                   .with("prefix", prefix)
                   .with("after", after)
-                  .with("limit", limit);
+                  .with("limit", limit)
+                  .with("namespace", namespace);
           return handle(route, security, request);
         });
   }
@@ -164,7 +168,7 @@ public abstract class AdminExtension {
 
   private Map<String, Object> handle(Route route, SecurityContext security, Parameters request) {
     try {
-      return route.handler().apply(access.caller(security), request);
+      return route.handler().apply(access.caller(security, request.optional("namespace")), request);
     } catch (NotPermittedException e) {
       throw new Rejection(Rejection.FORBIDDEN, StoreException.describe(e));
     }

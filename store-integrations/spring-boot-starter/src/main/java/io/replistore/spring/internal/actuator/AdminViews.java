@@ -47,9 +47,15 @@ final class AdminViews {
           new Route("configurations", PAGED, "?prefix=/flags/", AdminViews::configurations),
           new Route("history", "prefix", "?prefix=/flags/", AdminViews::history),
           new Route("values", "prefix, revision", "?prefix=/flags/", AdminViews::values),
-          new Route("usage", "prefix", "?prefix=/orders/", AdminViews::usage));
+          new Route("usage", "prefix", "?prefix=/orders/", AdminViews::usage),
+          new Route("problems", "namespace", "?namespace=/team-a/", AdminViews::problems));
 
   private AdminViews() {}
+
+  /** Masks no names, because the overview has the same ones. */
+  private static Map<String, Object> problems(Caller caller, Parameters request) {
+    return Map.of("items", caller.admin().problems().stream().map(Attention::json).toList());
+  }
 
   private static Map<String, Object> locks(Caller caller, Parameters request, List<LockKind> all) {
     List<LockKind> kinds = request.kinds(all);

@@ -2,6 +2,7 @@ package io.replistore.spring.internal.actuator;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
+import io.replistore.api.internal.MessageText;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,7 +34,7 @@ final class Fields {
 
   /** Adds the age as text for people, and in seconds for scripts. */
   Fields age(String name, Duration age) {
-    return put(name, text(age)).put(name + "Seconds", age.toSeconds());
+    return put(name, MessageText.age(age)).put(name + "Seconds", age.toSeconds());
   }
 
   Fields since(Duration age) {
@@ -46,17 +47,6 @@ final class Fields {
 
   static String text(Enum<?> kind) {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /** The two largest units. */
-  static String text(Duration age) {
-    if (age.toDays() > 0) {
-      return age.toDays() + " d " + age.toHoursPart() + " h";
-    }
-    if (age.toHours() > 0) {
-      return age.toHours() + " h " + age.toMinutesPart() + " min";
-    }
-    return (age.toMinutes() > 0 ? age.toMinutes() + " min " : "") + age.toSecondsPart() + " s";
   }
 
   /** Hexadecimal, unless it is UTF-8. */

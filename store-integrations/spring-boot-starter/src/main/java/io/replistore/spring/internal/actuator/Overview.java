@@ -8,15 +8,16 @@ import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
+import io.replistore.api.error.InvalidBackupException.Problem;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.ProblemCheck;
+import io.replistore.api.internal.ProblemRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,20 +27,17 @@ final class Overview {
   /** A client needs several requests per recipe. After this time, each list gets only one step. */
   static final Duration TIME_MAX = Duration.ofSeconds(3);
 
-  private static final int STEP = 20;
-
   private final long deadlineNanos;
-  private final ReplicatedStore store;
+
   private final Admin admin;
   private final Map<String, Object> state;
-  private final Attention attention = new Attention();
 
   /** Once set, nothing more is read, as each request of a client would wait for its timeout. */
   private @Nullable String outage;
 
   Overview(ReplicatedStore store, Map<String, Object> state, Duration time) {
     this.deadlineNanos = System.nanoTime() + time.toNanos();
-    this.store = store;
+
     this.admin = store.coordination().admin();
     this.state = state;
   }
@@ -54,20 +52,17 @@ final class Overview {
       state.put("locks", holders(LockKind.LOCK, "holder"));
     } catch (StoreException e) {
       state.put("error", StoreException.describe(e));
-      failed("locks", e);
+      failed(e);
     }
-    List<QueueStatus> queues = read("queues", List.of(QueueKind.values()), admin::queues);
-    queues.forEach(attention::queue);
-    read("locks", List.of(LockKind.READ_WRITE_LOCK, LockKind.SEMAPHORE), admin::locks)
-        .forEach(attention::lock);
-    read("jobs", List.of(admin), Admin::jobs).forEach(attention::job);
-    read("partitions", List.of(admin), Admin::partitionGroups).forEach(attention::group);
-    read("configurations", List.of(admin), Admin::configurations).forEach(attention::configuration);
-    read("usage", List.of(store), (one, o) -> new Page<>(List.of(one.status()), Optional.empty()))
-        .forEach(status -> attention.quota(status, store.monitoring().reclaimableBytes()));
     state.put(
-        "queues", queues.stream().map(queue -> RecipeJson.queue(queue, name -> name)).toList());
-    state.put("attention", attention.problems());
+        "queues", queues().stream().map(queue -> RecipeJson.queue(queue, name -> name)).toList());
+    List<Problem> problems = new ArrayList<>();
+    if (outage == null) {
+      problems.addAll(admin.problems());
+    } else {
+      new ProblemRules("", problems::add).unchecked(Problem.Severity.WARNING, "problems", outage);
+    }
+    state.put("attention", Attention.of(problems));
   }
 
   /** An election beyond the end of a truncated list may have a leader. */
@@ -79,15 +74,7 @@ final class Overview {
   }
 
   private <T> Page<T> first(int count, Function<UnaryOperator<PageOptions>, Page<T>> list) {
-    List<T> items = new ArrayList<>();
-    Optional<String> next = Optional.empty();
-    do {
-      String after = next.orElse("");
-      Page<T> page = list.apply(o -> o.after(after).limit(STEP));
-      items.addAll(page.items());
-      next = page.next();
-    } while (next.isPresent() && items.size() < count && System.nanoTime() - deadlineNanos < 0);
-    return new Page<>(items, next);
+    return ProblemCheck.first(count, deadlineNanos, list);
   }
 
   private Map<String, Object> holders(LockKind kind, String role) {
@@ -95,9 +82,7 @@ final class Overview {
     if (page.next().isPresent()) {
       state.put("truncated", true);
     }
-    if (kind == LockKind.LOCK) {
-      items("locks", page).forEach(attention::lock);
-    }
+
     Map<String, Object> holders = new TreeMap<>();
     page.items().forEach(lock -> holders.put(lock.name(), holder(lock, role)));
     return holders;
@@ -118,32 +103,21 @@ final class Overview {
   /**
    * A failure is no "error" of the response: a client may lack access to recipes it does not use.
    */
-  private <K, T> List<T> read(
-      String view, List<K> sources, BiFunction<K, UnaryOperator<PageOptions>, Page<T>> list) {
-    List<T> items = new ArrayList<>();
-    for (K source : sources) {
-      if (outage != null) {
-        attention.unchecked(view, outage);
-        break;
-      }
+  private List<QueueStatus> queues() {
+    List<QueueStatus> queues = new ArrayList<>();
+    for (QueueKind kind : QueueKind.values()) {
       try {
-        items.addAll(items(view, first(PageOptions.DEFAULT.limit(), o -> list.apply(source, o))));
+        if (outage == null) {
+          queues.addAll(first(PageOptions.DEFAULT.limit(), o -> admin.queues(kind, o)).items());
+        }
       } catch (StoreException e) {
-        failed(view, e);
+        failed(e);
       }
     }
-    return items;
+    return queues;
   }
 
-  private <T> List<T> items(String view, Page<T> page) {
-    if (page.next().isPresent()) {
-      attention.unchecked(view, "there are more than " + page.items().size());
-    }
-    return page.items();
-  }
-
-  private void failed(String view, StoreException failure) {
-    attention.unchecked(view, StoreException.describe(failure));
+  private void failed(StoreException failure) {
     if (!(failure instanceof RequestException)) {
       outage = StoreException.describe(failure);
     }

@@ -32,6 +32,10 @@ record Route(
   }
 
   boolean accepts(String name) {
+    if (name.equals("namespace")) {
+      // The totals of arbitrary namespaces would reveal a masked key letter by letter.
+      return !path.equals("usage");
+    }
     return List.of(parameters.split(", ", -1)).contains(name);
   }
 

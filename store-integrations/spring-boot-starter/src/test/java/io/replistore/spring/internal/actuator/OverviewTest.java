@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.error.InvalidBackupException.Problem;
+import io.replistore.api.internal.ProblemRules;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +32,7 @@ class OverviewTest {
 
       assertThat((Map<?, ?>) state.get("locks")).hasSize(listed);
       assertThat(state.containsKey("truncated")).isEqualTo(isTruncated);
-      assertThat(String.valueOf(state.get("attention")).contains("incomplete"))
-          .isEqualTo(isTruncated);
+      assertThat(state).containsEntry("attention", List.of()); // has its own time limit
     }
   }
 
@@ -46,19 +48,20 @@ class OverviewTest {
             Optional.empty(),
             Optional.empty(),
             JobSummary.Outcome.RUNNING);
-    Attention attention = new Attention();
+    List<Problem> found = new ArrayList<>();
+    new ProblemRules("", found::add)
+        .job(
+            new JobSummary(
+                "id",
+                "job",
+                "scope",
+                false,
+                Optional.of(run),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(next)),
+            Instant.now());
 
-    attention.job(
-        new JobSummary(
-            "id",
-            "job",
-            "scope",
-            false,
-            Optional.of(run),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(next)));
-
-    assertThat(attention.problems()).hasSize(problems);
+    assertThat(Attention.of(found)).hasSize(problems);
   }
 }

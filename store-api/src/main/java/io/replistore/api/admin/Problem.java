@@ -1,0 +1,56 @@
+package io.replistore.api.admin;
+
+/**
+ * An entry of {@link Admin#problems}.
+ *
+ * @param kind what was found
+ * @param severity whether an operator should act
+ * @param namespace the recipe's namespace as UTF-8, relative to the store that was asked; empty for
+ *     that store's own recipes
+ * @param name the recipe's name, a job's ID or a configuration's prefix; for {@link Kind#UNCHECKED}
+ *     the list, such as {@code queues}; empty for the quota
+ * @param recipeKind the name of a {@link LockKind} or a {@link QueueKind}; empty for other subjects
+ * @param description one line for people. It names the subject, and quotes no stored value
+ * @since 0.6.0
+ */
+public record Problem(
+    Kind kind,
+    Severity severity,
+    String namespace,
+    String name,
+    String recipeKind,
+    String description) {
+  /** What was found. Later releases may add kinds. */
+  public enum Kind {
+    /** The data uses 80 % of the quota, without reclaimable history. Clients do not report this. */
+    QUOTA_FILLING,
+    /** A lock or a semaphore has had the same holder for a minute, with or without waiters. */
+    LOCK_STUCK,
+    /** A job's next run is a minute late, or 15 minutes while the job runs. */
+    JOB_OVERDUE,
+    /** A job has missed or failed runs. */
+    JOB_FAILED,
+    /** Partitions of a group have no owner. */
+    PARTITIONS_UNOWNED,
+    /** A queue has dead letters. */
+    DEAD_LETTERS,
+    /** A queue's oldest item is a minute old. */
+    QUEUE_STALLED,
+    /** This instance rejects the stored values of a configuration. */
+    CONFIG_REJECTED,
+    /** A configuration has keys that no view on this instance reads. */
+    CONFIG_UNREAD,
+    /** A configuration has changed in the last hour. A valid value may still be harmful. */
+    CONFIG_CHANGED,
+    /** A check has failed or has reached a limit, so problems may be missing. */
+    UNCHECKED
+  }
+
+  /** Whether an operator should act. */
+  public enum Severity {
+    /** Needs attention. */
+    WARNING,
+    /** May explain an incident, but also occurs in a healthy application. */
+    INFO
+  }
+}

@@ -1,0 +1,136 @@
+package io.replistore.api.internal;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.LockKind;
+import io.replistore.api.admin.Page;
+import io.replistore.api.admin.PageOptions;
+import io.replistore.api.admin.Problem;
+import io.replistore.api.admin.Problem.Severity;
+import io.replistore.api.admin.QueueKind;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.RequestException;
+import io.replistore.api.error.StoreException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** One call of {@link Admin#problems}: reads the lists within limits. Not thread-safe. */
+public final class ProblemCheck {
+  /** A client needs several requests per recipe. After this time, each list gets only one step. */
+  private static final Duration TIME_MAX = Duration.ofSeconds(3);
+
+  private static final int STEP = 20;
+
+  private final long deadlineNanos = System.nanoTime() + TIME_MAX.toNanos();
+  private final Set<Problem> found = new LinkedHashSet<>();
+  private final ProblemRules own = new ProblemRules("", found::add);
+  private final Function<Revision, Optional<Duration>> ages;
+
+  /** Once set, nothing more is read, as each request of a client would wait for its timeout. */
+  private @Nullable String outage;
+
+  /** Starts the time limit. {@code ages} returns the age of a revision, if that is known. */
+  public ProblemCheck(Function<Revision, Optional<Duration>> ages) {
+    this.ages = ages;
+  }
+
+  /** The problems so far, warnings first. */
+  public List<Problem> problems() {
+    return found.stream()
+        .sorted(Comparator.comparing(Problem::severity).thenComparing(Problem::kind))
+        .toList();
+  }
+
+  /** Whether the time limit allows further reads. */
+  public boolean hasTime() {
+    return System.nanoTime() - deadlineNanos < 0;
+  }
+
+  /** Checks the recipes that {@code admin} lists. */
+  public void recipes(Admin admin, String namespace) {
+    ProblemRules rules = new ProblemRules(namespace, found::add);
+    each(rules, "jobs", admin::jobs, job -> rules.job(job, Instant.now()));
+    each(rules, "partitions", admin::partitionGroups, rules::group);
+    each(
+        rules,
+        "configurations",
+        admin::configurations,
+        status -> rules.configuration(status, ages.apply(status.revision())));
+    for (QueueKind kind : QueueKind.values()) {
+      each(rules, "queues", page -> admin.queues(kind, page), rules::queue);
+    }
+    for (LockKind kind : EnumSet.complementOf(EnumSet.of(LockKind.ELECTION))) {
+      each(rules, "locks", page -> admin.locks(kind, page), rules::lock);
+    }
+  }
+
+  /** Checks the quota of {@code store}. */
+  public void quota(ReplicatedStore store) {
+    attempt("usage", () -> own.quota(store.status(), store.monitoring().reclaimableBytes()));
+  }
+
+  /** Reports that the check of {@code list} has reached a limit. */
+  public void truncated(String list, String reason) {
+    own.unchecked(Severity.INFO, list, reason);
+  }
+
+  /** Lists a failure of {@code check}. A client may lack access to recipes that it does not use. */
+  public void attempt(String list, Runnable check) {
+    if (outage != null) {
+      own.unchecked(Severity.WARNING, list, outage);
+      return;
+    }
+    try {
+      check.run();
+    } catch (StoreException e) {
+      String reason = StoreException.describe(e);
+      own.unchecked(
+          e instanceof NotPermittedException ? Severity.INFO : Severity.WARNING, list, reason);
+      if (!(e instanceof RequestException)) {
+        outage = reason;
+      }
+    }
+  }
+
+  private <T> void each(
+      ProblemRules rules,
+      String name,
+      Function<UnaryOperator<PageOptions>, Page<T>> list,
+      Consumer<T> rule) {
+    attempt(
+        name,
+        () -> {
+          Page<T> page = first(PageOptions.LIMIT_MAX, deadlineNanos, list);
+          page.items().forEach(rule);
+          if (page.next().isPresent()) {
+            rules.unchecked(Severity.INFO, name, "there are more than " + page.items().size());
+          }
+        });
+  }
+
+  /** About {@code count} items of a list, or fewer once the deadline has passed. */
+  public static <T> Page<T> first(
+      int count, long deadlineNanos, Function<UnaryOperator<PageOptions>, Page<T>> list) {
+    List<T> items = new ArrayList<>();
+    Optional<String> next = Optional.empty();
+    do {
+      String after = next.orElse("");
+      Page<T> page = list.apply(o -> o.after(after).limit(STEP));
+      items.addAll(page.items());
+      next = page.next();
+    } while (next.isPresent() && items.size() < count && System.nanoTime() - deadlineNanos < 0);
+    return new Page<>(items, next);
+  }
+}
