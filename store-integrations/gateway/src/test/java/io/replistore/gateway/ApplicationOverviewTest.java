@@ -10,6 +10,7 @@ import io.replistore.api.admin.Page;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.gateway.console.ApplicationOverview;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,9 +48,12 @@ class ApplicationOverviewTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {Admin.class},
                 (proxy, method, arguments) ->
-                    new Page<>(lists.getOrDefault(method.getName(), List.of()), Optional.empty()));
+                    method.isDefault()
+                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                        : new Page<>(
+                            lists.getOrDefault(method.getName(), List.of()), Optional.empty()));
 
-    ApplicationOverview overview = ApplicationOverview.of(admin, now);
+    ApplicationOverview overview = ApplicationOverview.of(admin);
 
     assertThat(List.of(overview.locks(), overview.queues(), overview.jobs()))
         .allMatch(tally -> tally.troubled() == troubled * tally.count());

@@ -225,4 +225,20 @@ class MetricsTest {
       assertThat(value(served, "replistore_storage_size_bytes")).isPresent();
     }
   }
+
+  @Test
+  void page_hasTheSeriesOfTheAlertRules() throws Exception {
+    requireAll(
+        "replistore_raft_leader_known",
+        "replistore_failed",
+        "replistore_alarm{alarm=\"no_space\"}",
+        "replistore_data_reclaimable_bytes");
+    try (Served served = Served.open()) {
+      new TroubledShop(served.store().namespace("t/")).deadLetters("q", "declined");
+      String series = "replistore_problems{kind=\"dead_letters\",scope=\"namespaces\"}";
+      await().untilAsserted(() -> assertThat(value(served, series)).hasValue(1));
+      assertThat(served.get("/metrics").body().lines().filter(line -> line.startsWith("# TYPE")))
+          .doesNotHaveDuplicates();
+    }
+  }
 }

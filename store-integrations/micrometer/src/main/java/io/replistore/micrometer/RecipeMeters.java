@@ -6,9 +6,12 @@ import io.micrometer.core.instrument.Tags;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ConfigStatus;
-import io.replistore.api.cluster.LocalHealth;
+import io.replistore.api.admin.Problem;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.MeterTable;
+import io.replistore.api.internal.MetricsCache;
 import io.replistore.micrometer.internal.Meters;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 
 /** The gauges that are read from {@link Admin}. */
@@ -17,6 +20,8 @@ final class RecipeMeters implements Subscription {
 
   private final ReplicatedStore store;
   private final MetricsCache metrics;
+  private final BackgroundReading.Context context =
+      new BackgroundReading.Context(ReadingThread::execute, System::nanoTime, this::isCurrent);
   private volatile boolean isClosed;
 
   RecipeMeters(ReplicatedStore store, MetricsCache metrics) {
@@ -25,8 +30,7 @@ final class RecipeMeters implements Subscription {
   }
 
   void bindTo(MeterRegistry registry, Tags tags) {
-    var context =
-        new BackgroundReading.Context(ReadingThread::execute, System::nanoTime, this::isCurrent);
+
     new QueueMeters(this::admin, context, registry, tags).bind();
     new StoredJobMeters(this::admin, context, registry, tags).bind();
     var unread = new BackgroundReading<Long>("configurations", this::countUnread, context);
@@ -35,6 +39,20 @@ final class RecipeMeters implements Subscription {
         .description("stored configuration keys that no view on this instance reads")
         .tags(tags)
         .register(registry);
+  }
+
+  /** Only for members, because each of many clients would search the same keys for namespaces. */
+  void bindProblems(MeterRegistry registry, Tags tags) {
+    var problems =
+        new BackgroundReading<List<Problem>>("problems", () -> admin().problems(), context);
+    for (MeterTable.Row<List<Problem>> row : MeterTable.ofProblems()) {
+      Tags all = MemberMeters.tagsOf(row, tags);
+      Meters.remove(registry, row.name(), all);
+      Gauge.builder(row.name(), () -> problems.get(row.value()))
+          .description(row.description())
+          .tags(all)
+          .register(registry);
+    }
   }
 
   private long countUnread() {
@@ -51,13 +69,8 @@ final class RecipeMeters implements Subscription {
     return store.coordination().admin();
   }
 
-  /** Views also succeed on a partitioned or lagging member, with old data. */
   private boolean isCurrent() {
-    return !isClosed && metrics.now(r -> isServing(r.health()) ? 1 : 0) == 1;
-  }
-
-  private static boolean isServing(LocalHealth health) {
-    return health.state().equals("SERVING") || health.state().equals("FAILOVER");
+    return !isClosed && metrics.isServing();
   }
 
   @Override

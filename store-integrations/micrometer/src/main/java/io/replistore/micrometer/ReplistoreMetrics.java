@@ -8,6 +8,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MeterTable;
+import io.replistore.api.internal.MetricsCache;
 import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.micrometer.internal.JobMeters;
 import java.util.List;
@@ -58,15 +60,17 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
   public void bindTo(MeterRegistry registry) {
     MetricsCache metrics = new MetricsCache(store);
     MemberMeters meters = new MemberMeters(metrics, registry, tags);
+    RecipeMeters recipes = new RecipeMeters(store, metrics);
     if (isClient()) {
-      meters.bindClient();
+      MeterTable.ofClient().forEach(meters::bind);
     } else {
-      meters.bindMember();
+      // A gateway may be opened later.
+      MeterTable.ofMember(List.of("peer", "gateway")).forEach(meters::bind);
+      recipes.bindProblems(registry, tags);
       FollowerMeters followers =
           new FollowerMeters(store.cluster().self(), metrics, registry, tags);
       subscriptions.add(store.cluster().addMembershipListener(followers));
     }
-    RecipeMeters recipes = new RecipeMeters(store, metrics);
     recipes.bindTo(registry, tags);
     subscriptions.add(recipes);
     LocalJobs.of(store).ifPresent(jobs -> bind(new JobMeters(jobs, tags), registry));

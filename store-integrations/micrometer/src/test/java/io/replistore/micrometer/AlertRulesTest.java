@@ -123,7 +123,15 @@ class AlertRulesTest {
     problem(
         "PartitionsUnowned", new Input("partitions_unowned", "group='g'", ONE, BRIEF), rejected);
     problem("PartitionsRejected", rejected);
-    problem("DeadLetters", new Input("queue_dead_letters", queue, ONE, ZERO));
+    Input gauges = new Input("queue_depth", queue, ZERO, ZERO);
+    Input own = new Input("problems", "kind='dead_letters',scope='own'", ONE, BRIEF);
+    problem("Problem", own);
+    problem("Problem", new Input("problems", "kind='lock_stuck',scope='own'", ONE, BRIEF), gauges);
+    problem(
+        "Problem",
+        new Input("problems", "kind='job_failed',scope='namespaces'", ONE, BRIEF),
+        gauges);
+    problem("DeadLetters", new Input("queue_dead_letters", queue, ONE, ZERO), own, gauges);
     problem("QueueStalled", new Input("queue_oldest_age_seconds", queue, "0+60x30", "60x30"));
     problem("RecipesUnknown", new Input("queue_depth", queue, UNKNOWN, "NaN 0x29"));
     problem("RecipesUnknown", new Input("job_overdue_seconds", "name='other'", UNKNOWN, ZERO));
@@ -165,6 +173,17 @@ class AlertRulesTest {
     add("replistore_queue_dead_letters", "", 0, "", UNKNOWN);
     add("replistore_queue_dead_letters", "", 1, "", ONE);
     expected.add(Map.of("labels", "{alertname='ReplistoreDeadLetters'}", "value", 1));
+    evaluate(directory, "ALERTS{alertstate='firing'}", "10m");
+  }
+
+  @Test
+  @NeedsPrograms
+  void healthyStore_doesNotSilenceAnother(@TempDir Path directory) throws Exception {
+    for (String label : List.of("exported_cluster", "namespace", "job")) {
+      add("replistore_raft_leader_known", label, 0, label + "='broken'", ZERO);
+      add("replistore_raft_leader_known", label, 1, label + "='healthy'", ONE);
+      expect("NoLeader", label);
+    }
     evaluate(directory, "ALERTS{alertstate='firing'}", "10m");
   }
 

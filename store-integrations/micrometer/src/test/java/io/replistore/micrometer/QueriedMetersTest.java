@@ -31,6 +31,7 @@ class QueriedMetersTest {
   private static final Pattern SELECTOR =
       Pattern.compile("(replistore_(?!job_runs|job_success|partitions)\\w+)(\\{[^}]*}|)");
 
+  private static final String SCRAPER_LABELS = ", exported_cluster, namespace, job";
   private static final Pattern MATCHER = Pattern.compile("(\\w+)[=!~]+\"([^\"]*)\"");
   private static final Pattern LABELS =
       Pattern.compile("(?:by \\(|\\$labels\\.|\\{\\{)(\\w+(?:, \\w+)*)");
@@ -55,7 +56,7 @@ class QueriedMetersTest {
 
   private static List<String> labels(String query, String matchers) {
     List<String> labels = new ArrayList<>();
-    for (Matcher list = LABELS.matcher(query); list.find(); ) {
+    for (Matcher list = LABELS.matcher(query.replace(SCRAPER_LABELS, "")); list.find(); ) {
       Stream.of(list.group(1).split(", ", -1)).forEach(name -> labels.add(name + "=\""));
     }
     for (Matcher matcher = MATCHER.matcher(matchers); matcher.find(); ) {

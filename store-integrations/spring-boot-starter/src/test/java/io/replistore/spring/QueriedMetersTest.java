@@ -26,6 +26,7 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 class QueriedMetersTest {
   private static final Pattern SELECTOR =
       Pattern.compile("(replistore_(?:job|partitions)_\\w+)(\\{[^}]*}|)");
+  private static final String SCRAPER_LABELS = ", exported_cluster, namespace, job";
   private static final Pattern MATCHER = Pattern.compile("(\\w+)!?=\"(\\w+)\"");
   private static final Pattern LABELS =
       Pattern.compile("(?:by \\(|\\$labels\\.|\\{\\{)(\\w+(?:, \\w+)*)");
@@ -105,7 +106,7 @@ class QueriedMetersTest {
               .toList();
       assertThat(ids).as(name).isNotEmpty();
       LABELS
-          .matcher(query)
+          .matcher(query.replace(SCRAPER_LABELS, ""))
           .results()
           .flatMap(list -> Stream.of(list.group(1).split(", ", -1)))
           .forEach(label -> assertThat(ids).as(label).allMatch(id -> id.getTag(label) != null));

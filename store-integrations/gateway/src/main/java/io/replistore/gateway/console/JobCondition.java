@@ -1,7 +1,7 @@
 package io.replistore.gateway.console;
 
 import io.replistore.api.admin.JobSummary;
-import io.replistore.api.error.InvalidBackupException.Problem;
+import io.replistore.api.admin.Problem;
 import io.replistore.api.internal.ProblemRules;
 import java.time.Instant;
 import java.util.ArrayList;

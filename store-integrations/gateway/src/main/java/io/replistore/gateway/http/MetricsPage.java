@@ -2,8 +2,6 @@ package io.replistore.gateway.http;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.cluster.CertificateStatus;
-import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
@@ -17,10 +15,6 @@ import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.EtcdIds;
 import io.replistore.gateway.translate.GrpcCodeNames;
 import io.replistore.gateway.translate.Outcomes;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
@@ -34,6 +28,7 @@ public final class MetricsPage {
   private final Clients clients;
   private final StoreLatencies times;
   private final KeyCount keys;
+  private final StoreMeters meters;
   private final EtcdIds identity;
   private final Executor blocking;
 
@@ -61,12 +56,14 @@ public final class MetricsPage {
       Clients clients,
       StoreLatencies times,
       KeyCount keys,
+      StoreMeters meters,
       EtcdIds identity,
       Executor blocking) {
     this.calls = calls;
     this.clients = clients;
     this.times = times;
     this.keys = keys;
+    this.meters = meters;
     this.identity = identity;
     this.blocking = blocking;
   }
@@ -94,35 +91,12 @@ public final class MetricsPage {
     text.gauge("etcd_debugging_mvcc_slow_watcher_total", store.monitoring().watchersBehind());
     text.counter("etcd_mvcc_put_total", store.monitoring().puts());
     text.counter("etcd_mvcc_delete_total", store.monitoring().deletes());
-    store
-        .monitoring()
-        .diskFreeBytes()
-        .ifPresent(bytes -> text.gauge("replistore_disk_free_bytes", bytes));
-    text.gauge("replistore_leases", store.monitoring().leases());
-    addHealth(text, store);
+    meters.addTo(text);
     addTraffic(text, store.monitoring().peerTraffic());
     times.addTo(text);
     addCalls(text);
     ProcessMetrics.addTo(text);
     return text.toString();
-  }
-
-  private static void addHealth(MetricsText text, ReplicatedStore store) {
-    LocalHealth health = store.cluster().localHealth();
-    text.gauge("replistore_ready", health.ready() ? 1 : 0);
-    text.gauge("replistore_healthy", health.healthy() ? 1 : 0);
-    Map<String, Long> remaining = new TreeMap<>();
-    for (CertificateStatus one : store.monitoring().certificates()) {
-      remaining.merge(
-          "kind=\"%s\",use=\"%s\"".formatted(one.isAuthority() ? "ca" : "own", one.use()),
-          Duration.between(Instant.now(), one.notAfter()).toSeconds(),
-          Math::min);
-    }
-    String name = "replistore_certificate_remaining_seconds";
-    if (!remaining.isEmpty()) {
-      text.type(name, "gauge");
-      remaining.forEach((labels, seconds) -> text.line(name + "{" + labels + "}", seconds));
-    }
   }
 
   private void addTraffic(MetricsText text, PeerTraffic peers) {
@@ -142,7 +116,7 @@ public final class MetricsPage {
     text.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", status.liveBytes());
     // Alerts divide this by the quota, so it is what the quota counts, and not the size on disk.
     text.gauge("etcd_mvcc_db_total_size_in_bytes", status.liveBytes());
-    status.storageBytes().ifPresent(bytes -> text.gauge("replistore_storage_size_bytes", bytes));
+
     text.gauge("etcd_debugging_mvcc_current_revision", status.revision().value());
     text.gauge(
         "etcd_debugging_mvcc_compact_revision",

@@ -16,6 +16,7 @@ import io.replistore.gateway.http.MetricsPage;
 import io.replistore.gateway.http.OriginCheck;
 import io.replistore.gateway.http.Pages;
 import io.replistore.gateway.http.StoreLatencies;
+import io.replistore.gateway.http.StoreMeters;
 import io.replistore.gateway.rpc.GrpcUploads;
 import io.replistore.gateway.rpc.LargeRanges;
 import io.replistore.gateway.service.AdminAccess;
@@ -103,6 +104,7 @@ public final class GatewayServer implements AutoCloseable {
                         connections::get, traffic::receivedBytes, traffic::sentBytes),
                     times,
                     new KeyCount(store),
+                    new StoreMeters(store, core.threads.blocking()),
                     identity,
                     core.threads.blocking()),
                 config.hasConsole()

@@ -41,7 +41,10 @@ public record LoggingExecutor(String job, Executor threads, boolean isInline)
         throw failed; // to the test that advances the clock
       }
       Throwable cause = e instanceof UndeclaredThrowableException ? e.getCause() : e;
-      log.warn("a job has failed job={}", MessageText.line(job, 300), LoggedFailure.of(cause));
+      log.warn(
+          "a job has failed job={}",
+          MessageText.line(job, 300),
+          cause == null ? null : LoggedFailure.of(cause));
     } finally {
       onReady.accept(Optional.empty());
     }

@@ -3,9 +3,13 @@ package io.replistore.spring.internal.actuator;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.admin.PageOptions;
+import io.replistore.api.admin.Problem;
+import io.replistore.api.internal.ProblemRules;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.Sort;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,10 +24,11 @@ record HolderKeys(KeyValueStore kv, Map<String, Object> state) {
     joinedElections.forEach(name -> leaders.putIfAbsent(name, Map.of("leader", "")));
     state.put("elections", leaders);
     state.put("locks", holders("/coordination/lock/", "holder"));
-    Attention attention = new Attention();
+    List<Problem> problems = new ArrayList<>();
+    ProblemRules rules = new ProblemRules("", problems::add);
     Stream.of("locks", "queues", "jobs", "partitions", "configurations", "usage")
-        .forEach(view -> attention.unchecked(view, NO_ADMIN));
-    state.put("attention", attention.problems());
+        .forEach(view -> rules.unchecked(Problem.Severity.WARNING, view, NO_ADMIN));
+    state.put("attention", Attention.of(problems));
   }
 
   /** Reads the oldest keys, so that a waiter is never taken for the holder. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.JobSummary;
-import io.replistore.api.error.InvalidBackupException.Problem;
+import io.replistore.api.admin.Problem;
 import io.replistore.api.internal.ProblemRules;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;

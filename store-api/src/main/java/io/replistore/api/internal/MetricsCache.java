@@ -1,4 +1,4 @@
-package io.replistore.micrometer;
+package io.replistore.api.internal;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupStatus;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A briefly cached snapshot of a store's statistics. A registry reads dozens of meters in a row,
  * and each would otherwise access the log's files.
  */
-final class MetricsCache {
+public final class MetricsCache {
   private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final ReplicatedStore store;
@@ -33,7 +33,7 @@ final class MetricsCache {
   private volatile @Nullable Reading last;
 
   /** One snapshot. */
-  record Reading(
+  public record Reading(
       StoreStatus status,
       StoreMetrics metrics,
       int leases,
@@ -51,19 +51,26 @@ final class MetricsCache {
       List<BackupStatus> backups,
       long readNanos) {}
 
-  MetricsCache(ReplicatedStore store) {
+  /** Reads {@code store} on first use. */
+  public MetricsCache(ReplicatedStore store) {
     this.store = store;
   }
 
   /** For a gauge: the current value; NaN if the store is closed or cannot report it. */
-  double now(ToDoubleFunction<Reading> metric) {
+  public double now(ToDoubleFunction<Reading> metric) {
     return of(read(), metric);
   }
 
   /** For a counter: the total, which is kept after the store is closed. */
-  double total(ToDoubleFunction<Reading> metric) {
+  public double total(ToDoubleFunction<Reading> metric) {
     Reading present = read();
     return of(present == null ? last : present, metric);
+  }
+
+  /** Whether the data is current. Views also succeed on a partitioned or lagging member. */
+  public boolean isServing() {
+    Reading reading = read();
+    return reading != null && List.of("SERVING", "FAILOVER").contains(reading.health().state());
   }
 
   private static double of(@Nullable Reading reading, ToDoubleFunction<Reading> metric) {
