@@ -2,8 +2,8 @@ package io.replistore.core.recipes.job.schedule;
 
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.request.LoggedFailure;
 import io.replistore.core.threads.Tasks;
-import io.replistore.core.util.LoggedFailure;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -1,4 +1,4 @@
-package io.replistore.core.util;
+package io.replistore.core.recipes.request;
 
 import io.replistore.api.internal.MessageText;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.replistore.core.util;
+package io.replistore.core.recipes.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
