@@ -68,6 +68,7 @@
     <!-- For store-simulator, and build/compatibility. -->
     <asm.version>9.9.1</asm.version>
     <!-- For store-server, and the tests of the Kubernetes example. -->
+    <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- Compile time only. -->
     <jspecify.version>1.0.0</jspecify.version>

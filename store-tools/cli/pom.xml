@@ -21,7 +21,6 @@
     <main.class>io.replistore.cli.Replistore</main.class>
     <program>${project.build.directory}/replistore</program>
     <bundle.phase>prepare-package</bundle.phase>
-    <picocli.version>4.7.7</picocli.version>
     <jackson3.version>3.3.0</jackson3.version>
   </properties>
 

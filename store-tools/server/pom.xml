@@ -43,6 +43,12 @@
       <artifactId>snakeyaml</artifactId>
       <version>${snakeyaml.version}</version>
     </dependency>
+    <!-- Parses the command line of ctl. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+    </dependency>
     <!-- Writes to stderr, where test suites and journald read it. -->
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -14,6 +14,8 @@ class BundledLibrariesIT {
 
     assertThat(jar.versions())
         .containsKeys("store-server", "rocksdbjni", "caffeine", "protobuf-java", "grpc-core");
-    assertThat(jar.notice()).contains("RocksDB", "SOFAJRaft", "gRPC").doesNotContain("Jackson");
+    assertThat(jar.notice())
+        .contains("RocksDB", "SOFAJRaft", "gRPC", "picocli")
+        .doesNotContain("Jackson");
   }
 }

@@ -1,67 +1,17 @@
 package io.replistore.server.ctl;
 
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /** A command's positional arguments and flags. Flag names are those of etcdctl. */
 final class Arguments {
-  private static final Set<String> SWITCHES =
-      Set.of("prefix", "from-key", "keys-only", "print-value-only", "prev-kv", "learner");
-  private static final Set<String> VALUES =
-      Set.of(
-          "endpoints",
-          "cacert",
-          "cert",
-          "key",
-          "command-timeout",
-          "limit",
-          "rev",
-          "lease",
-          "peer-urls",
-          "user",
-          "password");
+  private final List<String> words;
+  private final Map<String, String> flags;
 
-  private final List<String> words = new ArrayList<>();
-  private final Map<String, String> flags = new HashMap<>();
-
-  Arguments(List<String> arguments, Map<String, String> environment) {
-    for (String name : VALUES) {
-      String value = environment.get("ETCDCTL_" + name.toUpperCase(Locale.ROOT).replace('-', '_'));
-      if (value != null) {
-        flags.put(name, value);
-      }
-    }
-    for (int i = 0; i < arguments.size(); i++) {
-      i += take(arguments, i);
-    }
-  }
-
-  /** Parses the argument at {@code i}; returns how many following arguments it consumed. */
-  private int take(List<String> arguments, int i) {
-    String argument = arguments.get(i);
-    if (!argument.startsWith("--")) {
-      words.add(argument);
-      return 0;
-    }
-    int equals = argument.indexOf('=');
-    String name = argument.substring(2, equals < 0 ? argument.length() : equals);
-    if (SWITCHES.contains(name)) {
-      flags.put(name, equals < 0 ? "true" : argument.substring(equals + 1));
-      return 0;
-    }
-    if (!VALUES.contains(name)) {
-      throw new CtlException("unknown flag --" + name);
-    }
-    if (equals < 0 && i + 1 == arguments.size()) {
-      throw new CtlException("--" + name + " needs a value");
-    }
-    flags.put(name, equals < 0 ? arguments.get(i + 1) : argument.substring(equals + 1));
-    return equals < 0 ? 1 : 0;
+  Arguments(List<String> words, Map<String, String> flags) {
+    this.words = words;
+    this.flags = flags;
   }
 
   String word(int index, String what) {

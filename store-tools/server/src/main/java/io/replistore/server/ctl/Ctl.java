@@ -8,25 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Runs a command on machines that have no etcdctl. */
+/** The built-in client: etcdctl's commands for an emergency, and the admin views and operations. */
 public final class Ctl {
-  private static final String HELP =
-      """
-      get KEY [END]     [--prefix --from-key --rev N --limit N --keys-only --print-value-only]
-      put KEY VALUE     [--lease ID --prev-kv]
-      del KEY [END]     [--prefix --from-key]
-      watch KEY [END]   [--prefix --from-key --rev N --prev-kv]
-      endpoint health | status
-      member list | add --peer-urls=URL [--learner] | promote ID | remove ID
-      alarm list
-      move-leader ID
-      snapshot save FILE
-      finalize-upgrade  (ends the rollback window; cannot be undone)
-
-      Global flags: --endpoints HOST:PORT,...  --cacert FILE  --cert FILE  --key FILE
-      --command-timeout 5s  --user NAME:PASSWORD
-      """;
-
   private final Arguments arguments;
   private final PrintStream out;
 
@@ -38,14 +21,16 @@ public final class Ctl {
   /** Runs {@code arguments}; returns the exit code. */
   public static int run(
       List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
+    AdminCommands admin = new AdminCommands();
+    Syntax syntax = new Syntax(admin);
     if (arguments.isEmpty() || arguments.contains("--help")) {
-      out.print(HELP);
+      out.print(syntax.help(arguments));
       return 0;
     }
     try {
-      return new Ctl(new Arguments(arguments, environment), out).run();
+      return new Ctl(syntax.parse(arguments, environment), out).run(syntax, admin);
     } catch (CtlException e) {
-      err.println("Error: " + e.getMessage());
+      err.println(Output.printable("Error: " + e.getMessage()));
     } catch (StatusRuntimeException e) {
       Status status = e.getStatus();
       err.println(
@@ -55,7 +40,7 @@ public final class Ctl {
     return 1;
   }
 
-  private int run() {
+  private int run(Syntax syntax, AdminCommands admin) {
     String command = arguments.word(0, "the command");
     switch (command) {
       case "endpoint" -> {
@@ -63,9 +48,14 @@ public final class Ctl {
       }
       case "get", "put", "del", "watch" ->
           onFirstReachable(endpoint -> new KeyCommands(arguments, out, endpoint).run(command));
-      case "member", "alarm", "move-leader", "snapshot", "finalize-upgrade" ->
+      case "member", "alarm", "move-leader", "snapshot", "compact", "finalize-upgrade" ->
           onFirstReachable(endpoint -> new MemberCommands(arguments, out).run(command, endpoint));
-      default -> throw new CtlException("unknown command " + command + "; see --help");
+      default ->
+          onFirstReachable(
+              endpoint -> {
+                admin.connect(new AdminClient(endpoint), new Output(out, arguments.isOn("json")));
+                syntax.runAdminCommand();
+              });
     }
     return 0;
   }

@@ -4,20 +4,25 @@ import io.replistore.gateway.shaded.grpc.Channel;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.netty.GrpcSslContexts;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
+import io.replistore.gateway.shaded.netty.handler.ssl.JdkSslContext;
+import io.replistore.gateway.shaded.netty.handler.ssl.SslContext;
 import io.replistore.gateway.shaded.netty.handler.ssl.SslContextBuilder;
+import io.replistore.gateway.shaded.netty.handler.ssl.SslProvider;
 import java.io.File;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
  * A connection to one member.
  *
  * @param address its host and port
+ * @param isEncrypted whether it uses TLS
  * @param connection closed with this endpoint
  * @param arguments the arguments, which include the credentials
  */
-record Endpoint(String address, ManagedChannel connection, Arguments arguments)
+record Endpoint(String address, boolean isEncrypted, ManagedChannel connection, Arguments arguments)
     implements AutoCloseable {
   /** A response may be as large as the store allows. */
   private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
@@ -33,13 +38,22 @@ record Endpoint(String address, ManagedChannel connection, Arguments arguments)
     boolean isEncrypted = text.startsWith("https://") || !arguments.text("cacert", "").isEmpty();
     return new Endpoint(
         address,
-        (isEncrypted ? encrypted(builder, arguments) : builder.usePlaintext()).build(),
+        isEncrypted,
+        (isEncrypted
+                ? builder.sslContext(tls(GrpcSslContexts.forClient(), arguments))
+                : builder.usePlaintext())
+            .build(),
         arguments);
   }
 
-  private static NettyChannelBuilder encrypted(NettyChannelBuilder builder, Arguments arguments) {
+  /** The same certificates, for HTTP. */
+  SSLContext sslContext() {
+    SslContextBuilder context = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+    return ((JdkSslContext) tls(context, arguments)).context();
+  }
+
+  private static SslContext tls(SslContextBuilder context, Arguments arguments) {
     try {
-      SslContextBuilder context = GrpcSslContexts.forClient();
       if (!arguments.text("cacert", "").isEmpty()) {
         context.trustManager(new File(arguments.text("cacert", "")));
       }
@@ -47,7 +61,7 @@ record Endpoint(String address, ManagedChannel connection, Arguments arguments)
         context.keyManager(
             new File(arguments.text("cert", "")), new File(arguments.text("key", "")));
       }
-      return builder.sslContext(context.build());
+      return context.build();
     } catch (SSLException | IllegalArgumentException e) {
       throw new CtlException("cannot load the certificates: " + e.getMessage());
     }

@@ -8,6 +8,8 @@ import io.replistore.gateway.shaded.etcd.ClusterPb.MemberAddRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberPromoteRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveRequest;
+import io.replistore.gateway.shaded.etcd.KVGrpc;
+import io.replistore.gateway.shaded.etcd.KvPb.CompactionRequest;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmMember;
@@ -82,10 +84,24 @@ final class MemberCommands {
     switch (command) {
       case "member" -> members(endpoint);
       case "alarm" -> alarms(endpoint);
+      case "compact" -> compact(endpoint);
       case "move-leader" -> moveLeader(endpoint);
       case "finalize-upgrade" -> finalizeUpgrade(endpoint);
       default -> snapshot(endpoint);
     }
+  }
+
+  private void compact(Endpoint endpoint) {
+    long revision =
+        arguments.has(1)
+            ? Arguments.number(arguments.word(1, "the revision"), "the revision", 10)
+            : maintenance(endpoint)
+                .status(StatusRequest.getDefaultInstance())
+                .getHeader()
+                .getRevision();
+    Timeouts.limited(KVGrpc.newBlockingStub(endpoint.channel()), arguments)
+        .compact(CompactionRequest.newBuilder().setRevision(revision).build());
+    out.println("compacted revision " + revision);
   }
 
   private void finalizeUpgrade(Endpoint endpoint) {

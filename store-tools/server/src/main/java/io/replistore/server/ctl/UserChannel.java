@@ -24,11 +24,16 @@ final class UserChannel extends Channel {
     this.token = token;
   }
 
-  /** Logs in if {@code --user} is set and the cluster has authentication enabled. */
   static Channel of(Channel channel, Arguments arguments) {
+    String token = token(channel, arguments);
+    return token.isEmpty() ? channel : new UserChannel(channel, token);
+  }
+
+  /** Logs in; empty unless {@code --user} is set and the cluster has authentication enabled. */
+  static String token(Channel channel, Arguments arguments) {
     String user = arguments.text("user", "");
     if (user.isEmpty()) {
-      return channel;
+      return "";
     }
     int colon = user.indexOf(':');
     if (colon < 0 && arguments.text("password", "").isEmpty()) {
@@ -40,14 +45,12 @@ final class UserChannel extends Channel {
             .setPassword(colon < 0 ? arguments.text("password", "") : user.substring(colon + 1))
             .build();
     try {
-      return new UserChannel(
-          channel,
-          Timeouts.limited(AuthGrpc.newBlockingStub(channel), arguments)
-              .authenticate(request)
-              .getToken());
+      return Timeouts.limited(AuthGrpc.newBlockingStub(channel), arguments)
+          .authenticate(request)
+          .getToken();
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
-        return channel;
+        return "";
       }
       throw e;
     }

@@ -60,6 +60,42 @@ class CtlTest {
   }
 
   @Test
+  void words_thatLookLikeSyntax_areData() {
+    for (String word :
+        List.of("-1", "-x", "-", "@pom.xml", "jobs", "put", "true", "\"a,b\"", "${user.home}")) {
+      run(0, "--password", word, "put", word, word);
+      assertThat(
+              run(
+                  0,
+                  "--limit=9",
+                  "get",
+                  "--limit=2",
+                  "--limit=1",
+                  "--prefix=false",
+                  "--print-value-only",
+                  word))
+          .isEqualTo(word + "\n");
+    }
+    assertThat(run(0, "--prefix", "del", "-")).isEqualTo("3\n");
+  }
+
+  @Test
+  void flag_thatWouldBeIgnored_isRejected() {
+    assertThat(run(1, "del", "a", "--prefx=1")).isEqualTo("Error: unknown flag --prefx\n");
+    assertThat(run(1, "del", "a", "--namespace=t/")).contains("unknown flag --namespace");
+    assertThat(run(1, "--namespace=t/", "del", "a")).contains("does not apply to del");
+    assertThat(run(1, "locks", "--jsn")).contains("unknown flag --jsn");
+    assertThat(run(1, "compact", "--rev=1")).contains("unknown flag --rev");
+  }
+
+  @Test
+  void adminCommand_withoutTheConsole_namesTheOption() {
+    assertThat(run(1, "jobs")).contains("does not serve /console/jobs", "--console");
+    assertThat(run(0, "--help")).contains("get KEY", "dead-letters");
+    assertThat(run(0, "change", "--help")).contains("--seen=N");
+  }
+
+  @Test
   void invalidCommand_reportsTheError() {
     assertThat(run(1, "gte", "a")).isEqualTo("Error: unknown command gte; see --help\n");
     assertThat(run(1, "get")).isEqualTo("Error: the key is missing\n");

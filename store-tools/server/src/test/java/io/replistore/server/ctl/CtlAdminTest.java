@@ -1,0 +1,231 @@
+package io.replistore.server.ctl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.config.ConfigView;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.JobHandler;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SharedQueue;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsSockets;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.gateway.EtcdGateway;
+import io.replistore.gateway.GatewayConfig;
+import io.replistore.gateway.GatewayTls;
+import io.replistore.gateway.shaded.etcd.AuthGrpc;
+import io.replistore.gateway.shaded.etcd.AuthPb.AuthEnableRequest;
+import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserAddRequest;
+import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserGrantRoleRequest;
+import io.replistore.gateway.shaded.google.gson.JsonObject;
+import io.replistore.gateway.shaded.google.gson.JsonParser;
+import io.replistore.raft.TlsConfig;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Follows the on-call page without Spring, over mutual TLS and with users. */
+@NeedsSockets
+class CtlAdminTest {
+  private static final Path CERT = Path.of("target/test-classes/tls/member.pem");
+  private static final Path KEY = CERT.resolveSibling("member.key.pem");
+  private static final Path CA = CERT.resolveSibling("ca.pem");
+
+  private final ManualTicker clock = new ManualTicker();
+  private final ReplicatedStore store =
+      InMemoryStore.create(
+          o -> o.ticker(clock).limits(StoreLimits.builder().quotaBytes(1 << 20).build()));
+  private final EtcdGateway gateway =
+      open(GatewayConfig.builder().consoleOperations().consoleConfigChanges());
+
+  private EtcdGateway open(GatewayConfig.Builder config) {
+    GatewayTls tls = new GatewayTls(TlsConfig.pemFiles(CERT, KEY, CA)::sslContext, true);
+    return EtcdGateway.open(store, config.listen("127.0.0.1:0").tls(tls).build());
+  }
+
+  private static String address(EtcdGateway gateway) {
+    return "127.0.0.1:" + gateway.addresses().get(0).getPort();
+  }
+
+  /** The certificate's user is root, and a guest has no role. */
+  @BeforeEach
+  void enableAuthentication() {
+    Map<String, String> tls =
+        Map.of("cacert", CA.toString(), "cert", CERT.toString(), "key", KEY.toString());
+    try (Endpoint endpoint = Endpoint.open(address(gateway), new Arguments(List.of(), tls))) {
+      var auth = AuthGrpc.newBlockingStub(endpoint.channel());
+      for (String user : List.of("root", "member", "guest")) {
+        auth.userAdd(AuthUserAddRequest.newBuilder().setName(user).setPassword("p").build());
+      }
+      for (String user : List.of("root", "member")) {
+        auth.userGrantRole(
+            AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole("root").build());
+      }
+      auth.authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+  }
+
+  @AfterEach
+  void close() {
+    gateway.close();
+    store.close();
+  }
+
+  private String run(int code, String line) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    PrintStream print = new PrintStream(out, true, UTF_8);
+    String all =
+        "--endpoints=%s --cacert=%s --cert=%s --key=%s --command-timeout=60s %s"
+            .formatted(address(gateway), CA, CERT, KEY, line);
+    int actual = Ctl.run(List.of(all.split(" ", -1)), Map.of(), print, print);
+    String text = out.toString(UTF_8).replace("\r", "");
+    assertThat(actual).as(text).isEqualTo(code);
+    return text;
+  }
+
+  private JsonObject json(String line) {
+    return JsonParser.parseString(run(0, line + " --json")).getAsJsonObject();
+  }
+
+  private String first(String line, String field) {
+    return json(line).getAsJsonArray("items").get(0).getAsJsonObject().get(field).getAsString();
+  }
+
+  @Test
+  void stuckLock_isReleased_onlyWithPermissionAndOptIn() {
+    HeldLock held = store.coordination().lock("a&b+ü").tryLock().orElseThrow();
+    clock.advance(Duration.ofMinutes(2));
+    assertThat(run(0, "problems")).contains("LOCK_STUCK");
+    assertThat(run(0, "locks")).contains("TOKEN", "a&b+ü").endsWith(" " + held.token() + "\n");
+
+    String release = "release a&b+ü " + held.token();
+    assertThat(run(1, release + " --kind=lock --user=guest:p")).contains("may not");
+    assertThat(run(1, release + "0")).contains("nothing has changed");
+    try (EtcdGateway viewsOnly = open(GatewayConfig.builder().console())) {
+      assertThat(run(1, release + " --endpoints=" + address(viewsOnly)))
+          .contains("--console-operations");
+    }
+    assertThat(run(0, release + " --user=root:p")).isEqualTo("Released\n");
+    assertThat(run(1, release)).contains("is not among the locks");
+    assertThat(run(0, "problems")).doesNotContain("LOCK_STUCK");
+  }
+
+  @Test
+  void namespace_ofAProblem_selectsItsRecipe() {
+    HeldLock held = store.namespace("/eu/").coordination().lock("a").tryLock().orElseThrow();
+    clock.advance(Duration.ofMinutes(2));
+    assertThat(first("problems", "namespace")).isEqualTo("/eu/");
+    assertThat(run(1, "release a " + held.token())).contains("--namespace");
+    run(0, "--namespace /eu/ release a " + held.token());
+    assertThat(run(0, "problems")).isEqualTo("None\n");
+  }
+
+  @Test
+  void missedRuns_areRepeatedOrDismissed() {
+    List<Instant> runs = new CopyOnWriteArrayList<>();
+    Schedule nightly = Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC);
+    JobHandler settle = run -> runs.add(run.dueTime());
+    try (Session crashed = store.coordination().openSession()) {
+      var unused = crashed.schedule("settle", nightly, settle, o -> o.partitions(1));
+      clock.advance(Duration.ofMinutes(1));
+    }
+    clock.advance(Duration.ofDays(3));
+    var unused =
+        store
+            .coordination()
+            .schedule("settle", nightly, settle, o -> o.partitions(1).catchUp(Duration.ofHours(1)));
+    clock.advance(Duration.ofMinutes(1));
+    assertThat(run(0, "problems")).contains("JOB_FAILED");
+    assertThat(run(0, "jobs")).contains("MISSED", "1970-01-01T02:00:00Z  1970-01-03T02:00:00Z");
+    assertThat(run(0, "partitions")).contains("job:settle", "[0]");
+
+    String id = first("jobs", "id");
+    run(0, "dismiss " + id + " 1970-01-01T02:00:00Z");
+    run(1, "rerun " + id + " 1970-01-01T02:00:00Z");
+    run(0, "rerun " + id + " 1970-01-02T02:00:00Z 1970-01-03T02:00:00Z");
+    clock.advance(Duration.ofMinutes(1));
+    assertThat(runs).hasSize(2);
+    assertThat(run(0, "problems")).doesNotContain("JOB_FAILED");
+  }
+
+  @Test
+  void deadLetters_ofSeveralPages_areShownAsText_andRepaired() {
+    SharedQueue queue = store.coordination().queue("mail", o -> o.deliveriesMax(1));
+    try (QueueConsumer consumer = queue.consumer()) {
+      for (int i = 0; i < 102; i++) {
+        queue.add("secret");
+        consumer.take(Duration.ofMinutes(1)).orElseThrow().release(Duration.ZERO, "a\n\033[2J");
+      }
+    }
+    assertThat(run(0, "problems")).contains("DEAD_LETTERS");
+    assertThat(run(0, "queues")).endsWith(" 102\n");
+    assertThat(run(0, "claims mail")).isEqualTo("None\n");
+    String one = "dead-letters mail --first=1";
+    assertThat(run(0, one)).contains("******", "more than 1").doesNotContain("secret");
+    assertThat(run(0, one + " --reveal")).contains("secret", "a\\u000a\\u001b[2J").hasLineCount(3);
+
+    String id = first(one, "id");
+    assertThat(run(0, "discard mail " + id)).isEqualTo("Discarded: 1\n");
+    assertThat(run(1, "redrive mail " + id)).contains("1 of 1 dead letters are gone");
+    assertThat(run(1, "redrive mail")).contains("either IDs or --first");
+    assertThat(run(0, "redrive mail --first=500 --json")).isEqualTo("{\"result\":101}\n");
+    assertThat(run(0, "problems")).doesNotContain("DEAD_LETTERS");
+  }
+
+  @Test
+  void harmfulFlag_isReverted_andChangesAreValidated() {
+    ConfigView<Integer> rate =
+        store.coordination().config("/flags/", values -> values.integer("rate", 1));
+    run(0, "change /flags/ --put rate=200" + seen());
+    String good = first("history /flags/", "revision");
+    String stale = seen();
+    assertThat(run(1, "change /flags/ --put rate=x" + stale)).contains("rejects");
+    run(0, "put /flags/rate fast");
+    clock.advance(Duration.ofSeconds(5));
+    assertThat(run(0, "problems")).contains("CONFIG_REJECTED");
+    assertThat(run(0, "configurations")).contains("/flags/").doesNotContain("fast");
+    assertThat(run(0, "history /flags/ --reveal")).contains("member", "200");
+    assertThat(run(0, "values /flags/ --reveal " + good)).contains("rate  200", seen());
+
+    run(1, "revert /flags/ " + good + stale);
+    assertThat(run(1, "revert /flags/ " + good)).contains("--seen");
+    run(0, "revert /flags/ " + good + seen());
+    assertThat(run(0, "problems")).doesNotContain("CONFIG_REJECTED");
+    run(0, "change /flags/ --delete rate --put url=a=b,c" + seen());
+    await().until(() -> rate.value() == 1);
+    run(0, "erase-history /flags/" + seen());
+    assertThat(run(0, "history /flags/ --reveal")).doesNotContain("rate");
+    assertThat(store.kv().get("/flags/url").utf8()).isEqualTo("a=b,c");
+  }
+
+  private String seen() {
+    return " --seen " + json("values /flags/").get("revision").getAsString();
+  }
+
+  @Test
+  void fillingQuota_isFreed() {
+    store.kv().put("/exports/1", "x".repeat(900_000));
+    assertThat(run(0, "problems")).contains("QUOTA_FILLING");
+    assertThat(run(0, "usage")).contains("/exports/");
+    run(0, "del --prefix /exports/");
+    assertThat(run(0, "compact")).startsWith("compacted revision ");
+    store.kv().put("/other", "x".repeat(500_000));
+    assertThat(run(0, "problems")).doesNotContain("QUOTA_FILLING");
+  }
+}
