@@ -5,8 +5,14 @@ spring:
   task.scheduling.pool.size: 2
 management:
   endpoints.web.exposure.include: health,prometheus,replistore
+  # Access.java decides who may call the endpoint.
+  endpoint.replistore:
+    admin-operations: true
+    config-changes: true
+    show-values: when-authorized
+    roles: OPERATOR
   endpoint.health:
-    show-details: always
+    show-details: when-authorized
     group:
       liveness.include: livenessState,replistoreLiveness
       readiness.include: readinessState,replistoreReadiness

@@ -88,7 +88,7 @@ final class Image {
         instance.start();
         instance.awaitReady();
         Http.PLAIN.send("PUT", instance.url("/orders/" + instance.name + "?amount=1"), "");
-        Http.PLAIN.send("GET", instance.url("/actuator/prometheus"), "");
+        Http.VIEWER.send("GET", instance.url("/actuator/prometheus"), "");
       }
       secureHttp().send("POST", member.gatewayUrl("/v3/maintenance/status"), "{}");
       client.stop();
@@ -126,8 +126,7 @@ final class Image {
       command.add("--spring.ssl.bundle.jks.store." + store + ".location=" + keyStore.toUri());
       command.add("--spring.ssl.bundle.jks.store." + store + ".password=" + PASSWORD);
     }
-    command.add("--management.endpoint.replistore.admin-operations=true");
-    command.add("--management.endpoint.replistore.config-changes=true");
+    command.addAll(Http.PASSWORDS);
     return command;
   }
 

@@ -12,11 +12,11 @@ record Operator(Fleet fleet, Http gateways) {
 
   /** From the first member, so that a view never goes back in time. */
   JsonNode view(String path) {
-    return Http.get(fleet.all().get(0).url(ENDPOINT + path));
+    return Http.OPERATOR.get(fleet.all().get(0).url(ENDPOINT + path));
   }
 
   private void repair(String path, Map<String, ?> body) {
-    Http.PLAIN.post(fleet.any().url(ENDPOINT + path), body);
+    Http.OPERATOR.post(fleet.any().url(ENDPOINT + path), body);
   }
 
   /** Jackson writes bytes in Base64, as the gateway expects them. */

@@ -34,9 +34,14 @@ final class Prometheus implements AutoCloseable {
             global: {scrape_interval: 5s, evaluation_interval: 5s}
             rule_files: [alerts.yml]
             scrape_configs:
-              - {job_name: orders, metrics_path: /actuator/prometheus, static_configs: [{targets: %s}]}
+              - job_name: orders
+                metrics_path: /actuator/prometheus
+                basic_auth: {username: viewer, password: %s}
+                static_configs: [{targets: %s}]
             """
-                .formatted(instances.stream().map(one -> "'127.0.0.1:" + one.port + "'").toList()));
+                .formatted(
+                    Http.PASSWORD,
+                    instances.stream().map(one -> "'127.0.0.1:" + one.port + "'").toList()));
     process =
         Programs.start(
             directory.resolve("log"),
@@ -77,7 +82,8 @@ final class Prometheus implements AutoCloseable {
     long start = since.getEpochSecond();
     long end = Instant.now().getEpochSecond();
     long step = 5 + (end - start) / 10_000; // A response has at most 11,000 points.
-    return Http.get(
+    return Http.PLAIN
+        .get(
             "http://%s/api/v1/query_range?start=%s&end=%s&step=%s&query=%s"
                 .formatted(address, start, end, step, URLEncoder.encode(expression, UTF_8)))
         .at("/data/result");
