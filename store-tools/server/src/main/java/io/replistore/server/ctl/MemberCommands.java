@@ -20,6 +20,7 @@ import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotResponse;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusResponse;
+import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.translate.Wire;
 import java.io.IOException;
@@ -99,8 +100,15 @@ final class MemberCommands {
                 .status(StatusRequest.getDefaultInstance())
                 .getHeader()
                 .getRevision();
-    Timeouts.limited(KVGrpc.newBlockingStub(endpoint.channel()), arguments)
-        .compact(CompactionRequest.newBuilder().setRevision(revision).build());
+    try {
+      Timeouts.limited(KVGrpc.newBlockingStub(endpoint.channel()), arguments)
+          .compact(CompactionRequest.newBuilder().setRevision(revision).build());
+    } catch (StatusRuntimeException e) {
+      // Near the quota, automatic compaction may already have discarded all history.
+      if (arguments.has(1) || e.getStatus().getCode() != Status.Code.OUT_OF_RANGE) {
+        throw e;
+      }
+    }
     out.println("compacted revision " + revision);
   }
 

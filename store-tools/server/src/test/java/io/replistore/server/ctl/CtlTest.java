@@ -96,6 +96,13 @@ class CtlTest {
   }
 
   @Test
+  void compact_withoutARevision_isSafeToRepeat() {
+    run(0, "put", "a", "1");
+    assertThat(run(0, "compact")).isEqualTo("compacted revision 2\n").isEqualTo(run(0, "compact"));
+    assertThat(run(1, "compact", "9")).contains("future revision");
+  }
+
+  @Test
   void invalidCommand_reportsTheError() {
     assertThat(run(1, "gte", "a")).isEqualTo("Error: unknown command gte; see --help\n");
     assertThat(run(1, "get")).isEqualTo("Error: the key is missing\n");
