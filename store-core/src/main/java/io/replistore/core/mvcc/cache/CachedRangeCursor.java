@@ -32,7 +32,12 @@ final class CachedRangeCursor implements EntryCursor {
     this.direction = direction;
     this.gaps = gaps;
     this.rest = range;
-    settle();
+    try {
+      settle();
+    } catch (RuntimeException | Error e) {
+      close(); // The caller cannot close the stored cursor, which would keep the database open.
+      throw e;
+    }
   }
 
   private void settle() {
