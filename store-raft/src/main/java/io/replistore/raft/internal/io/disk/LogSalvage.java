@@ -17,8 +17,12 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.DBOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -66,10 +70,23 @@ final class LogSalvage {
 
   private void copy(Path damaged, LogStorage target) throws IOException {
     RecordFiles.eraseDamaged(damaged);
-    try (Options lenient = new Options()) {
+    try (Options defaults = new Options();
+        DBOptions lenient = new DBOptions();
+        ColumnFamilyOptions unmerged = new ColumnFamilyOptions().setDisableAutoCompactions(true)) {
       RecordFiles.check(damaged);
-      lenient.setWalRecoveryMode(WALRecoveryMode.SkipAnyCorruptedRecords);
-      try (RocksDB source = RocksDB.openReadOnly(lenient, NativePaths.of(damaged))) {
+      lenient
+          .setWalRecoveryMode(WALRecoveryMode.SkipAnyCorruptedRecords)
+          .setAvoidFlushDuringRecovery(true);
+      String path = NativePaths.of(damaged);
+      List<ColumnFamilyDescriptor> families =
+          RocksDB.listColumnFamilies(defaults, path).stream()
+              .map(name -> new ColumnFamilyDescriptor(name, unmerged))
+              .toList();
+      if (families.isEmpty()) {
+        return; // The manifest is unreadable.
+      }
+      // Not read-only: RocksDB then crashes the process if the manifest tracks write-ahead files.
+      try (RocksDB source = RocksDB.open(lenient, path, families, new ArrayList<>())) {
         for (LogEntry entry = next(source); entry != null; entry = next(source)) {
           if (target.appendEntries(List.of(entry)) != 1) {
             throw new StorageException("cannot write the salvaged Raft log", null);
