@@ -286,6 +286,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     closer.add(this::leave);
     closer.add(this::reject);
     control.health().addListener(snapshots::check);
+    space.start();
     control.startMember();
     closer.add(
         new MemberObserver(context, state, control.health(), snapshots.counts())

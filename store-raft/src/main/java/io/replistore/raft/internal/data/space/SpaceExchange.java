@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ final class SpaceExchange {
   private final MemberContext context;
   private final Members members;
   private final Function<MemberId, SpaceReport> ownReport;
-  private final Set<MemberId> inFlight = ConcurrentHashMap.newKeySet();
+  private final Map<MemberId, CompletableFuture<?>> inFlight = new ConcurrentHashMap<>();
 
   @GuardedBy("this")
   private final Map<MemberId, SpaceReport> reports = new LinkedHashMap<>();
@@ -81,9 +82,20 @@ final class SpaceExchange {
     return last != null && last.level() != SpaceReport.Level.AMPLE;
   }
 
+  /** Exchanges reports with the leader, if another member leads. Completes with any outcome. */
+  Optional<CompletableFuture<?>> askLeader() {
+    MemberId leader = context.leadership().view().leader();
+    if (leader == null || leader.equals(members.self())) {
+      return Optional.empty();
+    }
+    exchange(leader);
+    return Optional.of(inFlight.getOrDefault(leader, CompletableFuture.completedFuture(true)));
+  }
+
   private void exchange(MemberId peer) {
     SpaceReport sent = ownReport.apply(peer);
-    if (inFlight.add(peer)) {
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    if (inFlight.putIfAbsent(peer, ended) == null) {
       Retries.begin(
           () -> context.calls().call(peer, PeerCall.SPACE, sent, context.config().requestTimeout()),
           (response, failure) -> {
@@ -98,6 +110,7 @@ final class SpaceExchange {
                 exchange(peer);
               }
             }
+            ended.complete(true);
           });
     }
   }

@@ -33,6 +33,7 @@ public final class SpaceGuard {
   private final MemberSnapshots snapshots;
   private final SpaceExchange exchange;
   private final DiskQuota quota = new DiskQuota();
+  private final UnreportedLog unreported = new UnreportedLog();
 
   private volatile Measured own = new Measured(Space.unknown(0), SpaceReport.Level.AMPLE, false);
   private volatile long stateBytesMax = Space.UNLIMITED;
@@ -44,7 +45,11 @@ public final class SpaceGuard {
   /**
    * {@code mayBeBrief} if another program has just filled the volume; see {@link UsualCapacity}.
    */
-  private record Measured(Space space, SpaceReport.Level level, boolean mayBeBrief) {}
+  private record Measured(Space space, SpaceReport.Level level, boolean mayBeBrief) {
+    boolean isLimited() {
+      return level != SpaceReport.Level.AMPLE && !mayBeBrief;
+    }
+  }
 
   public SpaceGuard(
       MemberContext context, LocalState state, MemberDisk disk, MemberSnapshots snapshots) {
@@ -167,15 +172,19 @@ public final class SpaceGuard {
 
   /** The leader's report, if this member follows one and its own space is limited. */
   private Optional<SpaceReport> leader(Measured measured) {
-    return measured.level() == SpaceReport.Level.AMPLE
-            || measured.mayBeBrief()
-            || !context.leadership().isFollowing()
+    return !measured.isLimited() || !context.leadership().isFollowing()
         ? Optional.empty()
         : exchange.cluster().reportOf(context.leadership().view().leader());
   }
 
   /** Whether to accept the leader's entries. If not, this member asks the leader for a snapshot. */
-  public boolean admitsEntries() {
+  public boolean admitsEntries(long bytes) {
+    Measured measured = own;
+    if (leader(measured).isPresent()) {
+      unreported.onReported();
+    } else if (measured.isLimited()) {
+      return unreported.admits(bytes, measured.space().freeBytes(), exchange::askLeader);
+    }
     hasRejectedEntries = isLogTooLong();
     return !hasRejectedEntries;
   }

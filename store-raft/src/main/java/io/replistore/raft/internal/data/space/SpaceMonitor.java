@@ -61,7 +61,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private long appliedBytes;
 
   /**
-   * Measures nothing before the first {@link #check}.
+   * Measures nothing before {@link #start}.
    *
    * @param compaction compacts the history if it exceeds {@link SpaceGuard#quota}; never fails
    * @param executor needs two threads, so that checks continue while space is reclaimed
@@ -108,6 +108,16 @@ public final class SpaceMonitor implements AutoCloseable {
     }
   }
 
+  /** Measures before the Raft node starts, because entries can arrive before the first check. */
+  public void start() {
+    try {
+      last = measure();
+      informGuard(last);
+    } catch (StoreException e) {
+      checking.onFailure(e);
+    }
+  }
+
   /** Blocks on the disk, but returns at once if an earlier call still does. */
   public void check() {
     checking.onDue();
@@ -144,10 +154,7 @@ public final class SpaceMonitor implements AutoCloseable {
     if (reserve.bytes() > 0 && isFull(space)) {
       reserve.release();
     }
-    boolean mayBeBrief =
-        freeBytes().isPresent()
-            && capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
-    guard.onMeasured(space, reserve.isReleased(), mayBeBrief);
+    boolean mayBeBrief = informGuard(space);
     guard.exchangeReports();
     // Half, because a background merge can start at any time until the next check.
     disk.limitMerges(space.freeBytes() / 2);
@@ -159,6 +166,15 @@ public final class SpaceMonitor implements AutoCloseable {
     }
     logAdmission();
     snapshots.limitLog(space.snapshotLogBytes());
+  }
+
+  /** Returns whether another program has just filled the volume. */
+  private boolean informGuard(Space space) {
+    boolean mayBeBrief =
+        freeBytes().isPresent()
+            && capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
+    guard.onMeasured(space, reserve.isReleased(), mayBeBrief);
+    return mayBeBrief;
   }
 
   private boolean isFull(Space space) {

@@ -31,7 +31,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /** A jraft node with stricter rules for votes and linearizable reads. */
@@ -49,7 +49,7 @@ public final class GuardedNode extends NodeImpl {
   private volatile boolean isVoter = true;
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
-  private volatile BooleanSupplier hasSpace = () -> true;
+  private volatile LongPredicate hasSpace = bytes -> true;
 
   /**
    * The node does nothing until {@link JRaftNode#start} initializes it.
@@ -151,9 +151,10 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Rejects entries while {@code fits} is false. The leader then retries, as with a busy member.
+   * Rejects entries while {@code fits} is false for their size. The leader then retries, as with a
+   * busy member.
    */
-  public void guardSpace(BooleanSupplier fits) {
+  public void guardSpace(LongPredicate fits) {
     hasSpace = fits;
   }
 
@@ -182,7 +183,7 @@ public final class GuardedNode extends NodeImpl {
       electionTimeout.onHeartbeat(request.getTerm());
     }
     if (request.getEntriesCount() > 0) {
-      if (!hasSpace.getAsBoolean()) {
+      if (!hasSpace.test(request.getData().size())) {
         return RpcFactoryHelper.responseFactory()
             .newResponse(
                 AppendEntriesResponse.getDefaultInstance(),
