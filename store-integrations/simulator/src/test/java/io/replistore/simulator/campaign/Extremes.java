@@ -108,13 +108,14 @@ final class Extremes {
 
   /** A follower crashes when its files have a part of a transaction. */
   void crashInLargeBatch() {
-    Op[] small = puts(20, 60, Bytes.utf8("small"), o -> o);
+    Op[] small = puts(20, 60, Bytes.of(new byte[4 << 10]), o -> o);
     operator.on(cluster.leader(), store -> store.txn().then(small).commit());
     operator.redeploy(
         config -> config.limits(StoreLimits.builder().requestBytesMax(8 << 20).build()));
     SimulatedMember victim = operator.follower();
     victim.disk().slowDownReads(Duration.ofMillis(100));
-    // The slow reads of old values keep the transaction open after its first parts are written.
+    // Values of this size are not in the index. Their slow reads keep the transaction open after
+    // its first parts are written.
     List<Op> ops = new ArrayList<>(List.of(puts(0, 20, LARGE, o -> o)));
     IntStream.range(20, 60).forEach(i -> ops.add(Op.touch(Bytes.utf8(PREFIX + i), o -> o)));
     operator.on(

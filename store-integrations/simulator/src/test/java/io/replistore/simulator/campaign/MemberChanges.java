@@ -242,7 +242,7 @@ final class MemberChanges {
     cluster.awaitHealthy();
     List<SimulatedMember> stopped = pods.subList(0, 2);
     operator.until(pods.get(0), store -> operator.voters().containsAll(stopped));
-    awaitSettled();
+    operator.inTime(this::awaitSettled);
     operator.inTime(stopped.get(0)::stop, stopped.get(1)::stop);
     stopped.forEach(cluster::retire);
     operator.on(pods.get(2), store -> store.kv().put("/scaled-down", ""));
