@@ -334,8 +334,7 @@ class ApplicationBrowserTest {
 
   private void plantProblems() {
     SharedQueue payments =
-        shop.deadLetters(
-            "payments", "******", "java.net.SocketTimeoutException: Read timed out");
+        shop.deadLetters("payments", "******", "java.net.SocketTimeoutException: Read timed out");
     IntStream.range(0, 5).forEach(i -> payments.add("payment " + i));
     assertThat(payments.consumer().poll()).isPresent();
     served.store().coordination().queue("emails").add("welcome");
