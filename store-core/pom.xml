@@ -162,7 +162,7 @@
             </dependencies>
             <configuration>
               <!-- Too slow to run for each mutant. -->
-              <excludedTestClasses>*LinearizabilityTest,*ModelTest,*ScaleTest,*ThreadsTest,*.RocksDb*</excludedTestClasses>
+              <excludedTestClasses>*LinearizabilityTest,*ModelTest,*ScaleTest,*StructureTest,*ThreadsTest,*.RocksDb*</excludedTestClasses>
               <excludedGroups>${test.excluded}</excludedGroups>
               <parseSurefireConfig>false</parseSurefireConfig>
               <!-- JUnit interrupts a blocked test before PIT's timeout, which costs a new JVM. -->
