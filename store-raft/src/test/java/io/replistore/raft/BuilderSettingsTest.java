@@ -115,4 +115,19 @@ class BuilderSettingsTest {
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining(message);
   }
+
+  @Test
+  void emptyVariable_keepsTheValueOfTheFile() throws IOException {
+    var empty = Map.of("REPLISTORE_PEERS", "", "REPLISTORE_NEVER_BOOTSTRAPS", " ");
+    RaftStoreConfig config = read("replistore.never-bootstraps=true", empty);
+
+    assertThat(config.neverBootstraps()).isTrue();
+    assertThat(config.selfAddress()).isEqualTo("127.0.0.1:7401");
+  }
+
+  @Test
+  void typoThatTheStarterTolerates_isRejected() {
+    assertThatThrownBy(() -> read("", Map.of("REPLISTORE_NEVER_BOOTSTRAP", "true")))
+        .hasMessageContaining("did you mean replistore.never-bootstraps?");
+  }
 }

@@ -47,7 +47,7 @@ import java.util.function.UnaryOperator;
 public interface Admin {
   /**
    * What needs attention in this store and the namespaces inside it, warnings first. The members'
-   * health is not included.
+   * health is not included. A client checks only the namespaces in which it has used recipes.
    *
    * <p>The cost is bounded: the call checks 1,000 recipes per list and 100 namespaces, and cuts the
    * check short after 3 s. A limit that is reached, or a read that fails, is listed as {@link
@@ -57,8 +57,8 @@ public interface Admin {
    * @since 0.6.0
    */
   default List<Problem> problems() {
-    ProblemCheck check = new ProblemCheck(revision -> Optional.empty());
-    check.recipes(this, "");
+    ProblemCheck check = new ProblemCheck(Instant.now(), revision -> Optional.empty());
+    check.recipes(this, "", job -> true);
     return check.problems();
   }
 

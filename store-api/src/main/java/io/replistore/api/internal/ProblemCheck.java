@@ -3,6 +3,7 @@ package io.replistore.api.internal;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.LockKind;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +39,14 @@ public final class ProblemCheck {
   private final Set<Problem> found = new LinkedHashSet<>();
   private final ProblemRules own = new ProblemRules("", found::add);
   private final Function<Revision, Optional<Duration>> ages;
+  private final Instant now;
 
   /** Once set, nothing more is read, as each request of a client would wait for its timeout. */
   private @Nullable String outage;
 
   /** Starts the time limit. {@code ages} returns the age of a revision, if that is known. */
-  public ProblemCheck(Function<Revision, Optional<Duration>> ages) {
+  public ProblemCheck(Instant now, Function<Revision, Optional<Duration>> ages) {
+    this.now = now;
     this.ages = ages;
   }
 
@@ -59,9 +63,9 @@ public final class ProblemCheck {
   }
 
   /** Checks the recipes that {@code admin} lists. */
-  public void recipes(Admin admin, String namespace) {
+  public void recipes(Admin admin, String namespace, Predicate<JobSummary> isScheduled) {
     ProblemRules rules = new ProblemRules(namespace, found::add);
-    each(rules, "jobs", admin::jobs, job -> rules.job(job, Instant.now()));
+    each(rules, "jobs", admin::jobs, job -> rules.job(job, now, isScheduled));
     each(rules, "partitions", admin::partitionGroups, rules::group);
     each(
         rules,

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Decides what needs attention in one namespace, and passes each problem to {@code found}. */
 public record ProblemRules(String namespace, Consumer<Problem> found) {
@@ -27,6 +28,7 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
   private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
   private static final Duration RECENT_CHANGE = Duration.ofHours(1);
+  private static final Duration REMOVED_AFTER = Duration.ofDays(1);
   private static final int QUOTA_PERCENT_MAX = 80;
 
   /** Callers that time out or only try leave no waiter, but a semaphore may have free permits. */
@@ -61,9 +63,19 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
 
   /** Reports a delay before a failure. A failure that a success has followed is information. */
   public void job(JobSummary job, Instant now) {
+    job(job, now, any -> true);
+  }
+
+  /** The records of a removed or renamed job stay for 30 days, but warn only for the first. */
+  void job(JobSummary job, Instant now, Predicate<JobSummary> isScheduled) {
     String subject = subject("job", job.name());
-    JobDelays.overdueSince(job, now)
-        .ifPresent(due -> warn(Kind.JOB_OVERDUE, job.id(), subject + " is overdue since " + due));
+    Instant due = JobDelays.overdueSince(job, now).orElse(null);
+    if (due != null) {
+      boolean isRemoved = due.isBefore(now.minus(REMOVED_AFTER)) && !isScheduled.test(job);
+      String text =
+          subject + " is overdue since " + due + (isRemoved ? "; it may have been removed" : "");
+      add(Kind.JOB_OVERDUE, isRemoved ? Severity.INFO : Severity.WARNING, job.id(), "", text);
+    }
     JobSummary.Run run = JobFailures.toShow(job, now).orElse(null);
     if (run != null) {
       boolean isOver = JobFailures.isRecent(run, now) && JobFailures.toAlert(job, now).isEmpty();

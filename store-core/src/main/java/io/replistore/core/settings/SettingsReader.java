@@ -41,7 +41,7 @@ public final class SettingsReader {
         .forEach(option -> option.names().forEach(name -> known.put(name, option.format())));
   }
 
-  /** Reads the file, if there is one, and then the sources; the last value of a property wins. */
+  /** Reads the file, if there is one, and then the sources; the last non-empty value wins. */
   public static Settings read(StoreKind mode, @Nullable Path file, Map<?, ?>... sources) {
     SettingsReader reader = new SettingsReader(mode);
     if (file != null) {
@@ -69,7 +69,12 @@ public final class SettingsReader {
                     "is also set in another spelling; set only one");
               }
             });
-    texts.putAll(set);
+    set.forEach(
+        (name, text) -> {
+          boolean isEmpty =
+              (name.equals(Options.PASSWORD) ? text : ValueFormats.unquote(text)).isEmpty();
+          texts.merge(name, text, (earlier, later) -> isEmpty ? earlier : later);
+        });
     boolean isSystem = source.containsKey("java.version");
     unknown.forEach(
         (name, text) ->

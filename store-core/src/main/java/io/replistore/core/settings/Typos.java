@@ -21,7 +21,7 @@ public final class Typos {
 
   /** Whether a variable is a typo rather than another program's, given what else is {@code set}. */
   public static boolean isLikely(String name, String closest, Set<String> set) {
-    return distance(closest, name) <= 1 && !set.contains(closest) && !Options.isLenient(closest);
+    return distance(closest, name) <= 1 && !set.contains(closest);
   }
 
   public static String reason(String name, String closest) {

@@ -1,7 +1,8 @@
 # Prometheus alert rules for the meters of store-micrometer, the Spring Boot starter and the gateway's /metrics.
 #
-# Series belong to one store if they agree in the labels "cluster", "exported_cluster", "namespace" and "job".
+# Series belong to one store if they agree in the labels "cluster", "exported_cluster" and "namespace".
 # Any of them may be absent. A scraper that sets "cluster" renames the meters' tag to "exported_cluster".
+# The gateway sets none of them, so give its scrape targets a "cluster" label.
 # The scrape interval must be at most 1 minute.
 #
 # increase() misses what a counter has counted before its first scrape. Rules on counters therefore
@@ -12,8 +13,8 @@ groups:
       # Ends a day after the last scrape. Silence it when you retire a cluster.
       - alert: ReplistoreAbsent
         expr: |
-          group by (cluster, exported_cluster, namespace, job) (last_over_time(replistore_ready[1d]))
-          unless group by (cluster, exported_cluster, namespace, job) (replistore_ready)
+          group by (cluster, exported_cluster, namespace) (last_over_time(replistore_ready[1d]))
+          unless group by (cluster, exported_cluster, namespace) (replistore_ready)
         for: 5m
         labels:
           severity: critical
@@ -22,7 +23,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistoreNoLeader
-        expr: max by (cluster, exported_cluster, namespace, job) (replistore_raft_leader_known) == 0
+        expr: max by (cluster, exported_cluster, namespace) (replistore_raft_leader_known) == 0
         for: 1m
         labels:
           severity: critical
@@ -33,8 +34,8 @@ groups:
       # Only the leader reports these gauges; the range bridges an election.
       - alert: ReplistoreRedundancyLost
         expr: |
-          max by (cluster, exported_cluster, namespace, job) (max_over_time(replistore_voters_spare[2m])) <= 0
-          and max by (cluster, exported_cluster, namespace, job) (max_over_time(replistore_voters[2m])) >= 3
+          max by (cluster, exported_cluster, namespace) (max_over_time(replistore_voters_spare[2m])) <= 0
+          and max by (cluster, exported_cluster, namespace) (max_over_time(replistore_voters[2m])) >= 3
         for: 15m
         labels:
           severity: warning
@@ -43,7 +44,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistoreMemberFailed
-        expr: count by (cluster, exported_cluster, namespace, job) (replistore_failed == 1)
+        expr: count by (cluster, exported_cluster, namespace) (replistore_failed == 1)
         for: 1m
         labels:
           severity: critical
@@ -54,11 +55,11 @@ groups:
       # The time counts per instance: during a deployment, some instance is always starting.
       - alert: ReplistoreNotReady
         expr: |
-          count by (cluster, exported_cluster, namespace, job) (
+          count by (cluster, exported_cluster, namespace) (
             replistore_ready != 1 and last_over_time(replistore_ready[5m] offset 5m) != 1
             unless max_over_time(replistore_ready[5m]) == 1
             unless replistore_failed == 1)
-          unless max by (cluster, exported_cluster, namespace, job) (replistore_raft_leader_known) == 0
+          unless max by (cluster, exported_cluster, namespace) (replistore_raft_leader_known) == 0
         labels:
           severity: warning
         annotations:
@@ -66,7 +67,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistoreCriticalAlarm
-        expr: max by (cluster, exported_cluster, namespace, job, alarm) (replistore_alarm{alarm=~"no_space|corrupt|cluster_id_mismatch|certificate_expired"}) == 1
+        expr: max by (cluster, exported_cluster, namespace, alarm) (replistore_alarm{alarm=~"no_space|corrupt|cluster_id_mismatch|certificate_expired"}) == 1
         for: 1m
         labels:
           severity: critical
@@ -76,7 +77,7 @@ groups:
 
       # The alarm is expected for a short time while a cluster grows.
       - alert: ReplistorePeersMissing
-        expr: max by (cluster, exported_cluster, namespace, job) (replistore_alarm{alarm="peers_missing"}) == 1
+        expr: max by (cluster, exported_cluster, namespace) (replistore_alarm{alarm="peers_missing"}) == 1
         for: 15m
         labels:
           severity: critical
@@ -87,10 +88,10 @@ groups:
       # All alarms that have no other rule, including those of later versions. The range bridges restarts.
       - alert: ReplistoreAlarm
         expr: |
-          max by (cluster, exported_cluster, namespace, job, alarm) (replistore_alarm{
+          max by (cluster, exported_cluster, namespace, alarm) (replistore_alarm{
             alarm!~"no_space|corrupt|cluster_id_mismatch|certificate_expired|peers_missing",
             alarm!~"low_disk_space|no_backup|certificate_expiring|config_rejected"}) == 1
-          or max by (cluster, exported_cluster, namespace, job, alarm) (max_over_time(replistore_alarm{alarm=~"duty_overdue|data_unverified"}[2m])) == 1
+          or max by (cluster, exported_cluster, namespace, alarm) (max_over_time(replistore_alarm{alarm=~"duty_overdue|data_unverified"}[2m])) == 1
         for: 10m
         labels:
           severity: warning
@@ -101,9 +102,9 @@ groups:
       # With the default compaction, the history of a busy store always approaches the quota.
       - alert: ReplistoreQuotaFilling
         expr: |
-          max by (cluster, exported_cluster, namespace, job) (
+          max by (cluster, exported_cluster, namespace) (
             (replistore_data_size_bytes - replistore_data_reclaimable_bytes) / (replistore_data_quota_bytes > 0)) > 0.8
-          unless max by (cluster, exported_cluster, namespace, job) (replistore_alarm{alarm="no_space"}) == 1
+          unless max by (cluster, exported_cluster, namespace) (replistore_alarm{alarm="no_space"}) == 1
         for: 10m
         labels:
           severity: warning
@@ -112,7 +113,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistoreDiskLow
-        expr: max by (cluster, exported_cluster, namespace, job) (replistore_alarm{alarm="low_disk_space"}) == 1
+        expr: max by (cluster, exported_cluster, namespace) (replistore_alarm{alarm="low_disk_space"}) == 1
         for: 5m
         labels:
           severity: warning
@@ -122,7 +123,7 @@ groups:
 
       # The range bridges the minute that a new leader needs to raise the alarm again.
       - alert: ReplistoreBackupFailing
-        expr: max by (cluster, exported_cluster, namespace, job) (max_over_time(replistore_alarm{alarm="no_backup"}[2m])) == 1
+        expr: max by (cluster, exported_cluster, namespace) (max_over_time(replistore_alarm{alarm="no_backup"}[2m])) == 1
         for: 15m
         labels:
           severity: warning
@@ -131,7 +132,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistoreCertificateExpiring
-        expr: max by (cluster, exported_cluster, namespace, job) (replistore_alarm{alarm="certificate_expiring"}) == 1
+        expr: max by (cluster, exported_cluster, namespace) (replistore_alarm{alarm="certificate_expiring"}) == 1
         for: 15m
         labels:
           severity: warning
@@ -144,8 +145,8 @@ groups:
       # Ends with a successful rerun or a dismissal, after a day, or when no instance schedules the job.
       - alert: ReplistoreJobMissed
         expr: |
-          max by (cluster, exported_cluster, namespace, job, name) (replistore_job_unrepaired{outcome="missed"}) == 1
-          and on (cluster, exported_cluster, namespace, job, name) (replistore_job_success_age_seconds or replistore_job_overdue_seconds{name="other"})
+          max by (cluster, exported_cluster, namespace, name) (replistore_job_unrepaired{outcome="missed"}) == 1
+          and on (cluster, exported_cluster, namespace, name) (replistore_job_success_age_seconds or replistore_job_overdue_seconds{name="other"})
         labels:
           severity: warning
         annotations:
@@ -155,8 +156,8 @@ groups:
       # Also ends with a later success. The delay covers a catch-up after a deployment.
       - alert: ReplistoreJobFailed
         expr: |
-          max by (cluster, exported_cluster, namespace, job, name) (replistore_job_unrepaired{outcome="failed"}) == 1
-          and on (cluster, exported_cluster, namespace, job, name) (replistore_job_success_age_seconds or replistore_job_overdue_seconds{name="other"})
+          max by (cluster, exported_cluster, namespace, name) (replistore_job_unrepaired{outcome="failed"}) == 1
+          and on (cluster, exported_cluster, namespace, name) (replistore_job_success_age_seconds or replistore_job_overdue_seconds{name="other"})
         for: 5m
         labels:
           severity: warning
@@ -167,8 +168,8 @@ groups:
       # The record of a removed job stays for 30 days, so an instance must still schedule the job.
       - alert: ReplistoreJobOverdue
         expr: |
-          min by (cluster, exported_cluster, namespace, job, name) (replistore_job_overdue_seconds) > 600
-          and on (cluster, exported_cluster, namespace, job, name) (replistore_job_success_age_seconds or replistore_job_overdue_seconds{name="other"})
+          min by (cluster, exported_cluster, namespace, name) (replistore_job_overdue_seconds) > 600
+          and on (cluster, exported_cluster, namespace, name) (replistore_job_success_age_seconds or replistore_job_overdue_seconds{name="other"})
         for: 5m
         labels:
           severity: warning
@@ -177,7 +178,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistorePartitionsUnowned
-        expr: min by (cluster, exported_cluster, namespace, job, group) (replistore_partitions_unowned) > 0
+        expr: min by (cluster, exported_cluster, namespace, group) (replistore_partitions_unowned) > 0
         for: 5m
         labels:
           severity: critical
@@ -187,8 +188,8 @@ groups:
 
       - alert: ReplistorePartitionsRejected
         expr: |
-          max by (cluster, exported_cluster, namespace, job, group) (replistore_partitions_rejected) == 1
-          unless min by (cluster, exported_cluster, namespace, job, group) (replistore_partitions_unowned) > 0
+          max by (cluster, exported_cluster, namespace, group) (replistore_partitions_rejected) == 1
+          unless min by (cluster, exported_cluster, namespace, group) (replistore_partitions_unowned) > 0
         for: 15m
         labels:
           severity: warning
@@ -197,7 +198,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistoreDeadLetters
-        expr: max by (cluster, exported_cluster, namespace, job, kind, name) (replistore_queue_dead_letters) > 0
+        expr: max by (cluster, exported_cluster, namespace, kind, name) (replistore_queue_dead_letters) > 0
         for: 5m
         labels:
           severity: warning
@@ -206,7 +207,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistoreQueueStalled
-        expr: max by (cluster, exported_cluster, namespace, job, kind, name) (replistore_queue_oldest_age_seconds) > 600
+        expr: max by (cluster, exported_cluster, namespace, kind, name) (replistore_queue_oldest_age_seconds) > 600
         for: 5m
         labels:
           severity: warning
@@ -217,11 +218,11 @@ groups:
       # What the rules above cannot see: locks, namespaces, and the recipes behind a gateway's /metrics.
       - alert: ReplistoreProblem
         expr: |
-          max by (cluster, exported_cluster, namespace, job, kind) (
+          max by (cluster, exported_cluster, namespace, kind) (
             replistore_problems{kind=~"lock_stuck|unchecked"}
             or replistore_problems{kind!~"quota_filling|config_rejected|config_unread", scope="namespaces"}
             or (replistore_problems{kind!~"quota_filling|config_rejected|config_unread"}
-              unless on (cluster, exported_cluster, namespace, job) replistore_queue_depth)) > 0
+              unless on (cluster, exported_cluster, namespace) replistore_queue_depth)) > 0
         for: 15m
         labels:
           severity: warning
@@ -232,9 +233,9 @@ groups:
       # Unknown values are NaN, which is not >= 0.
       - alert: ReplistoreRecipesUnknown
         expr: |
-          (group by (cluster, exported_cluster, namespace, job) (replistore_queue_depth) unless group by (cluster, exported_cluster, namespace, job) (replistore_queue_depth >= 0)
-            or group by (cluster, exported_cluster, namespace, job) (replistore_job_overdue_seconds) unless group by (cluster, exported_cluster, namespace, job) (replistore_job_overdue_seconds >= 0))
-          unless max by (cluster, exported_cluster, namespace, job) (replistore_raft_leader_known) == 0
+          (group by (cluster, exported_cluster, namespace) (replistore_queue_depth) unless group by (cluster, exported_cluster, namespace) (replistore_queue_depth >= 0)
+            or group by (cluster, exported_cluster, namespace) (replistore_job_overdue_seconds) unless group by (cluster, exported_cluster, namespace) (replistore_job_overdue_seconds >= 0))
+          unless max by (cluster, exported_cluster, namespace) (replistore_raft_leader_known) == 0
         for: 15m
         labels:
           severity: warning
@@ -244,7 +245,7 @@ groups:
 
       - alert: ReplistoreLockTimeouts
         expr: |
-          sum by (cluster, exported_cluster, namespace, job, recipe) (
+          sum by (cluster, exported_cluster, namespace, recipe) (
             increase(replistore_acquisitions_seconds_count{outcome="timeout"}[15m]) > 0
             or (max_over_time(replistore_acquisitions_seconds_count{outcome="timeout"}[15m]) > 0
               unless last_over_time(replistore_acquisitions_seconds_count{outcome="timeout"}[1h] offset 15m))
@@ -258,7 +259,7 @@ groups:
 
       - alert: ReplistoreSessionLost
         expr: |
-          sum by (cluster, exported_cluster, namespace, job) (
+          sum by (cluster, exported_cluster, namespace) (
             increase(replistore_recipe_events_total{event="session_lost"}[15m]) > 0
             or (max_over_time(replistore_recipe_events_total{event="session_lost"}[15m]) > 0
               unless last_over_time(replistore_recipe_events_total{event="session_lost"}[1h] offset 15m))
@@ -271,7 +272,7 @@ groups:
           runbook: docs/operations/on-call.md
 
       - alert: ReplistoreConfigRejected
-        expr: max by (cluster, exported_cluster, namespace, job) (replistore_alarm{alarm="config_rejected"}) == 1
+        expr: max by (cluster, exported_cluster, namespace) (replistore_alarm{alarm="config_rejected"}) == 1
         for: 2m
         labels:
           severity: warning

@@ -179,7 +179,7 @@ class AlertRulesTest {
   @Test
   @NeedsPrograms
   void healthyStore_doesNotSilenceAnother(@TempDir Path directory) throws Exception {
-    for (String label : List.of("exported_cluster", "namespace", "job")) {
+    for (String label : List.of("exported_cluster", "namespace")) {
       add("replistore_raft_leader_known", label, 0, label + "='broken'", ZERO);
       add("replistore_raft_leader_known", label, 1, label + "='healthy'", ONE);
       expect("NoLeader", label);

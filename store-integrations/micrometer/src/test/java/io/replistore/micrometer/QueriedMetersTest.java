@@ -31,7 +31,7 @@ class QueriedMetersTest {
   private static final Pattern SELECTOR =
       Pattern.compile("(replistore_(?!job_runs|job_success|partitions)\\w+)(\\{[^}]*}|)");
 
-  private static final String SCRAPER_LABELS = ", exported_cluster, namespace, job";
+  private static final String SCRAPER_LABELS = ", exported_cluster, namespace";
   private static final Pattern MATCHER = Pattern.compile("(\\w+)[=!~]+\"([^\"]*)\"");
   private static final Pattern LABELS =
       Pattern.compile("(?:by \\(|\\$labels\\.|\\{\\{)(\\w+(?:, \\w+)*)");

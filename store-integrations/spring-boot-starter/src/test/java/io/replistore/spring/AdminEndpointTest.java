@@ -520,4 +520,24 @@ class AdminEndpointTest {
           get(context, 403, "usage", Map.of("prefix", "/tokens/9"));
         });
   }
+
+  @Test
+  void namespace_doesNotHideTheKeyFromSanitizingFunctions() {
+    SanitizingFunction function =
+        data -> data.getKey().startsWith("/secret/") ? data.withSanitizedValue() : data;
+    EXPOSED
+        .withPropertyValues(SHOW + "always")
+        .withBean(SanitizingFunction.class, () -> function)
+        .run(
+            context -> {
+              ReplicatedStore inner = context.getBean(ReplicatedStore.class).namespace("/secret");
+              inner.kv().put("/db/url", "hunter2");
+              var unused = inner.coordination().config("/db/", values -> values.text("url", ""));
+              assertThat(
+                      get(context, 200, "values", Map.of("namespace", "/secret", "prefix", "/db/"))
+                          .toString())
+                  .contains("******")
+                  .doesNotContain("hunter2");
+            });
+  }
 }

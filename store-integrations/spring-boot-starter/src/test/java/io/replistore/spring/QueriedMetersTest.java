@@ -26,7 +26,7 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 class QueriedMetersTest {
   private static final Pattern SELECTOR =
       Pattern.compile("(replistore_(?:job|partitions)_\\w+)(\\{[^}]*}|)");
-  private static final String SCRAPER_LABELS = ", exported_cluster, namespace, job";
+  private static final String SCRAPER_LABELS = ", exported_cluster, namespace";
   private static final Pattern MATCHER = Pattern.compile("(\\w+)!?=\"(\\w+)\"");
   private static final Pattern LABELS =
       Pattern.compile("(?:by \\(|\\$labels\\.|\\{\\{)(\\w+(?:, \\w+)*)");

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.coordination;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.cluster.TimingListener.AcquisitionKind;
 import io.replistore.api.coordination.DoubleBarrier;
 import io.replistore.api.coordination.Election;
@@ -47,6 +48,7 @@ abstract class NamedRecipes implements SessionRecipes, SessionSource.Provider {
 
   @Override
   public FencedLock lock(String name) {
+    recordNamespace();
     RecipeKeys keys = RecipeKind.LOCK.keys(name);
     return new QueueLock(
         AcquisitionKind.LOCK, name, sessions, keys, new Predecessors.All(keys.all()));
@@ -54,6 +56,7 @@ abstract class NamedRecipes implements SessionRecipes, SessionSource.Provider {
 
   @Override
   public FencedReadWriteLock readWriteLock(String name) {
+    recordNamespace();
     RecipeKeys all = RecipeKind.READ_WRITE_LOCK.keys(name);
     RecipeKeys writers = all.inner("write");
     return new QueueReadWriteLock(
@@ -70,6 +73,7 @@ abstract class NamedRecipes implements SessionRecipes, SessionSource.Provider {
 
   @Override
   public FencedSemaphore semaphore(String name, int permits) {
+    recordNamespace();
     RecipeKeys keys = RecipeKind.SEMAPHORE.keys(name);
     if (permits < 1) {
       throw new InvalidArgumentException(
@@ -80,17 +84,20 @@ abstract class NamedRecipes implements SessionRecipes, SessionSource.Provider {
 
   @Override
   public Election election(String name) {
+    recordNamespace();
     return new QueueElection(name, sessions, RecipeKind.ELECTION.keys(name));
   }
 
   @Override
   public PartitionGroup partitions(String name, int count) {
+    recordNamespace();
     return new StorePartitionGroup(name, count, sessions);
   }
 
   @Override
   public ScheduledJob schedule(
       String name, Schedule schedule, JobHandler handler, UnaryOperator<JobOptions> options) {
+    recordNamespace();
     return PlainJobs.of(sessions.registry())
         .schedule(this, sessions, name, schedule, handler, options.apply(JobOptions.DEFAULT));
   }
@@ -102,16 +109,19 @@ abstract class NamedRecipes implements SessionRecipes, SessionSource.Provider {
 
   @Override
   public SharedQueue queue(String name, UnaryOperator<QueueOptions> options) {
+    recordNamespace();
     return new StoreQueue.Fifo(storage(ItemOrder.FIFO, name, options));
   }
 
   @Override
   public SharedPriorityQueue priorityQueue(String name, UnaryOperator<QueueOptions> options) {
+    recordNamespace();
     return new StoreQueue.ByPriority(storage(ItemOrder.PRIORITY, name, options));
   }
 
   @Override
   public SharedDelayQueue delayQueue(String name, UnaryOperator<QueueOptions> options) {
+    recordNamespace();
     return new StoreQueue.Delayed(storage(ItemOrder.DELAY, name, options));
   }
 
@@ -122,4 +132,12 @@ abstract class NamedRecipes implements SessionRecipes, SessionSource.Provider {
   /** Two sides of one queue: a reader waits for earlier writers, a writer for all earlier keys. */
   private record QueueReadWriteLock(String name, FencedLock readLock, FencedLock writeLock)
       implements FencedReadWriteLock {}
+
+  /** For the list of problems, whose search may miss this namespace. */
+  private void recordNamespace() {
+    Bytes prefix = sessions.store().prefix();
+    if (!prefix.isEmpty()) {
+      UsedNamespaces.of(sessions).add(prefix);
+    }
+  }
 }

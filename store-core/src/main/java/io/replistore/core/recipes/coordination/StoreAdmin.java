@@ -18,10 +18,12 @@ import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.admin.Usage;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.error.RequestException;
 import io.replistore.api.internal.NamespaceAdmins;
 import io.replistore.api.internal.ProblemCheck;
 import io.replistore.core.recipes.admin.AdminScope;
@@ -29,6 +31,8 @@ import io.replistore.core.recipes.admin.NamespaceSearch;
 import io.replistore.core.recipes.config.ConfigAdmin;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.job.JobAdmin;
+import io.replistore.core.recipes.job.ownership.DeclaredJobs;
+import io.replistore.core.recipes.job.ownership.JobScope;
 import io.replistore.core.recipes.lock.LockAdmin;
 import io.replistore.core.recipes.partition.PartitionAdmin;
 import io.replistore.core.recipes.queue.QueueAdmin;
@@ -44,33 +48,62 @@ import java.util.function.UnaryOperator;
 
 /** Passes each call to the package of its recipe, which alone knows its keys. */
 record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
-  private static final int NAMESPACES_MAX = 100;
-
   @Override
   public List<Problem> problems() {
-    ProblemCheck check = new ProblemCheck(revision -> Optional.of(scope.ageOf(revision)));
+    Instant now = Instant.ofEpochMilli(scope.sessions().context().ticker().epochMillis());
+    ProblemCheck check = new ProblemCheck(now, revision -> Optional.of(scope.ageOf(revision)));
     check.quota(store);
-    check.recipes(this, "");
+    check.recipes(this, "", this::isScheduled);
     // A configuration that was never valid may have no history, so only its view reveals it.
     Set<Bytes> namespaces =
         new TreeSet<>(RejectedConfigs.of(scope.sessions()).namespacesIn(scope.store()));
     check.attempt(
         "namespaces",
         () -> {
-          if (!new NamespaceSearch(scope, namespaces::add).run(check::hasTime)) {
-            check.truncated("namespaces", "only the start of large folders was searched");
+          if (!search(check, namespaces)) {
+            namespaces.addAll(UsedNamespaces.of(scope.sessions()).inside(scope.store().prefix()));
           }
         });
     int checked = 0;
     for (Bytes namespace : namespaces) {
-      if (checked == NAMESPACES_MAX || !check.hasTime()) {
-        check.truncated("namespaces", "there are more than " + checked);
+      if (checked == UsedNamespaces.CHECKED_MAX || !check.hasTime()) {
+        check.truncated(
+            "namespaces", "there are more than " + checked + "; pass a namespace to check it");
         break;
       }
-      check.recipes(NamespaceAdmins.of(store, namespace, scope.options()), namespace.utf8());
+      Admin inner = NamespaceAdmins.of(store, namespace, scope.options());
+      check.recipes(
+          inner,
+          namespace.utf8(),
+          job -> !(inner instanceof StoreAdmin own) || own.isScheduled(job));
       checked++;
     }
     return check.problems();
+  }
+
+  /** Returns whether all namespaces were found. */
+  private boolean search(ProblemCheck check, Set<Bytes> namespaces) {
+    if (store.status().role() == Role.CLIENT) {
+      return false; // For each read, the server would count all keys of the range.
+    }
+    boolean isComplete = new NamespaceSearch(scope, namespaces::add).run(check::hasTime);
+    if (!isComplete) {
+      check.truncated(
+          "keys",
+          "namespaces that only other instances use may be missing; ask those, or pass the namespace");
+    }
+    return isComplete;
+  }
+
+  private boolean isScheduled(JobSummary job) {
+    JobScope owners =
+        job.isPartitioned() ? JobScope.group(job.scope(), 1) : JobScope.election(job.scope());
+    try {
+      return DeclaredJobs.of(scope.sessions()).contains(scope.store().prefix(), job.id())
+          || !scope.firstKeys(owners.candidates(), 1).isEmpty();
+    } catch (RequestException e) {
+      return true; // A client may have no access to the candidates.
+    }
   }
 
   @Override

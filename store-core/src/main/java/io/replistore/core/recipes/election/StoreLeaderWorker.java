@@ -11,6 +11,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.request.LoggedFailure;
 import io.replistore.core.recipes.session.FailureStreak;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.threads.DaemonPool;
@@ -263,7 +264,7 @@ final class StoreLeaderWorker implements LeaderWorker {
           log.warn(
               "a leader's handler has failed; passing the leadership on election={}",
               MessageText.quoted(election.name()),
-              failure);
+              LoggedFailure.of(failure));
         }
         withdraw();
       } finally {

@@ -16,6 +16,7 @@ import io.replistore.api.admin.Page;
 import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.Schedule;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
@@ -184,7 +185,7 @@ class AdminTest extends AdminContract {
       for (int i = 0; i < 7_000; i++) {
         large.kv().put("/a/" + i, "");
       }
-      List<String> namespaces = List.of("/a", "/teams/b/", "c:");
+      List<String> namespaces = List.of("/a", "/a/z/", "/teams/b/", "c:");
       namespaces.forEach(name -> large.namespace(name).coordination().lock("l").lock(LONG));
       assertThat(large.coordination().admin().problems())
           .map(Problem::kind)
@@ -195,6 +196,7 @@ class AdminTest extends AdminContract {
           .filteredOn(problem -> problem.kind() == Problem.Kind.LOCK_STUCK)
           .map(Problem::namespace)
           .isEqualTo(namespaces);
+      assertThat(large.cluster().health().isHealthy()).isTrue();
       Admin limited =
           large.coordination().admin(o -> o.readable(keys -> keys.start().utf8().startsWith("c:")));
       assertThat(limited.problems().toString()).contains("'c:'").doesNotContain("teams");
@@ -215,5 +217,20 @@ class AdminTest extends AdminContract {
         .containsExactly("CONFIG_REJECTED WARNING", "CONFIG_CHANGED INFO");
     ticker.advance(MINUTE.multipliedBy(70));
     assertThat(admin.problems()).map(Problem::kind).containsExactly(Problem.Kind.CONFIG_REJECTED);
+  }
+
+  @Test
+  void problems_warnOfARemovedJobForADay_orWhileItHasCandidates() {
+    var recipes = store.namespace("t/").coordination();
+    var job = recipes.schedule("j", Schedule.every(Duration.ofHours(1)), run -> {});
+    ticker.advance(MINUTE);
+    assertThat(admin.problems()).isEmpty();
+    job.close();
+    ticker.advance(Duration.ofHours(2));
+    assertThat(admin.problems()).map(Problem::severity).containsExactly(Problem.Severity.WARNING);
+    ticker.advance(Duration.ofDays(1));
+    assertThat(admin.problems()).map(Problem::severity).containsExactly(Problem.Severity.INFO);
+    store.kv().put("t//coordination/election/job:j/1", "candidate");
+    assertThat(admin.problems()).map(Problem::severity).containsExactly(Problem.Severity.WARNING);
   }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
@@ -53,7 +54,13 @@ public final class StoreMeters {
   private void startReading() {
     if (System.nanoTime() - dueNanos >= 0 && isReading.compareAndSet(false, true)) {
       dueNanos = System.nanoTime();
-      blocking.execute(this::read);
+      try {
+        blocking.execute(this::read);
+      } catch (RejectedExecutionException e) {
+        log.debug("cannot start to list the problems", e);
+        problems = UNKNOWN;
+        isReading.set(false);
+      }
     }
   }
 

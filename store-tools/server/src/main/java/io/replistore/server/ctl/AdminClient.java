@@ -2,6 +2,7 @@ package io.replistore.server.ctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.admin.DeadItem;
 import io.replistore.gateway.shaded.google.gson.JsonArray;
 import io.replistore.gateway.shaded.google.gson.JsonElement;
 import io.replistore.gateway.shaded.google.gson.JsonObject;
@@ -16,8 +17,9 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
@@ -155,17 +157,24 @@ final class AdminClient {
         if (BASE64_FIELDS.contains(field.getKey())
             && field.getValue() instanceof JsonPrimitive value
             && !value.getAsString().equals(MASK)) {
-          field.setValue(new JsonPrimitive(text(Base64.getDecoder().decode(value.getAsString()))));
+          byte[] bytes = Base64.getDecoder().decode(value.getAsString());
+          field.setValue(new JsonPrimitive(text(bytes, isCut(object))));
         }
         decode(field.getValue());
       }
     }
   }
 
-  private static String text(byte[] bytes) {
-    String text = new String(bytes, UTF_8);
-    return Arrays.equals(text.getBytes(UTF_8), bytes)
-        ? text
+  /** Whether {@code item} is a dead letter with only the start of its value. */
+  static boolean isCut(JsonObject item) {
+    return item.has("valueStart") && item.get("valueBytes").getAsInt() > DeadItem.VALUE_BYTES_MAX;
+  }
+
+  /** Omits the incomplete last character of a value that was cut. */
+  private static String text(byte[] bytes, boolean isCut) {
+    CharBuffer text = CharBuffer.allocate(bytes.length);
+    return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), text, !isCut).isUnderflow()
+        ? text.flip().toString()
         : "0x" + HexFormat.of().formatHex(bytes);
   }
 }

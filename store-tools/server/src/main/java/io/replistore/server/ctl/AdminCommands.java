@@ -142,6 +142,13 @@ final class AdminCommands {
     JsonObject result = Output.object("items", items);
     result.addProperty("truncated", isTruncated);
     output.table(result, "items", "id reason.time reason.deliveries value=valueStart reason.error");
+    for (JsonElement item : items) {
+      if (AdminClient.isCut(item.getAsJsonObject())) {
+        output.note(
+            "The value of %s is cut; it has %s bytes"
+                .formatted(text(item, "id"), text(item, "valueBytes")));
+      }
+    }
     if (isTruncated) {
       output.note("There are more than " + first + "; raise --first");
     }

@@ -228,4 +228,15 @@ class CtlAdminTest {
     store.kv().put("/other", "x".repeat(500_000));
     assertThat(run(0, "problems")).doesNotContain("QUOTA_FILLING");
   }
+
+  @Test
+  void deadLetter_cutInsideACharacter_isShownAsText() {
+    SharedQueue queue = store.coordination().queue("mail", o -> o.deliveriesMax(1));
+    queue.add("€".repeat(400));
+    try (QueueConsumer consumer = queue.consumer()) {
+      consumer.take(Duration.ofMinutes(1)).orElseThrow().release(Duration.ZERO, "declined");
+    }
+    assertThat(run(0, "dead-letters mail --reveal"))
+        .contains(" " + "€".repeat(341) + " ", "is cut; it has 1200 bytes");
+  }
 }

@@ -85,6 +85,11 @@ public final class JobHost {
     return site.blocked().add(kind, name);
   }
 
+  /** Registers a live view of the IDs of this host's jobs, until the host closes. */
+  public void declare(Set<String> ids) {
+    site.declared().add(this, ids);
+  }
+
   public String name() {
     return self.value();
   }
@@ -192,6 +197,7 @@ public final class JobHost {
   /** Discards the timers. Idempotent. The result completes with the last request to the store. */
   public CompletableFuture<Void> close() {
     isClosed = true;
+    site.declared().remove(this);
     timers.forEach(Delayed::close);
     loop.post(loop::end);
     threads.onClose().run();

@@ -15,7 +15,7 @@ public record JobScope(JobKind kind, String name, int count) {
   }
 
   /** Contains one key for each instance that has joined. */
-  KeyRange candidates() {
+  public KeyRange candidates() {
     return switch (kind) {
       case LEADER -> RecipeKind.ELECTION.keys(name).all();
       case PARTITIONS -> RecipeKind.PARTITIONS.keys(name).inner("members").all();

@@ -10,13 +10,22 @@ import io.replistore.core.recipes.session.SessionSource;
  *
  * @param recipes provides the elections and partition groups
  * @param blocked where jobs report to the store's health
+ * @param declared where jobs are registered for the list of problems
  * @param identity the same object for all sites whose instances need distinct names
  */
 public record JobSite(
-    SessionRecipes recipes, RecipeStore store, BlockedRecipes blocked, Object identity) {
+    SessionRecipes recipes,
+    RecipeStore store,
+    BlockedRecipes blocked,
+    DeclaredJobs declared,
+    Object identity) {
 
   public static JobSite of(SessionRecipes recipes, SessionSource sessions) {
     return new JobSite(
-        recipes, sessions.store(), sessions.registry().blocked(), sessions.registry());
+        recipes,
+        sessions.store(),
+        sessions.registry().blocked(),
+        DeclaredJobs.of(sessions),
+        sessions.registry());
   }
 }

@@ -11,6 +11,7 @@ import io.replistore.api.coordination.PartitionOwner;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.request.LoggedFailure;
 import io.replistore.core.recipes.session.FailureStreak;
 import java.util.Map;
 import java.util.Optional;
@@ -131,7 +132,7 @@ final class JoinedElection extends Joined implements CandidateListener {
     try {
       listener.onGranted(election.name(), leadership);
     } catch (RuntimeException | Error e) {
-      log.warn("a leadership listener failed {}", ownership.scope(), e);
+      log.warn("a leadership listener failed {}", ownership.scope(), LoggedFailure.of(e));
       listenerStatus.onBlocked(FailureStreak.ofElectedListener(e));
     }
   }

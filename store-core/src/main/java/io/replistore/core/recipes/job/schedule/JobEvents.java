@@ -6,6 +6,7 @@ import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.job.ownership.JobScope;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.recipes.request.LoggedFailure;
 import io.replistore.core.time.LogThrottle;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,7 +98,7 @@ public final class JobEvents {
     log.warn(
         "a job has ended on this instance, because the scheduler's error handler threw {}",
         job,
-        cause);
+        LoggedFailure.of(cause));
   }
 
   void onRejected() {

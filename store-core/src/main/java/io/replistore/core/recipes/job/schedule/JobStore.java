@@ -67,6 +67,7 @@ public final class JobStore {
   private JobStore(JobHost host, String instanceKey) {
     this.host = host;
     this.instances = new InstanceStates(host, instanceKey);
+    host.declare(declared.keySet());
     host.after(FIRST_SWEEP, () -> host.offload(this::maintain));
   }
 

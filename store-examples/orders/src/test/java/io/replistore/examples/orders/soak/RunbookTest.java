@@ -33,7 +33,6 @@ class RunbookTest {
   @TempDir Path directory;
   private String service;
 
-  /** A job is overdue by the system's time of day. */
   private static ManualTicker startingNow() {
     ManualTicker clock = new ManualTicker();
     clock.advance(Duration.ofSeconds(Instant.now().getEpochSecond()));

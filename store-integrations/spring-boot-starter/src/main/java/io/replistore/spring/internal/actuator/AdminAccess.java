@@ -48,7 +48,7 @@ public final class AdminAccess {
       return new Caller(
           scope.kv(),
           scope.coordination().admin(o -> o.user(user)),
-          new ValueMask(sanitizer, showValues.isShown(security, roles)));
+          new ValueMask(sanitizer, showValues.isShown(security, roles), namespace.orElse("")));
     } catch (UnsupportedOperationException e) {
       throw new Rejection(Rejection.NOT_IMPLEMENTED, HolderKeys.NO_ADMIN);
     }

@@ -42,7 +42,7 @@ final class Attention {
   private static boolean isRoutine(Problem problem) {
     return problem.severity() == Severity.INFO
         && problem.kind() != Kind.JOB_FAILED
-        && (problem.kind() != Kind.UNCHECKED || problem.name().equals("namespaces"));
+        && (problem.kind() != Kind.UNCHECKED || problem.name().equals("keys"));
   }
 
   /** Has the same fields and values as the gateway's JSON, and {@code see}. */
@@ -71,7 +71,7 @@ final class Attention {
           case QUEUE_STALLED -> "claims" + queue;
           case CONFIG_REJECTED, CONFIG_UNREAD -> "configurations?prefix=" + name;
           case CONFIG_CHANGED -> "history?prefix=" + name;
-          case UNCHECKED -> name.equals("namespaces") ? "usage" : name;
+          case UNCHECKED -> name.equals("namespaces") || name.equals("keys") ? "usage" : name;
         };
     String namespace = URLEncoder.encode(problem.namespace(), StandardCharsets.UTF_8);
     return namespace.isEmpty()

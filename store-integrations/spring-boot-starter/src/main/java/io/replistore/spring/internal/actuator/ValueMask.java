@@ -9,7 +9,7 @@ import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.core.env.MapPropertySource;
 
 /** Masks values as {@code /actuator/env} does. */
-record ValueMask(Sanitizer sanitizer, boolean isShown) {
+record ValueMask(Sanitizer sanitizer, boolean isShown, String namespace) {
   /** Functions that were written for {@code env} may expect a source. */
   private static final MapPropertySource SOURCE = new MapPropertySource("replistore", Map.of());
 
@@ -28,11 +28,17 @@ record ValueMask(Sanitizer sanitizer, boolean isShown) {
     return isShown || isSent || name.isEmpty() ? name : SanitizableData.SANITIZED_VALUE;
   }
 
-  /** A function may match the name that {@code env} shows, or the key in the store. */
+  /**
+   * A function may match the name that {@code env} shows, or the key with or without its namespace.
+   */
   String setting(Bytes prefix, String name, Bytes value) {
     String text = Fields.text(value);
     String shown = value(name.replace('/', '.'), text);
-    return shown.equals(text) ? value(prefix.utf8() + name, text) : shown;
+    String key = prefix.utf8() + name;
+    if (shown.equals(text) && !namespace.isEmpty()) {
+      shown = value(namespace + key, text);
+    }
+    return shown.equals(text) ? value(key, text) : shown;
   }
 
   /** Masks {@code error} also if {@code payload} is masked, because it may quote that. */

@@ -10,6 +10,7 @@ import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.recipes.job.ownership.DeclaredJobs;
 import io.replistore.core.recipes.job.ownership.JobSite;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.RecipeStore;
@@ -23,8 +24,14 @@ public final class JobSites {
   public static JobSite of(ReplicatedStore store) {
     Coordination recipes = store.coordination();
     return recipes instanceof SessionSource.Provider own
-        ? new JobSite(recipes, own.sessions().store(), own.sessions().registry().blocked(), store)
-        : new JobSite(recipes, new Decorated(store), new BlockedRecipes(), store);
+        ? new JobSite(
+            recipes,
+            own.sessions().store(),
+            own.sessions().registry().blocked(),
+            DeclaredJobs.of(own.sessions()),
+            store)
+        : new JobSite(
+            recipes, new Decorated(store), new BlockedRecipes(), new DeclaredJobs(), store);
   }
 
   private record Decorated(ReplicatedStore store) implements RecipeStore {

@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.settings.Options;
 import io.replistore.core.settings.Typos;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,8 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
     if (isVariable && Typos.distance(closest, spelling) == 0 && set.contains(closest)) {
       return; // REPLISTORE_DATA_DIRECTORY is listed as replistore.data.directory.
     }
-    boolean isTypo = !value.isBlank() && Typos.isLikely(spelling, closest, set);
+    boolean isTypo =
+        !value.isBlank() && Typos.isLikely(spelling, closest, set) && !Options.isLenient(closest);
     if (isShared(source) && !isTypo) {
       log.warn(
           "ignoring unknown property {} in the environment or system properties{}",

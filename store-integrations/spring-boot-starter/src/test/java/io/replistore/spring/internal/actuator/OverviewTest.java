@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,5 +64,15 @@ class OverviewTest {
             Instant.now());
 
     assertThat(Attention.of(found)).hasSize(problems);
+  }
+
+  @Test
+  void attention_hasTheLimitOfNamespaces_butNotThatOfTheSearch() {
+    List<Problem> found = new ArrayList<>();
+    ProblemRules rules = new ProblemRules("", found::add);
+    rules.unchecked(Problem.Severity.INFO, "keys", "limit");
+    rules.unchecked(Problem.Severity.INFO, "namespaces", "limit");
+
+    assertThat(Attention.of(found).toString()).contains("namespaces").doesNotContain("keys");
   }
 }
