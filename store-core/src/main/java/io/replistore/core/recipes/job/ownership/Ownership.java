@@ -60,7 +60,7 @@ public final class Ownership {
     this.recordWait = new RecordWait(scope, host);
     this.standby = new Standby(this, host);
     this.others = new OtherOwners(host::nanos);
-    subscriptions.add(host.onClose(recordWait::giveUp));
+    subscriptions.add(host.onClose(recordWait::close));
   }
 
   public JobScope scope() {
@@ -177,6 +177,7 @@ public final class Ownership {
     host.post(
         () -> {
           standby.close();
+          recordWait.close();
           subscriptions.forEach(Subscription::close);
         });
   }

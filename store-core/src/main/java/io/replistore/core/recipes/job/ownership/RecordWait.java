@@ -26,6 +26,8 @@ final class RecordWait {
   /** Belongs to the host's loop. */
   private Subscription timer = () -> {};
 
+  private volatile boolean isClosed;
+
   RecordWait(JobScope scope, JobHost host) {
     this.scope = scope;
     this.host = host;
@@ -39,6 +41,9 @@ final class RecordWait {
     CompletableFuture<Void> over = new CompletableFuture<>();
     Runnable release = () -> over.complete(null);
     waiting.add(release);
+    if (isClosed) {
+      end(release);
+    }
     host.post(this::restartTimer);
     CompletableFuture<?> unused =
         recorded.whenComplete(
@@ -56,7 +61,13 @@ final class RecordWait {
     }
   }
 
-  void giveUp() {
+  /** Ends the present and all later waits, because the host's timers may no longer run. */
+  void close() {
+    isClosed = true;
+    giveUp();
+  }
+
+  private void giveUp() {
     if (!waiting.isEmpty()) {
       log.warn(
           "cannot record a hand-over, so the next owner of the jobs treats it as a crash {} records={}",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.Proxies;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.List;
@@ -36,5 +37,27 @@ class RecordWaitTest {
     assertThat(releases.get(5)).isNotDone();
     clock.advance(Duration.ofSeconds(7));
     assertThat(releases).allMatch(CompletableFuture::isDone);
+  }
+
+  /** The release also closes the watcher of the job's election. */
+  @Test
+  void jobEndsBeforeItsHandOverIsRecorded_stillReleases() {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      JobHost host = Hosts.on(store);
+      Ownership ownership = new JobRegistry(() -> host).of(JobScope.election("job"));
+      ownership.addListener(
+          Proxies.of(HoldListener.class, this, (method, args) -> new CompletableFuture<>()));
+      CompletableFuture<Void> before = ownership.beforeRelease(null);
+
+      ownership.close();
+      CompletableFuture<Boolean> detached = new CompletableFuture<>();
+      host.post(() -> detached.complete(true));
+      detached.join();
+      CompletableFuture<Void> after = ownership.beforeRelease(null);
+      host.close().join();
+
+      assertThat(before).isDone();
+      assertThat(after).isDone();
+    }
   }
 }
