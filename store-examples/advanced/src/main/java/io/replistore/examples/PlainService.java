@@ -3,6 +3,7 @@ package io.replistore.examples;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.kv.Op;
 import io.replistore.core.BackupFolder;
 import io.replistore.gateway.EtcdGateway;
@@ -15,7 +16,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 
 /** A member with a nightly job, live flags, backups, probes, metrics and the console. */
-record PlainService(ReplicatedStore store, EtcdGateway gateway) {
+record PlainService(ReplicatedStore store, EtcdGateway gateway, ScheduledJob job) {
   public static void main(String[] args) throws InterruptedException {
     var config = RaftStoreConfig.builder().settings(Path.of(args[0]), System.getenv()).build();
     PlainService service = start(config, Path.of(args[1]), args[2], args[3]);
@@ -28,7 +29,6 @@ record PlainService(ReplicatedStore store, EtcdGateway gateway) {
     var ports = GatewayConfig.builder().listen(admin).listenForMetrics(probes, false);
     var gateway = EtcdGateway.open(store, ports.consoleOperations().consoleConfigChanges().build());
     store.maintenance().scheduleBackups(new BackupFolder(backups), o -> o.keepLast(48));
-
     store.cluster().awaitReady(Duration.ofDays(1)); // the probes respond meanwhile
     var dryRun = store.coordination().config("/flags/", flags -> flags.flag("dry-run", false));
     JobHandler settle =
@@ -37,11 +37,13 @@ record PlainService(ReplicatedStore store, EtcdGateway gateway) {
           store.txn().when(run.guard()).then(result).commit();
         };
     Schedule nightly = Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC);
-    store.coordination().schedule("settle", nightly, settle, o -> o.catchUp(Duration.ofHours(6)));
-    return new PlainService(store, gateway);
+    Duration catchUp = Duration.ofHours(6);
+    var job = store.coordination().schedule("settle", nightly, settle, o -> o.catchUp(catchUp));
+    return new PlainService(store, gateway, job);
   }
 
   void stop() {
+    job.close();
     gateway.close();
     store.close();
   }
