@@ -46,7 +46,11 @@ class RecordWaitTest {
       JobHost host = Hosts.on(store);
       Ownership ownership = new JobRegistry(() -> host).of(JobScope.election("job"));
       ownership.addListener(
-          Proxies.of(HoldListener.class, this, (method, args) -> new CompletableFuture<>()));
+          Proxies.of(
+              HoldListener.class,
+              this,
+              (method, args) ->
+                  method.getReturnType() == boolean.class ? false : new CompletableFuture<>()));
       CompletableFuture<Void> before = ownership.beforeRelease(null);
 
       ownership.close();
