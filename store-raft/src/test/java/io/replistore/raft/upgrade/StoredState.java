@@ -154,7 +154,7 @@ enum StoredState {
       assertThat(keys.get("turns").orElseThrow().value()).isEqualTo(turn.number() + 1);
     }
   },
-  /** Leaves an invalid value, so that the view stores a copy of the last valid one. */
+  /** Writes an invalid value, so that the view stores a copy of the last valid one. */
   CONFIG {
     @Override
     void advance(Turn turn) {
@@ -173,6 +173,11 @@ enum StoredState {
                 () ->
                     kv.range(KeyRange.prefix(copies)).keyValues().stream()
                         .anyMatch(copy -> copy.modRevision().value() > changed));
+        if (turn.upgraded()) {
+          // A step of the rollback: earlier releases look for that copy where all clients can read
+          // it.
+          kv.put("c/turn", turn.value());
+        }
       }
     }
   },

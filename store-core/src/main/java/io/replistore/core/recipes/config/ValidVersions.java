@@ -14,6 +14,7 @@ import io.replistore.core.util.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,14 +28,17 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
   CompletableFuture<Void> keep(ValidContent<?> valid, StoredValues rejected) {
     Bytes digest = KeptVersion.digest(rejected.content());
     KeptVersion kept = new KeptVersion(valid.version().revision(), digest, valid.content());
-    return keepAt(
-            keys.valid().directory().concat(KeptVersion.digest(valid.content())), kept, rejected)
+    Bytes name = KeptVersion.digest(valid.content());
+    return keepAt(keys.valid().directory().concat(name), kept, rejected)
         // The configuration's own key is as well protected as its values.
         .exceptionallyCompose(
             failure ->
                 isDenial(failure) && !rejected.content().hasUnnamedValue()
                     ? keepAt(keys.prefix(), kept, rejected)
-                    : CompletableFuture.failedFuture(failure));
+                    : CompletableFuture.failedFuture(failure))
+        // After a rollback, 0.5.0 would take a copy of older values for the last valid ones.
+        .thenCompose(
+            done -> delete(keys.unprotected(), key -> !key.utf8().endsWith(name.utf8()), rejected));
   }
 
   private CompletableFuture<Void> keepAt(Bytes key, KeptVersion kept, StoredValues rejected) {
@@ -58,19 +62,24 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
   CompletableFuture<Void> release(StoredValues accepted) {
     return CompletableFuture.allOf(
         Stream.of(keys.valid().all(), keys.unprotected(), KeyRange.single(keys.prefix()))
-            .map(
-                range ->
-                    store
-                        .kv()
-                        .range(range, o -> o.serializable())
-                        .thenCompose(
-                            found -> commit(accepted, deletions(found.keyValues(), accepted)))
-                        .exceptionallyCompose(
-                            failure ->
-                                isDenial(failure)
-                                    ? completedFuture(null)
-                                    : CompletableFuture.failedFuture(failure)))
+            .map(range -> delete(range, key -> true, accepted))
             .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<Void> delete(
+      KeyRange range, Predicate<Bytes> isUnused, StoredValues now) {
+    return store
+        .kv()
+        .range(range, o -> o.serializable())
+        .thenApply(
+            found ->
+                found.keyValues().stream().filter(entry -> isUnused.test(entry.key())).toList())
+        .thenCompose(unused -> commit(now, deletions(unused, now)))
+        .exceptionallyCompose(
+            failure ->
+                isDenial(failure)
+                    ? completedFuture(null)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   /** The operations that delete those of {@code stored} that do not stand in for {@code now}. */

@@ -368,4 +368,14 @@ class LastValidTest {
 
     assertThat(open(store).value().rate()).isEqualTo(5);
   }
+
+  @Test
+  void copyOfOlderValues_isDeletedAtTheNextTypo() {
+    putUnprotectedCopy("0");
+    put("rate", "8");
+    put("rate", "-1");
+
+    assertThat(open(store).value().rate()).isEqualTo(8);
+    assertThat(store.kv().range(KEYS.unprotected()).count()).isZero();
+  }
 }
