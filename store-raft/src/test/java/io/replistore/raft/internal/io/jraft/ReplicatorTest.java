@@ -72,10 +72,7 @@ class ReplicatorTest {
   @Test
   void wake_runtimeException_unlocksWithoutSteppingDown() {
     ThreadId replicator = idle();
-    onTermRead =
-        () -> {
-          throw new IllegalStateException("injected");
-        };
+    failWithoutAnError();
 
     assertThatThrownBy(() -> Replicator.wake(replicator)).hasMessage("injected");
 
@@ -97,6 +94,28 @@ class ReplicatorTest {
     await().until(() -> GuardedNode.isHeartbeat(lastCall().request()) && !replicator.isLocked());
 
     assertUnlocksAndStepsDown(replicator, () -> lastCall().respond(ACCEPTED));
+  }
+
+  @Test
+  void heartbeatResponse_runtimeException_schedulesTheNextHeartbeat() {
+    ThreadId replicator = idle();
+    timers.get(0).run();
+    await().until(() -> GuardedNode.isHeartbeat(lastCall().request()) && !replicator.isLocked());
+    failWithoutAnError();
+
+    assertThatThrownBy(() -> lastCall().respond(ACCEPTED)).hasMessage("injected");
+
+    assertThat(timers).hasSize(2);
+  }
+
+  @Test
+  void heartbeat_runtimeException_schedulesTheNextHeartbeat() {
+    idle();
+    failWithoutAnError();
+
+    assertThatThrownBy(((Replicator.Heartbeat) timers.get(0))::send).hasMessage("injected");
+
+    assertThat(timers).hasSize(2);
   }
 
   @Test
@@ -183,6 +202,13 @@ class ReplicatorTest {
   private void assertSteppedDown() {
     await("the leader steps down").until(steppedDown::isDone);
     assertThat(steppedDown.join()).isSameAs(NO_MEMORY);
+  }
+
+  private void failWithoutAnError() {
+    onTermRead =
+        () -> {
+          throw new IllegalStateException("injected");
+        };
   }
 
   private void exhaustMemory() {
