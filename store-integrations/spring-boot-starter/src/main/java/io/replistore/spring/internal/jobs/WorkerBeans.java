@@ -98,8 +98,10 @@ public final class WorkerBeans
   }
 
   @Override
-  public Object postProcessBeforeInitialization(Object bean, String name) {
-    startWorkersNeededBy(name);
+  public Object postProcessBeforeInitialization(Object bean, @Nullable String name) {
+    if (name != null) { // Libraries may initialize an object without a name.
+      startWorkersNeededBy(name);
+    }
     return bean;
   }
 
