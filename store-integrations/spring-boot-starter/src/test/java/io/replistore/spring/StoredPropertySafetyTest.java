@@ -344,8 +344,8 @@ class StoredPropertySafetyTest {
 
   @Test
   void endpoint_reasonOfAnyReader_isOneBoundedLine() {
-    store.kv().put("/raw/text", "1\nERROR forged" + "x".repeat(100_000));
-    store.coordination().config("/raw/", values -> Integer.parseInt(values.text("text", "")));
+    String text = "1\nERROR forged" + "x".repeat(100_000); // A stored value would be masked.
+    store.coordination().config("/raw/", values -> Integer.parseInt(text));
 
     ReplistoreAutoConfigurationTest.MEMORY.run(
         context ->
