@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LossReason;
@@ -12,6 +13,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.IntSummaryStatistics;
@@ -38,6 +40,9 @@ final class PartitionWorkload extends RecipeWorkload {
 
   private int assignments;
   private int completedHandOvers;
+
+  /** A participant that has published a limit gets no remainder, so others may move one more. */
+  private boolean hasSeenLimit;
 
   /** Not in every seed, because a new participation hides that the old one was stuck. */
   private final boolean withdraws = oneIn(2);
@@ -178,7 +183,7 @@ final class PartitionWorkload extends RecipeWorkload {
     List<LeaseId> grown = awaitBalance(all);
     // A full store or an overload can still cost a session, which moves more.
     check(
-        !grown.containsAll(sessions) || assignments - before == count / all.size(),
+        hasSeenLimit || !grown.containsAll(sessions) || assignments - before == count / all.size(),
         "a join has moved "
             + (assignments - before)
             + " of "
@@ -198,7 +203,7 @@ final class PartitionWorkload extends RecipeWorkload {
           return null;
         });
     check(
-        !grown.containsAll(awaitBalance(all)) || assignments - before == share,
+        !grown.containsAll(awaitBalance(all)) || hasSeenLimit || assignments - before == share,
         "the leave of an owner of "
             + share
             + " has moved "
@@ -225,6 +230,11 @@ final class PartitionWorkload extends RecipeWorkload {
         });
   }
 
+  /** In a member's value, a header of four bytes precedes the limit, which is 0xffff for none. */
+  private static boolean hasLimit(KeyValue member) {
+    return ByteBuffer.wrap(member.value().toByteArray()).getShort(4) != -1;
+  }
+
   /** Returns the sessions of the members. */
   private List<LeaseId> awaitBalance(List<Worker> all) {
     KeyRange members = KeyRange.prefix("/coordination/partitions/" + NAME + "/members/");
@@ -240,7 +250,11 @@ final class PartitionWorkload extends RecipeWorkload {
                       .kv()
                       .range(members)
                       .keyValues()
-                      .forEach(key -> sessions.add(key.lease())));
+                      .forEach(
+                          key -> {
+                            sessions.add(key.lease());
+                            hasSeenLimit |= hasLimit(key);
+                          }));
           IntSummaryStatistics shares = all.stream().mapToInt(Worker::share).summaryStatistics();
           return sessions.size() == all.size()
               && shares.getSum() == count
