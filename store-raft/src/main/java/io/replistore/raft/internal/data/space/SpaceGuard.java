@@ -183,7 +183,8 @@ public final class SpaceGuard {
     if (leader(measured).isPresent()) {
       unreported.onReported();
     } else if (measured.isLimited()) {
-      return unreported.admits(bytes, measured.space().freeBytes(), exchange::askLeader);
+      long term = context.leadership().view().term();
+      return unreported.admits(term, bytes, measured.space().freeBytes(), exchange::askLeader);
     }
     hasRejectedEntries = isLogTooLong();
     return !hasRejectedEntries;

@@ -19,6 +19,10 @@ final class UnreportedLog {
   @GuardedBy("this")
   private int requests;
 
+  /** The term whose leader got those requests. */
+  @GuardedBy("this")
+  private long requestedTerm;
+
   @GuardedBy("this")
   private long acceptedBytes;
 
@@ -28,7 +32,11 @@ final class UnreportedLog {
    * @param ask requests the report without blocking; empty while the leader is unknown
    */
   synchronized boolean admits(
-      long bytes, long freeBytes, Supplier<Optional<CompletableFuture<?>>> ask) {
+      long term, long bytes, long freeBytes, Supplier<Optional<CompletableFuture<?>>> ask) {
+    if (term != requestedTerm) {
+      requestedTerm = term;
+      onReported();
+    }
     if (request.isDone()) {
       if (requests == REQUESTS_MAX) {
         return true;

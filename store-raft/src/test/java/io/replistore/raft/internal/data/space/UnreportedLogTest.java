@@ -13,7 +13,7 @@ class UnreportedLogTest {
   private final CompletableFuture<Boolean> response = new CompletableFuture<>();
 
   private boolean admits(long bytes) {
-    return log.admits(bytes, 800, () -> Optional.of(response));
+    return log.admits(1, bytes, 800, () -> Optional.of(response));
   }
 
   @Test
@@ -26,10 +26,11 @@ class UnreportedLogTest {
 
   @Test
   void leaderThatNeverReports_isFollowedAfterThreeRequests() {
-    assertThat(IntStream.range(0, 10)).noneMatch(i -> log.admits(500, 800, Optional::empty));
+    assertThat(IntStream.range(0, 10)).noneMatch(i -> log.admits(1, 500, 800, Optional::empty));
     response.complete(true);
 
     assertThat(List.of(admits(500), admits(500), admits(500), admits(500)))
         .containsExactly(false, false, false, true);
+    assertThat(log.admits(2, 500, 800, Optional::empty)).as("the next leader's entries").isFalse();
   }
 }
