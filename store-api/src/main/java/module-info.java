@@ -1,4 +1,7 @@
-/** The public interfaces and values of Replistore. */
+/**
+ * Defines the public interfaces and values of Replistore. Start with {@link
+ * io.replistore.api.ReplicatedStore} and the overview of its package.
+ */
 module io.replistore.api {
   requires static org.jspecify;
 

@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
  * }</pre>
  */
 public interface AsyncStore {
-  /** Put, get, range, delete and compaction. */
+  /** Returns the calls that put, read and delete keys, and compact their history. */
   AsyncKeyValueStore kv();
 
   /**
@@ -42,12 +42,12 @@ public interface AsyncStore {
   /** Commits a transaction; see {@link io.replistore.api.kv.Txn#commit(UnaryOperator)}. */
   CompletableFuture<TxnResult> txn(TxnRequest request, UnaryOperator<TxnOptions> options);
 
-  /** Leases, and the keys attached to them. */
+  /** Returns the calls that grant, renew and revoke leases. */
   AsyncLeases leases();
 
   /**
-   * A view whose writes, including lease grants, revocations and compactions, are committed only if
-   * {@code condition} holds at that moment. Otherwise they fail with {@link
+   * Returns a view whose writes, including lease grants, revocations and compactions, are committed
+   * only if {@code condition} holds at that moment. Otherwise they fail with {@link
    * io.replistore.api.error.ConditionFailedException}. Reads and keep-alives are not affected. On
    * such a view, this method replaces the condition.
    *

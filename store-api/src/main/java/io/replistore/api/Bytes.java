@@ -30,20 +30,21 @@ public final class Bytes implements Comparable<Bytes> {
     this.array = array;
   }
 
-  /** The sequence of length zero. */
+  /** Returns the sequence of length zero. */
   public static Bytes empty() {
     return EMPTY;
   }
 
-  /** A copy of {@code bytes}; later changes to the array are not seen. */
+  /** Returns a copy of {@code bytes}; later changes to the array are not seen. */
   public static Bytes of(byte... bytes) {
     return bytes.length == 0 ? EMPTY : new Bytes(bytes.clone());
   }
 
   /**
-   * The UTF-8 encoding of {@code text}.
+   * Returns the UTF-8 encoding of {@code text}.
    *
-   * @throws InvalidArgumentException if it contains an unpaired surrogate, which has no encoding
+   * @throws InvalidArgumentException if {@code text} contains an unpaired surrogate, which has no
+   *     encoding
    */
   public static Bytes utf8(String text) {
     checkPairs(text);
@@ -66,25 +67,25 @@ public final class Bytes implements Comparable<Bytes> {
     }
   }
 
-  /** A copy of the remaining bytes of {@code buffer}; its position is not changed. */
+  /** Returns a copy of the remaining bytes of {@code buffer}; its position is not changed. */
   public static Bytes copyOf(ByteBuffer buffer) {
     byte[] copy = new byte[buffer.remaining()];
     buffer.duplicate().get(copy);
     return copy.length == 0 ? EMPTY : new Bytes(copy);
   }
 
-  /** The number of bytes. */
+  /** Returns the number of bytes. */
   public int length() {
     return array.length;
   }
 
-  /** Whether the length is zero. */
+  /** Returns whether the length is zero. */
   public boolean isEmpty() {
     return array.length == 0;
   }
 
   /**
-   * The byte at {@code index}, counted from zero.
+   * Returns the byte at {@code index}, counted from zero.
    *
    * @throws IndexOutOfBoundsException if {@code index} is negative or not below {@link #length()}
    */
@@ -92,28 +93,28 @@ public final class Bytes implements Comparable<Bytes> {
     return array[index];
   }
 
-  /** A new array with the bytes; the caller owns it. */
+  /** Returns a new array with the bytes; the caller owns it. */
   public byte[] toByteArray() {
     return array.clone();
   }
 
-  /** A read-only buffer over the bytes, positioned at zero. */
+  /** Returns a read-only buffer over the bytes, positioned at zero. */
   public ByteBuffer asReadOnlyBuffer() {
     return ByteBuffer.wrap(array).asReadOnlyBuffer();
   }
 
-  /** The bytes decoded as UTF-8; malformed input becomes U+FFFD, as in {@link String}. */
+  /** Returns the bytes decoded as UTF-8; malformed input becomes U+FFFD, as in {@link String}. */
   public String utf8() {
     return new String(array, UTF_8);
   }
 
-  /** Whether this sequence starts with {@code prefix}; always true for the empty prefix. */
+  /** Returns whether this sequence starts with {@code prefix}; always true for the empty prefix. */
   public boolean startsWith(Bytes prefix) {
     int length = prefix.array.length;
     return array.length >= length && Arrays.equals(array, 0, length, prefix.array, 0, length);
   }
 
-  /** These bytes followed by those of {@code suffix}. */
+  /** Returns these bytes followed by those of {@code suffix}. */
   public Bytes concat(Bytes suffix) {
     byte[] joined = Arrays.copyOf(array, array.length + suffix.array.length);
     System.arraycopy(suffix.array, 0, joined, array.length, suffix.array.length);
@@ -121,7 +122,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /**
-   * The bytes from {@code from}, inclusive, to {@code to}, exclusive.
+   * Returns the bytes from {@code from}, inclusive, to {@code to}, exclusive.
    *
    * @throws IndexOutOfBoundsException unless {@code 0 <= from <= to <= length()}
    */
@@ -151,7 +152,10 @@ public final class Bytes implements Comparable<Bytes> {
     return h;
   }
 
-  /** The text if every byte is printable ASCII, else hexadecimal; long sequences are truncated. */
+  /**
+   * Returns the text if every byte is printable ASCII, else hexadecimal; long sequences are
+   * truncated.
+   */
   @Override
   public String toString() {
     int shown = Math.min(array.length, SHOWN_BYTES_MAX);

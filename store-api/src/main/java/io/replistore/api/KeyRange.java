@@ -29,7 +29,7 @@ public final class KeyRange {
   }
 
   /**
-   * The range that contains only {@code key}.
+   * Returns the range that contains only {@code key}.
    *
    * @throws EmptyKeyException if {@code key} is empty
    */
@@ -38,23 +38,29 @@ public final class KeyRange {
     return new KeyRange(key, new Bytes(Arrays.copyOf(key.array, key.array.length + 1)));
   }
 
-  /** As {@link #single(Bytes)}, for the UTF-8 encoding of {@code key}. */
+  /** Works like {@link #single(Bytes)}, for the UTF-8 encoding of {@code key}. */
   public static KeyRange single(String key) {
     return single(Bytes.utf8(key));
   }
 
-  /** All keys that begin with {@code prefix}; the empty prefix gives {@link #all()}. */
+  /**
+   * Returns the range of all keys that begin with {@code prefix}; the empty prefix gives {@link
+   * #all()}.
+   */
   public static KeyRange prefix(Bytes prefix) {
     return prefix.isEmpty() ? ALL : new KeyRange(prefix, successorOfPrefix(prefix));
   }
 
-  /** All keys that begin with the UTF-8 encoding of {@code prefix}; see {@link #prefix(Bytes)}. */
+  /**
+   * Returns the range of all keys that begin with the UTF-8 encoding of {@code prefix}; see {@link
+   * #prefix(Bytes)}.
+   */
   public static KeyRange prefix(String prefix) {
     return prefix(Bytes.utf8(prefix));
   }
 
   /**
-   * All keys from {@code from}, inclusive, to {@code to}, exclusive.
+   * Returns the range of all keys from {@code from}, inclusive, to {@code to}, exclusive.
    *
    * @throws EmptyKeyException if {@code from} is empty
    * @throws InvalidRangeException if {@code to} is not above {@code from}; for an empty range use
@@ -68,13 +74,13 @@ public final class KeyRange {
     return new KeyRange(from, to);
   }
 
-  /** As {@link #closedOpen(Bytes, Bytes)}, for the UTF-8 encodings of the bounds. */
+  /** Works like {@link #closedOpen(Bytes, Bytes)}, for the UTF-8 encodings of the bounds. */
   public static KeyRange closedOpen(String from, String to) {
     return closedOpen(Bytes.utf8(from), Bytes.utf8(to));
   }
 
   /**
-   * {@code from} and every key above it.
+   * Returns the range of {@code from} and every key above it.
    *
    * @throws EmptyKeyException if {@code from} is empty
    */
@@ -83,37 +89,40 @@ public final class KeyRange {
     return new KeyRange(from, null);
   }
 
-  /** As {@link #atLeast(Bytes)}, for the UTF-8 encoding of {@code from}. */
+  /** Works like {@link #atLeast(Bytes)}, for the UTF-8 encoding of {@code from}. */
   public static KeyRange atLeast(String from) {
     return atLeast(Bytes.utf8(from));
   }
 
-  /** Every key. */
+  /** Returns the range of all keys. */
   public static KeyRange all() {
     return ALL;
   }
 
-  /** The empty range: a read finds nothing, a delete removes nothing, and a watch is rejected. */
+  /**
+   * Returns the empty range: a read finds nothing, a delete removes nothing, and a watch is
+   * rejected.
+   */
   public static KeyRange none() {
     return NONE;
   }
 
-  /** The lowest key that can be in the range. */
+  /** Returns the lowest key that can be in the range. */
   public Bytes start() {
     return start;
   }
 
-  /** The exclusive end of the range, or null if it has no upper bound. */
+  /** Returns the exclusive end of the range, or null if it has no upper bound. */
   public @Nullable Bytes endExclusive() {
     return end;
   }
 
-  /** Whether the range can hold no key. */
+  /** Returns whether the range can hold no key. */
   public boolean isEmpty() {
     return end != null && start.compareTo(end) >= 0;
   }
 
-  /** Whether the range holds exactly one possible key, {@link #start()}. */
+  /** Returns whether the range holds exactly one possible key, {@link #start()}. */
   public boolean isSingle() {
     return end != null
         && end.array.length == start.array.length + 1
@@ -121,12 +130,12 @@ public final class KeyRange {
         && end.startsWith(start);
   }
 
-  /** Whether {@code key} lies in the range. */
+  /** Returns whether {@code key} lies in the range. */
   public boolean contains(Bytes key) {
     return key.compareTo(start) >= 0 && (end == null || key.compareTo(end) < 0);
   }
 
-  /** Whether some key could lie in both ranges. */
+  /** Returns whether some key could lie in both ranges. */
   public boolean intersects(KeyRange other) {
     return !isEmpty()
         && !other.isEmpty()
@@ -160,7 +169,10 @@ public final class KeyRange {
     }
   }
 
-  /** The lowest key above all keys with the prefix, or null if the prefix is 0xff throughout. */
+  /**
+   * Returns the lowest key above all keys with the prefix, or null if the prefix is 0xff
+   * throughout.
+   */
   private static @Nullable Bytes successorOfPrefix(Bytes prefix) {
     for (int i = prefix.array.length - 1; i >= 0; i--) {
       if (prefix.array[i] != (byte) 0xff) {

@@ -13,8 +13,8 @@ import io.replistore.api.lease.LeaseId;
  * System.out.println(entry.keyUtf8() + " was put " + entry.version() + " times");
  * }</pre>
  *
- * @param key never empty
- * @param value may be empty, which is not the same as absent
+ * @param key the key, which is never empty
+ * @param value the value; it may be empty, which is not the same as absent
  * @param createRevision the revision of the put that began this generation
  * @param modRevision the revision of the latest put
  * @param version the number of puts in this generation, from 1
@@ -28,17 +28,17 @@ public record KeyValue(
     long version,
     LeaseId lease) {
 
-  /** The key decoded as UTF-8. */
+  /** Returns the key decoded as UTF-8. */
   public String keyUtf8() {
     return key.utf8();
   }
 
-  /** The value decoded as UTF-8. */
+  /** Returns the value decoded as UTF-8. */
   public String valueUtf8() {
     return value.utf8();
   }
 
-  /** The same entry with an empty value, as a keys-only read returns it. */
+  /** Returns the same entry with an empty value, as a keys-only read returns it. */
   public KeyValue withoutValue() {
     return value.isEmpty()
         ? this

@@ -17,10 +17,23 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
- * A multi-version key-value store with the data model of etcd v3, embedded in this JVM.
+ * A multi-version key-value store with the data model of etcd v3. The {@linkplain io.replistore.api
+ * package overview} shows where to start for embedding, leader election, replicated configuration
+ * and unit tests.
  *
- * <p>There are two implementations with the same behaviour: {@code InMemoryStore} (in store-core)
- * is for unit tests; {@code RaftStore} (in store-raft) is replicated by Raft and persisted on disk.
+ * <p>Three kinds of store implement this interface:
+ *
+ * <ul>
+ *   <li>{@code RaftStore.open} (in store-raft) embeds a member of a cluster in this JVM. The data
+ *       is replicated by Raft and persisted on disk.
+ *   <li>{@code RemoteStore.open} (in store-client) opens a client, which holds no data and sends
+ *       its requests to a cluster.
+ *   <li>{@code InMemoryStore.create} (in store-core) creates a store for unit tests, which needs
+ *       neither a disk nor a network.
+ * </ul>
+ *
+ * <p>In this API, "this member" is the store on which a method is called. A client is not a member;
+ * the Javadoc of {@code RemoteStore} describes how a client reports the cluster.
  *
  * <p><b>Threads.</b> A store and everything obtained from it is thread-safe, unless documented
  * otherwise. A call blocks the calling thread until it returns or throws; this is suitable for
@@ -53,7 +66,7 @@ import java.util.concurrent.Executor;
  * }</pre>
  */
 public interface ReplicatedStore extends AutoCloseable {
-  /** Put, get, range, delete and compaction. */
+  /** Returns the calls that put, read and delete keys, and compact their history. */
   KeyValueStore kv();
 
   /**
@@ -62,27 +75,33 @@ public interface ReplicatedStore extends AutoCloseable {
    */
   Txn txn();
 
-  /** Watches on keys and ranges. */
+  /** Returns the calls that watch keys and ranges for changes. */
   Watches watch();
 
-  /** Leases, and the keys attached to them. */
+  /** Returns the calls that grant, renew and revoke leases. */
   Leases leases();
 
-  /** Cluster membership, leadership and health. */
+  /**
+   * Returns the cluster's membership, Raft leadership and health. To elect a leader among the
+   * instances of an application, use {@link #coordination()} instead.
+   */
   Cluster cluster();
 
-  /** Backups, and checks of the data that this member holds. */
+  /**
+   * Returns the calls that back up and check the data of this member. A client rejects these calls
+   * with {@link NotPermittedException}.
+   */
   Maintenance maintenance();
 
-  /** Locks, elections, queues and other coordination recipes. */
+  /** Returns the recipes: locks, elections, configurations, jobs, queues and others. */
   Coordination coordination();
 
-  /** The asynchronous API: the same calls, returning futures. */
+  /** Returns the asynchronous API: the same calls, returning futures. */
   AsyncStore async();
 
   /**
-   * The asynchronous API with futures that complete on {@code executor}, for servers that have
-   * their own threads. Reads are executed there too, so its threads also do the work of large
+   * Returns the asynchronous API with futures that complete on {@code executor}, for servers that
+   * have their own threads. Reads are executed there too, so its threads also do the work of large
    * ranges. Tasks that the executor rejects run as they do for {@link #async()}. A store that does
    * not support a custom executor returns {@link #async()}.
    *
@@ -99,22 +118,22 @@ public interface ReplicatedStore extends AutoCloseable {
   }
 
   /**
-   * The status of this member, from its local state. Does not block, and needs no quorum.
+   * Returns the status of this member, from its local state. Does not block, and needs no quorum.
    *
    * @throws StoreClosedException if the store is closed
    */
   StoreStatus status();
 
   /**
-   * The metrics of this member, from its local state. Needs no quorum. This inspects the log files,
-   * so call it every few seconds, not for every request.
+   * Returns the metrics of this member, from its local state. Needs no quorum. This inspects the
+   * log files, so call it every few seconds, not for every request.
    *
    * @throws StoreClosedException if the store is closed
    */
   StoreMetrics metrics();
 
   /**
-   * Request latencies and other monitoring data of this member; never blocks.
+   * Returns request latencies and other monitoring data of this member; never blocks.
    *
    * @since 0.2.0
    */
@@ -160,7 +179,7 @@ public interface ReplicatedStore extends AutoCloseable {
    */
   ReplicatedStore namespace(Bytes prefix);
 
-  /** As {@link #namespace(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
+  /** Works like {@link #namespace(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
   default ReplicatedStore namespace(String prefix) {
     return namespace(Bytes.utf8(prefix));
   }
@@ -196,12 +215,12 @@ public interface ReplicatedStore extends AutoCloseable {
    * io.replistore.api.watch.WatchSignal.Closed}. A second call has no further effect, but also
    * returns only when the store is closed.
    *
-   * <p>This waits up to 15 seconds for running listeners and dependent actions. One that is still
-   * running then is interrupted, and its thread ends when it returns. One that has called {@code
-   * System.exit} is not waited for, so a shutdown hook can close the store. If a listener or
-   * dependent action calls this method, the call does not wait for that listener or action, nor for
-   * another thread that is closing the store. An interrupt does not abort the shutdown; the
-   * interrupt flag stays set.
+   * <p>This waits up to 15 seconds for running listeners and dependent actions. A callback that is
+   * still running then is interrupted, and its thread ends when it returns. A callback that has
+   * called {@code System.exit} is not waited for, so a shutdown hook can close the store. If a
+   * listener or dependent action calls this method, the call does not wait for that listener or
+   * action, nor for another thread that is closing the store. An interrupt does not abort the
+   * shutdown; the interrupt flag stays set.
    *
    * <p>Under autopilot, a voter whose shutdown could be part of a scale-down that costs the quorum
    * also waits up to 5 seconds to hand over its vote.

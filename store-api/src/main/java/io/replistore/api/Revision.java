@@ -14,7 +14,7 @@ import io.replistore.api.error.InvalidArgumentException;
  * store.kv().get("/config/rate", o -> o.atRevision(written));
  * }</pre>
  *
- * @param value not negative
+ * @param value the number of the revision, which is never negative
  */
 public record Revision(long value) implements Comparable<Revision> {
   /** The revision before all others: no key was ever created or changed at it. */
@@ -41,18 +41,19 @@ public record Revision(long value) implements Comparable<Revision> {
   }
 
   /**
-   * The revision after this one. A watch that has seen all changes up to this one resumes there.
+   * Returns the revision after this one. A watch that has seen all changes up to this one resumes
+   * there.
    */
   public Revision next() {
     return new Revision(value + 1);
   }
 
-  /** Whether this revision is later than {@code other}; false if they are equal. */
+  /** Returns whether this revision is later than {@code other}; false if they are equal. */
   public boolean isAfter(Revision other) {
     return value > other.value;
   }
 
-  /** Whether this revision is earlier than {@code other}; false if they are equal. */
+  /** Returns whether this revision is earlier than {@code other}; false if they are equal. */
   public boolean isBefore(Revision other) {
     return value < other.value;
   }

@@ -62,12 +62,12 @@ public final class StoreLimits {
     this.watcherBacklogEventsMax = builder.watcherBacklogEventsMax;
   }
 
-  /** A builder initialized with the default limits. */
+  /** Returns a builder initialized with the default limits. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** A builder initialized with these limits. */
+  /** Returns a builder initialized with these limits. */
   public Builder toBuilder() {
     Builder builder = new Builder();
     builder.keyBytesMax = keyBytesMax;
@@ -88,28 +88,28 @@ public final class StoreLimits {
     return builder;
   }
 
-  /** The maximum key size, in bytes. */
+  /** Returns the maximum key size, in bytes. */
   public int keyBytesMax() {
     return keyBytesMax;
   }
 
-  /** The maximum value size, in bytes. */
+  /** Returns the maximum value size, in bytes. */
   public int valueBytesMax() {
     return valueBytesMax;
   }
 
-  /** The maximum request size, in bytes. */
+  /** Returns the maximum request size, in bytes. */
   public int requestBytesMax() {
     return requestBytesMax;
   }
 
-  /** The maximum number of compares and operations in a transaction. */
+  /** Returns the maximum number of compares and operations in a transaction. */
   public int txnOpsMax() {
     return txnOpsMax;
   }
 
   /**
-   * The maximum response size, in bytes.
+   * Returns the maximum response size, in bytes.
    *
    * @since 0.4.0
    */
@@ -118,7 +118,7 @@ public final class StoreLimits {
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #responseBytesMax}.
    *
    * @deprecated use {@link #responseBytesMax}
    */
@@ -127,58 +127,58 @@ public final class StoreLimits {
     return responseBytesMax;
   }
 
-  /** The maximum page size of a stream, in bytes. */
+  /** Returns the maximum page size of a stream, in bytes. */
   public int pageBytesMax() {
     return pageBytesMax;
   }
 
-  /** The maximum page size of a stream, in entries. */
+  /** Returns the maximum page size of a stream, in entries. */
   public int pageEntriesMax() {
     return pageEntriesMax;
   }
 
-  /** The storage quota, in bytes; 0 for no quota. */
+  /** Returns the storage quota, in bytes; 0 for no quota. */
   public long quotaBytes() {
     return quotaBytes;
   }
 
-  /** The minimum TTL of a lease. */
+  /** Returns the minimum TTL of a lease. */
   public Duration leaseTtlMin() {
     return leaseTtlMin;
   }
 
-  /** The maximum TTL of a lease. */
+  /** Returns the maximum TTL of a lease. */
   public Duration leaseTtlMax() {
     return leaseTtlMax;
   }
 
-  /** The maximum number of expired leases that one proposal revokes. */
+  /** Returns the maximum number of expired leases that one proposal revokes. */
   public int leasesPerExpiryMax() {
     return leasesPerExpiryMax;
   }
 
-  /** The maximum number of pending writes on one member. */
+  /** Returns the maximum number of pending writes on one member. */
   public int pendingRequestsMax() {
     return pendingRequestsMax;
   }
 
-  /** The maximum number of waiting reads on one member. */
+  /** Returns the maximum number of waiting reads on one member. */
   public int waitingReadsMax() {
     return waitingReadsMax;
   }
 
-  /** The maximum number of watchers on one member. */
+  /** Returns the maximum number of watchers on one member. */
   public int watchersMax() {
     return watchersMax;
   }
 
-  /** The maximum number of events that are buffered in memory for one slow watcher. */
+  /** Returns the maximum number of events that are buffered in memory for one slow watcher. */
   public int watcherBacklogEventsMax() {
     return watcherBacklogEventsMax;
   }
 
   /**
-   * All limits, for logs.
+   * Returns all limits as text, for logs.
    *
    * @since 0.2.0
    */
@@ -225,23 +225,23 @@ public final class StoreLimits {
 
     private Builder() {}
 
-    /** The maximum key size, in bytes. Default 32 KiB. */
+    /** Sets the maximum key size, in bytes. Default 32 KiB. */
     public Builder keyBytesMax(int bytes) {
       keyBytesMax = bytes;
       return this;
     }
 
-    /** The maximum value size, in bytes. Default 1.5 MiB, as in etcd. */
+    /** Sets the maximum value size, in bytes. Default 1.5 MiB, as in etcd. */
     public Builder valueBytesMax(int bytes) {
       valueBytesMax = bytes;
       return this;
     }
 
     /**
-     * The maximum request size, in bytes: the sum of its keys, range ends and values, plus 16 bytes
-     * for each operation and compare. Default 1.5 MiB, as in etcd. That equals the default for a
-     * value, so the largest value that can be put is smaller than that by the key and these 16
-     * bytes. A replicated store accepts no limit above 8 MiB.
+     * Sets the maximum request size, in bytes: the sum of its keys, range ends and values, plus 16
+     * bytes for each operation and compare. Default 1.5 MiB, as in etcd. That equals the default
+     * for a value, so the largest value that can be put is smaller than that by the key and these
+     * 16 bytes. A replicated store accepts no limit above 8 MiB.
      */
     public Builder requestBytesMax(int bytes) {
       requestBytesMax = bytes;
@@ -249,9 +249,9 @@ public final class StoreLimits {
     }
 
     /**
-     * The maximum number of compares and operations in a transaction. What counts is the longest of
-     * its three lists (compares, {@code then}, {@code orElse}), plus the count of its largest
-     * nested transaction, which is determined in the same way. Default 128, as in etcd.
+     * Sets the maximum number of compares and operations in a transaction. What counts is the
+     * longest of its three lists (compares, {@code then}, {@code orElse}), plus the count of its
+     * largest nested transaction, which is determined in the same way. Default 128, as in etcd.
      * Independently of this limit, transactions can be nested at most 256 levels deep.
      */
     public Builder txnOpsMax(int count) {
@@ -260,8 +260,8 @@ public final class StoreLimits {
     }
 
     /**
-     * The maximum response size, in bytes: the keys and values of its entries, plus 128 bytes for
-     * each entry. Everything that has to be in memory to build the response counts: the best
+     * Sets the maximum response size, in bytes: the keys and values of its entries, plus 128 bytes
+     * for each entry. Everything that has to be in memory to build the response counts: the best
      * entries so far of a sorted read, deleted entries that were requested, values that the puts of
      * a transaction keep, and values that a transaction puts and then reads. A response with a
      * single entry is always allowed; any other that exceeds the limit is rejected with {@link
@@ -280,7 +280,7 @@ public final class StoreLimits {
     }
 
     /**
-     * The former name.
+     * This is the former name of {@link #responseBytesMax}.
      *
      * @deprecated use {@link #responseBytesMax}
      */
@@ -290,24 +290,24 @@ public final class StoreLimits {
     }
 
     /**
-     * The maximum size of the keys and values, in bytes, that a range stream holds in memory at a
-     * time. It always holds at least one entry, however large. Default 1 MiB.
+     * Sets the maximum size of the keys and values, in bytes, that a range stream holds in memory
+     * at a time. It always holds at least one entry, however large. Default 1 MiB.
      */
     public Builder pageBytesMax(int bytes) {
       pageBytesMax = bytes;
       return this;
     }
 
-    /** The maximum number of entries that a range stream holds in memory. Default 256. */
+    /** Sets the maximum number of entries that a range stream holds in memory. Default 256. */
     public Builder pageEntriesMax(int count) {
       pageEntriesMax = count;
       return this;
     }
 
     /**
-     * The storage quota, in bytes. Each version that can still be read counts with its key, its
-     * value and 256 bytes; a deletion with its key and 256 bytes; a lease with 64 bytes. A put, a
-     * transaction that could put, or a lease grant that would exceed the quota is rejected with
+     * Sets the storage quota, in bytes. Each version that can still be read counts with its key,
+     * its value and 256 bytes; a deletion with its key and 256 bytes; a lease with 64 bytes. A put,
+     * a transaction that could put, or a lease grant that would exceed the quota is rejected with
      * {@link NoSpaceException}, and raises {@link Alarm#NO_SPACE}. From then on all such requests
      * are rejected until usage is down to 90 % of the quota, through deletes followed by a
      * compaction, or through a larger quota. All other requests are still served. 0 means no quota.
@@ -318,14 +318,14 @@ public final class StoreLimits {
       return this;
     }
 
-    /** The minimum TTL of a lease; a shorter one is raised to it. Default 1.5 s. */
+    /** Sets the minimum TTL of a lease; a shorter one is raised to it. Default 1.5 s. */
     public Builder leaseTtlMin(Duration ttl) {
       leaseTtlMin = ttl;
       return this;
     }
 
     /**
-     * The maximum TTL of a lease; a longer one is rejected. At most, and by default, 2,500,000
+     * Sets the maximum TTL of a lease; a longer one is rejected. At most, and by default, 2,500,000
      * hours.
      */
     public Builder leaseTtlMax(Duration ttl) {
@@ -334,9 +334,9 @@ public final class StoreLimits {
     }
 
     /**
-     * The maximum number of expired leases that one proposal revokes. At most four such proposals
-     * are in flight at once; other expired leases are queued, and their keys exist until they are
-     * revoked. Default 500.
+     * Sets the maximum number of expired leases that one proposal revokes. At most four such
+     * proposals are in flight at once; other expired leases are queued, and their keys exist until
+     * they are revoked. Default 500.
      */
     public Builder leasesPerExpiryMax(int count) {
       leasesPerExpiryMax = count;
@@ -344,8 +344,8 @@ public final class StoreLimits {
     }
 
     /**
-     * The maximum number of pending writes on one member, including those that other members have
-     * forwarded to it. Further writes are rejected with {@link OverloadedException}. Default
+     * Sets the maximum number of pending writes on one member, including those that other members
+     * have forwarded to it. Further writes are rejected with {@link OverloadedException}. Default
      * 10,000.
      */
     public Builder pendingRequestsMax(int count) {
@@ -354,7 +354,7 @@ public final class StoreLimits {
     }
 
     /**
-     * The maximum number of waiting linearizable reads on one member. The same limit applies
+     * Sets the maximum number of waiting linearizable reads on one member. The same limit applies
      * separately to reads that wait for a revision, and to keep-alives and status requests of
      * leases. Further requests of that kind are rejected with {@link OverloadedException}. Default
      * 10,000.
@@ -365,7 +365,7 @@ public final class StoreLimits {
     }
 
     /**
-     * The maximum number of watchers on one member; further ones are rejected with {@link
+     * Sets the maximum number of watchers on one member; further ones are rejected with {@link
      * OverloadedException}. Default 1,000,000.
      */
     public Builder watchersMax(int count) {
@@ -374,9 +374,9 @@ public final class StoreLimits {
     }
 
     /**
-     * The maximum number of events that are buffered in memory for one slow watcher. When it lags
-     * by more than that, or by more than 8 MiB of keys and values, it reads the events from storage
-     * instead, and loses none. Default 4,096.
+     * Sets the maximum number of events that are buffered in memory for one slow watcher. When it
+     * lags by more than that, or by more than 8 MiB of keys and values, it reads the events from
+     * storage instead, and loses none. Default 4,096.
      */
     public Builder watcherBacklogEventsMax(int count) {
       watcherBacklogEventsMax = count;

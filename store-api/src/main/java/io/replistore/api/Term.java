@@ -6,8 +6,8 @@ import io.replistore.api.error.InvalidArgumentException;
  * The Raft term (Raft paper, section 5.1): it increases with every election, and has at most one
  * leader.
  *
- * @param value always 1 in a store that is not replicated; zero only as long as a member has never
- *     known a leader
+ * @param value the number of the term: always 1 in a store that is not replicated; zero only as
+ *     long as a member has never known a leader
  */
 public record Term(long value) implements Comparable<Term> {
   /**

@@ -5,11 +5,12 @@ import io.replistore.api.lease.LeaseId;
 import java.util.List;
 
 /**
- * What must hold when a write is committed; see {@link AsyncStore#when}. It lets a server authorize
- * a write atomically, even one that is not a transaction.
+ * A condition that must hold when a write is committed; see {@link AsyncStore#when}. It lets a
+ * server authorize a write atomically, even one that is not a transaction.
  *
- * @param compares must all hold, as in a transaction
- * @param leases must have no key in {@code excluded}; a lease that does not exist has none
+ * @param compares the comparisons that must all hold, as in a transaction
+ * @param leases the leases that must have no key in {@code excluded}; a lease that does not exist
+ *     has none
  * @param excluded the ranges in which {@code leases} must have no key
  * @since 0.3.0
  */

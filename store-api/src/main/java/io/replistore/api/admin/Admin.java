@@ -19,17 +19,17 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The state of all recipes in a store or namespace, whichever instance uses them, and the
- * operations that repair them.
+ * Shows and repairs the recipes of a store or namespace, such as locks, jobs, queues and
+ * configurations, whichever instance uses them.
  *
  * <p><b>Views</b> read the data of this member, or of a client's endpoint. They work without a
- * quorum, and may be stale. Lists are in key order, and are no snapshot. They omit what is not
- * {@linkplain AdminOptions#readable readable}; a view of one named recipe throws {@link
- * NotPermittedException} instead.
+ * quorum, and may be stale. Lists are in key order, and are not read at a single revision. Lists
+ * omit what is not {@linkplain AdminOptions#readable readable}; a view of one named recipe throws
+ * {@link NotPermittedException} instead.
  *
  * <p><b>Operations</b> are linearizable, and are logged with the {@linkplain AdminOptions#user
- * user}. Each names exactly what a view has shown, so it is safe to repeat after an unknown
- * outcome. The exception is {@link #revert(Bytes, Revision)}.
+ * user}. Each operation names exactly what a view has shown, so it is safe to repeat after an
+ * unknown outcome. The exception is {@link #revert(Bytes, Revision)}.
  *
  * <p><b>Ages</b> are lower bounds, usually within 1 s or 3 %. They omit time in which the store was
  * stopped. A client of etcd, or of a gateway before 0.5.0, counts only from its own start.
@@ -46,8 +46,9 @@ import java.util.function.UnaryOperator;
  */
 public interface Admin {
   /**
-   * What needs attention in this store and the namespaces inside it, warnings first. The members'
-   * health is not included. A client checks only the namespaces in which it has used recipes.
+   * Returns the problems that need attention in this store and the namespaces inside it, warnings
+   * first. The members' health is not included. A client checks only the namespaces in which it has
+   * used recipes.
    *
    * <p>The cost is bounded: the call checks 1,000 recipes per list and 100 namespaces, and cuts the
    * check short after 3 s. A limit that is reached, or a read that fails, is listed as {@link
@@ -62,34 +63,66 @@ public interface Admin {
     return check.problems();
   }
 
-  /** The locks, semaphores or elections that are held. */
+  /**
+   * Returns the first 100 locks, semaphores or elections that are held; see {@link #locks(LockKind,
+   * UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default Page<LockStatus> locks(LockKind kind) {
+    return locks(kind, o -> o);
+  }
+
+  /** Returns a page of the locks, semaphores or elections that are held. */
   Page<LockStatus> locks(LockKind kind, UnaryOperator<PageOptions> options);
 
-  /** The lock, semaphore or election with that name; empty if it is free. */
+  /** Returns the lock, semaphore or election with that name; empty if it is free. */
   Optional<LockStatus> lock(LockKind kind, String name);
 
   /**
-   * Takes a lock, permits or a leadership from the holder with {@code token}, which keeps its
-   * session and everything else. Its guard fails from then on and it is notified of the loss, but
-   * its unguarded work may continue. A former leader joins the election again, as the last
-   * candidate.
+   * Takes a lock, permits or a leadership away from the holder with {@code token}. The holder keeps
+   * its session and everything else that it holds. The holder is notified of the loss and its guard
+   * fails from then on, but its unguarded work may continue. A former leader joins the election
+   * again, as the last candidate.
    *
    * @return false if no holder has that token; nothing has changed
    */
   boolean release(LockKind kind, String name, FencingToken token);
 
-  /** The partition groups that have participants. */
+  /**
+   * Returns the first 100 partition groups; see {@link #partitionGroups(UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default Page<PartitionGroupStatus> partitionGroups() {
+    return partitionGroups(o -> o);
+  }
+
+  /** Returns a page of the partition groups that have participants. */
   Page<PartitionGroupStatus> partitionGroups(UnaryOperator<PageOptions> options);
 
-  /** The scheduled jobs, in plain Java and of the Spring Boot starter. */
+  /**
+   * Returns the first 100 jobs; see {@link #jobs(UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default Page<JobSummary> jobs() {
+    return jobs(o -> o);
+  }
+
+  /**
+   * Returns a page of the jobs, whether they were scheduled in plain Java or by the Spring Boot
+   * starter.
+   */
   Page<JobSummary> jobs(UnaryOperator<PageOptions> options);
 
   /**
    * Makes the owner of a job run it for a due time that was missed or has failed.
    *
    * @param job a {@link JobSummary#id}
-   * @param due the due time of its {@link JobSummary#lastFailure}, or of an earlier failure
-   * @return false if the job has no such run, or it is already being repeated; nothing has changed
+   * @param due the due time of the job's {@link JobSummary#lastFailure}, or of an earlier failure
+   * @return false if the job has no such run, or the run is already being repeated; nothing has
+   *     changed
    */
   boolean rerun(String job, Instant due);
 
@@ -122,39 +155,81 @@ public interface Admin {
     throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss runs");
   }
 
-  /** The queues that have items, dead letters or waiting consumers. */
+  /**
+   * Returns the first 100 queues; see {@link #queues(QueueKind, UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default Page<QueueStatus> queues(QueueKind kind) {
+    return queues(kind, o -> o);
+  }
+
+  /** Returns a page of the queues that have items, dead letters or waiting consumers. */
   Page<QueueStatus> queues(QueueKind kind, UnaryOperator<PageOptions> options);
 
-  /** The items of a queue that consumers are working on. */
+  /**
+   * Returns the first 100 claimed items of a queue; see {@link #claims(QueueKind, String,
+   * UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default Page<ClaimedItem> claims(QueueKind kind, String queue) {
+    return claims(kind, queue, o -> o);
+  }
+
+  /** Returns a page of the items of a queue that consumers are working on. */
   Page<ClaimedItem> claims(QueueKind kind, String queue, UnaryOperator<PageOptions> options);
 
-  /** The dead letters of a queue. */
+  /**
+   * Returns the first 100 dead letters of a queue; see {@link #deadLetters(QueueKind, String,
+   * UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default Page<DeadItem> deadLetters(QueueKind kind, String queue) {
+    return deadLetters(kind, queue, o -> o);
+  }
+
+  /** Returns a page of the dead letters of a queue. */
   Page<DeadItem> deadLetters(QueueKind kind, String queue, UnaryOperator<PageOptions> options);
 
   /**
-   * Returns dead letters to their queue as new items, each atomically. This also works in a full
+   * Moves dead letters back to their queue as new items, each atomically. This also works in a full
    * store, and can exceed the {@code sizeMax} of the queue's producers.
    *
    * @param ids {@link DeadItem#id}s, at most {@link PageOptions#LIMIT_MAX}
-   * @return how many were moved; the others are gone, or claimed by a consumer of the dead letters
+   * @return how many dead letters were moved; the others are gone, or claimed by a consumer of the
+   *     dead letters
    */
   int redrive(QueueKind kind, String queue, Collection<String> ids);
 
-  /** Deletes dead letters permanently; otherwise like {@link #redrive}. */
+  /**
+   * Deletes dead letters permanently, and returns how many were deleted. The parameters are those
+   * of {@link #redrive}.
+   */
   int discard(QueueKind kind, String queue, Collection<String> ids);
 
-  /** The configurations that have a history, or an open view on this instance. */
+  /**
+   * Returns the first 100 configurations; see {@link #configurations(UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default Page<ConfigStatus> configurations() {
+    return configurations(o -> o);
+  }
+
+  /** Returns a page of the configurations that have a history, or an open view on this instance. */
   Page<ConfigStatus> configurations(UnaryOperator<PageOptions> options);
 
   /**
-   * The last versions of a configuration, newest first. They outlast compaction. For this and
-   * {@link #revert}, a client's role needs the configuration's directory under {@code
-   * /coordination-history/}.
+   * Returns the last versions of a configuration, newest first. A compaction does not remove these
+   * versions. For this method and {@link #revert}, a client's role needs the configuration's
+   * directory under {@code /coordination-history/}.
    */
   List<ConfigChange> history(Bytes prefix);
 
   /**
-   * As {@link #history(Bytes)}, for the UTF-8 encoding of {@code prefix}.
+   * Works like {@link #history(Bytes)}, for the UTF-8 encoding of {@code prefix}.
    *
    * @since 0.6.0
    */
@@ -163,7 +238,8 @@ public interface Admin {
   }
 
   /**
-   * The stored values of a configuration, valid or not. Pass their revision to {@link #change}.
+   * Returns the stored values of a configuration, valid or not. Pass their revision to {@link
+   * #change}.
    *
    * @since 0.6.0
    */
@@ -172,7 +248,7 @@ public interface Admin {
   }
 
   /**
-   * As {@link #values(Bytes)}, for the UTF-8 encoding of {@code prefix}.
+   * Works like {@link #values(Bytes)}, for the UTF-8 encoding of {@code prefix}.
    *
    * @since 0.6.0
    */
@@ -181,7 +257,7 @@ public interface Admin {
   }
 
   /**
-   * The values that a {@link #revert} to the version at {@code revision} would leave.
+   * Returns the values that a {@link #revert} to the version at {@code revision} would leave.
    *
    * @throws InvalidArgumentException if the history has no such version
    * @since 0.6.0
@@ -191,7 +267,7 @@ public interface Admin {
   }
 
   /**
-   * As {@link #values(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
+   * Works like {@link #values(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
    *
    * @since 0.6.0
    */
@@ -203,7 +279,7 @@ public interface Admin {
    * Changes values of a configuration atomically, unless any of its values has changed after {@code
    * seen}. The views of that configuration on this instance validate the result, and the history
    * names the {@linkplain AdminOptions#user user}. With the default limits, a change can have 4,000
-   * values. On a member it also works in a full store.
+   * values. On a member, this call also works in a full store.
    *
    * <p>If the store already has the resulting values, the call writes nothing and succeeds.
    *
@@ -222,7 +298,8 @@ public interface Admin {
   }
 
   /**
-   * As {@link #change(Bytes, Revision, Consumer)}, for the UTF-8 encoding of {@code prefix}.
+   * Works like {@link #change(Bytes, Revision, Consumer)}, for the UTF-8 encoding of {@code
+   * prefix}.
    *
    * @since 0.6.0
    */
@@ -232,21 +309,21 @@ public interface Admin {
 
   /**
    * Restores all values of a version in the {@link #history}, atomically and as a new change. The
-   * views of that configuration on this instance validate them first. A value that had a TTL or a
-   * lease is not brought back, because it would never expire.
+   * views of that configuration on this instance validate the values first. A value that had a TTL
+   * or a lease is not brought back, because it would never expire.
    *
    * <p>This call also undoes changes that the operator has not seen, so it is not safe to repeat.
    * Prefer {@link #revert(Bytes, Revision, Revision)}.
    *
    * @return the revision from which the store has these values
-   * @throws ConfigRejectedException if a view rejects them; nothing has changed
+   * @throws ConfigRejectedException if a view rejects the values; nothing has changed
    * @throws InvalidArgumentException if the history has no such version, or this instance has no
    *     open view to validate it
    */
   Revision revert(Bytes prefix, Revision revision);
 
   /**
-   * As {@link #revert(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
+   * Works like {@link #revert(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
    *
    * @since 0.6.0
    */
@@ -255,7 +332,7 @@ public interface Admin {
   }
 
   /**
-   * As {@link #revert(Bytes, Revision)}, under the condition of a {@link #change}.
+   * Works like {@link #revert(Bytes, Revision)}, under the condition of a {@link #change}.
    *
    * @param seen the revision of the {@link #values(Bytes) values} that the operator saw
    * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing has
@@ -267,7 +344,8 @@ public interface Admin {
   }
 
   /**
-   * As {@link #revert(Bytes, Revision, Revision)}, for the UTF-8 encoding of {@code prefix}.
+   * Works like {@link #revert(Bytes, Revision, Revision)}, for the UTF-8 encoding of {@code
+   * prefix}.
    *
    * @since 0.6.0
    */
@@ -291,7 +369,7 @@ public interface Admin {
   }
 
   /**
-   * As {@link #eraseHistory(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
+   * Works like {@link #eraseHistory(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
    *
    * @since 0.6.0
    */
@@ -300,10 +378,10 @@ public interface Admin {
   }
 
   /**
-   * What the keys below {@code prefix} use of the quota. The cost is bounded, whatever their
-   * number.
+   * Returns how much of the quota the keys that begin with {@code prefix} use. The cost of the call
+   * is bounded, however many keys there are.
    *
-   * @param prefix may be empty, for all keys
+   * @param prefix the prefix of the keys to measure; empty for all keys
    */
   Usage usage(Bytes prefix);
 }

@@ -5,16 +5,18 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * On whose behalf an {@link Admin} works, for a server that offers it to its own users.
+ * Specifies the user on whose behalf an {@link Admin} works. A server sets these options when it
+ * offers administration to its own users.
  *
- * @param user named in the log and in the history of configurations; empty if unknown
+ * @param user the name that appears in the log and in the history of configurations; empty if
+ *     unknown
  * @param readable whether the user may read all keys in a range
  * @param writable whether the user may write all keys in a range
  * @since 0.5.0
  */
 public record AdminOptions(
     String user, Predicate<KeyRange> readable, Predicate<KeyRange> writable) {
-  /** No user, and the access of the store itself. */
+  /** The default options name no user, and allow everything that the store allows. */
   public static final AdminOptions DEFAULT = new AdminOptions("", range -> true, range -> true);
 
   /** Checks that no component is null. */

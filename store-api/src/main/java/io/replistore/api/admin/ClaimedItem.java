@@ -6,11 +6,11 @@ import java.time.Duration;
 /**
  * An item that a consumer is working on.
  *
- * @param id unique in its queue
+ * @param id the ID of the item, unique in its queue
  * @param instance the consumer's member or client; empty if unknown
  * @param lease the lease of the consumer's session
- * @param age the time since it was claimed
- * @param deliveries how often it was claimed, including this time
+ * @param age the time since the item was claimed
+ * @param deliveries how often the item was claimed, including this time
  * @since 0.5.0
  */
 public record ClaimedItem(

@@ -9,12 +9,13 @@ import java.util.Optional;
 /**
  * A version of a configuration.
  *
- * @param revision for {@link Admin#revert}
- * @param time when it was written, or first seen by a view; empty if unknown
- * @param instance the member or client that wrote it; empty if unknown, as for a direct put
- * @param user the {@link AdminOptions#user} who wrote it; empty if unknown
- * @param edits how it differs from the previous version; empty if that is not known, as for the
- *     first one
+ * @param revision the revision of this version, to pass to {@link Admin#revert}
+ * @param time when the version was written, or first seen by a view; empty if unknown
+ * @param instance the member or client that wrote the version; empty if unknown, as for a direct
+ *     put
+ * @param user the {@link AdminOptions#user} who wrote the version; empty if unknown
+ * @param edits how this version differs from the previous version; empty if that is not known, as
+ *     for the first one
  * @since 0.5.0
  */
 public record ConfigChange(
@@ -28,8 +29,8 @@ public record ConfigChange(
    * The change of one value.
    *
    * @param name the key without the prefix
-   * @param before empty if it was added
-   * @param after empty if it was deleted
+   * @param before the old value; empty if the value was added
+   * @param after the new value; empty if the value was deleted
    */
   public record Edit(String name, Optional<Bytes> before, Optional<Bytes> after) {}
 }

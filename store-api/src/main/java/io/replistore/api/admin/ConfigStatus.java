@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A configuration, and what this instance makes of it.
+ * The status of a configuration, including whether this instance accepts the stored values.
  *
- * @param prefix the prefix of its keys
- * @param revision that of its latest change; zero if it never had values
- * @param inEffect the change that this instance uses; empty if it has no open view, or no valid
- *     values
- * @param rejection why this instance rejects the stored values
+ * @param prefix the prefix of the configuration's keys
+ * @param revision the revision of the latest change; zero if the configuration never had values
+ * @param inEffect the revision of the change that this instance uses; empty if the instance has no
+ *     open view, or no valid values
+ * @param rejection why this instance rejects the stored values; empty if it does not
  * @param unread the stored names that no view on this instance reads, such as misspelt ones; at
  *     most 100, and none where that cannot be known
  * @since 0.5.0

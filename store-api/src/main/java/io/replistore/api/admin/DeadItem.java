@@ -7,13 +7,13 @@ import java.util.Optional;
 /**
  * An item in a dead-letter queue.
  *
- * @param id for {@link Admin#redrive} and {@link Admin#discard}
- * @param reason why it is there; empty if 0.4.0 has moved it
- * @param valueStart the first {@link #VALUE_BYTES_MAX} bytes of its value
- * @param valueBytes the length of its whole value
+ * @param id the ID of the item, to pass to {@link Admin#redrive} and {@link Admin#discard}
+ * @param reason why the item became a dead letter; empty if release 0.4.0 moved the item
+ * @param valueStart the first {@link #VALUE_BYTES_MAX} bytes of the item's value
+ * @param valueBytes the length of the whole value
  * @since 0.5.0
  */
 public record DeadItem(String id, Optional<DeadLetter> reason, Bytes valueStart, int valueBytes) {
-  /** How much of a value is shown. */
+  /** The maximum length of {@link #valueStart()}, in bytes. */
   public static final int VALUE_BYTES_MAX = 1_024;
 }

@@ -5,19 +5,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the store has recorded of a scheduled job.
+ * The recorded runs of a scheduled job, and its next due time.
  *
- * @param id unique in the store
- * @param name the name that it was scheduled with; under Spring, its class and method
- * @param scope the name of its election or partition group
+ * @param id the ID of the job, unique in the store
+ * @param name the name that the job was scheduled with; under Spring, its class and method
+ * @param scope the name of the job's election or partition group
  * @param isPartitioned whether {@code scope} is a partition group
- * @param lastRun of several partitions, the one with the worst outcome
- * @param lastFailure the latest run that did not succeed, until it is repeated successfully or
- *     dismissed; then the one before it. A tick that was missed within a day precedes failures that
- *     a success has followed. Each partition keeps its last 8 series of equally spaced failures,
- *     and up to 1,000 ticks of one outage
- * @param lastSuccess of several partitions, the oldest; empty until each has succeeded
- * @param nextRun in the past if the job is overdue
+ * @param lastRun the latest run; for a partitioned job, that of the partition with the worst
+ *     outcome
+ * @param lastFailure the latest run that did not succeed and was neither repeated successfully nor
+ *     dismissed. A tick that was missed within the last day takes precedence over failures that a
+ *     success has followed. Each partition keeps its last 8 series of equally spaced failures, and
+ *     up to 1,000 ticks of one outage
+ * @param lastSuccess the time of the latest success; for a partitioned job, the oldest such time
+ *     among the partitions. Empty until each partition has succeeded
+ * @param nextRun the next due time, which is in the past if the job is overdue
  * @param failures the runs that did not succeed and were neither repeated successfully nor
  *     dismissed, oldest first; since 0.6.0
  * @since 0.5.0
@@ -69,14 +71,14 @@ public record JobSummary(
   public record FailedRuns(Instant first, Instant last, long count, Outcome outcome) {}
 
   /**
-   * One run.
+   * One run of a job.
    *
-   * @param due its due time
-   * @param partition 0 for a job that is not partitioned
-   * @param instance the one that ran it, or that found it missed
-   * @param start empty if it was missed, or its start is no longer known
-   * @param end empty if it is running, or its end is unknown
-   * @param outcome its result
+   * @param due the time at which the run was due
+   * @param partition the partition of the run; 0 for a job that is not partitioned
+   * @param instance the instance that ran the job, or that detected the missed run
+   * @param start when the run started; empty if the run was missed, or its start is no longer known
+   * @param end when the run ended; empty if the run is in progress, or its end is unknown
+   * @param outcome the result of the run
    */
   public record Run(
       Instant due,
@@ -88,17 +90,17 @@ public record JobSummary(
 
   /** The result of a run, from the worst to the best. */
   public enum Outcome {
-    /** It was never started. */
+    /** The run was never started. */
     MISSED,
-    /** It exceeded its {@code runTimeout}. */
+    /** The run exceeded its {@code runTimeout}. */
     TIMED_OUT,
-    /** It threw an exception. */
+    /** The run threw an exception. */
     FAILED,
-    /** A crash, a lost session or a shutdown ended it. */
+    /** A crash, a lost session or a shutdown ended the run. */
     INTERRUPTED,
-    /** It has not ended yet. */
+    /** The run has not ended yet. */
     RUNNING,
-    /** It returned normally. */
+    /** The run returned normally. */
     SUCCEEDED
   }
 }

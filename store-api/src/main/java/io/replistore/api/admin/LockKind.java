@@ -6,7 +6,7 @@ package io.replistore.api.admin;
  * @since 0.5.0
  */
 public enum LockKind {
-  /** A lock. */
+  /** An exclusive lock. */
   LOCK,
   /** Both sides of a read-write lock. */
   READ_WRITE_LOCK,

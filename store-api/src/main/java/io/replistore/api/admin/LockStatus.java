@@ -8,13 +8,14 @@ import java.util.List;
 /**
  * A lock, semaphore or election that is held.
  *
- * @param kind its kind
- * @param name its name
- * @param heldFor how long the first holder has held it. Once the acquisition is compacted, this
- *     includes the time that it waited
- * @param holders the first {@link #CONTENDERS_MAX}, oldest first; never empty
+ * @param kind the kind of recipe
+ * @param name the name of the recipe
+ * @param heldFor how long the first holder has held the recipe. Once the acquisition is compacted,
+ *     this includes the time that the holder waited
+ * @param holders the first {@link #CONTENDERS_MAX} holders, oldest first; never empty
  * @param holderCount the number of all holders
- * @param waiters the next {@link #CONTENDERS_MAX} to acquire it, in that order
+ * @param waiters the next {@link #CONTENDERS_MAX} waiters, in the order in which they will acquire
+ *     the recipe
  * @param waiterCount the number of all waiters
  * @since 0.5.0
  */
@@ -26,7 +27,7 @@ public record LockStatus(
     long holderCount,
     List<Contender> waiters,
     long waiterCount) {
-  /** How many holders, and how many waiters, are listed. */
+  /** A status lists at most this many holders, and at most this many waiters. */
   public static final int CONTENDERS_MAX = 20;
 
   /** Copies the lists. */
@@ -38,11 +39,11 @@ public record LockStatus(
   /**
    * A holder or a waiter.
    *
-   * @param instance the name of its member or client; in an election, the candidate's value; empty
-   *     if unknown
-   * @param lease the lease of its session
-   * @param token its fencing token
-   * @param age the time since its request
+   * @param instance the name of the contender's member or client; in an election, the candidate's
+   *     value; empty if unknown
+   * @param lease the lease of the contender's session
+   * @param token the contender's fencing token
+   * @param age the time since the contender's request
    */
   public record Contender(String instance, LeaseId lease, FencingToken token, Duration age) {}
 }

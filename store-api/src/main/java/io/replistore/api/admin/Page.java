@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A part of a list.
+ * One page of a list that {@link Admin} returns.
  *
- * @param items at most {@link PageOptions#limit}
- * @param next for {@link PageOptions#after}; empty on the last page
+ * @param items the items of this page, at most {@link PageOptions#limit}
+ * @param next the cursor to pass to {@link PageOptions#after(String)} for the next page; empty on
+ *     the last page
  * @param <T> the type of the items
  * @since 0.5.0
  */

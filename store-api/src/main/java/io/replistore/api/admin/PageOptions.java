@@ -6,16 +6,16 @@ import java.util.Objects;
 /**
  * Selects a {@link Page}.
  *
- * @param prefix how the names or IDs of its items begin; empty for all
+ * @param prefix the prefix of the names or IDs to list; empty for all items
  * @param after the {@link Page#next} of the previous page; empty for the first
  * @param limit the maximum number of items
  * @since 0.5.0
  */
 public record PageOptions(String prefix, String after, int limit) {
-  /** The largest page. */
+  /** The maximum number of items on a page. */
   public static final int LIMIT_MAX = 1_000;
 
-  /** The first 100 items. */
+  /** The default options select the first 100 items. */
   public static final PageOptions DEFAULT = new PageOptions("", "", 100);
 
   /**
@@ -32,7 +32,7 @@ public record PageOptions(String prefix, String after, int limit) {
     }
   }
 
-  /** Only items whose name or ID begins with {@code start}. */
+  /** Selects only the items whose name or ID begins with {@code start}. */
   public PageOptions prefix(String start) {
     return new PageOptions(start, after, limit);
   }
@@ -42,7 +42,7 @@ public record PageOptions(String prefix, String after, int limit) {
     return new PageOptions(prefix, next, limit);
   }
 
-  /** At most that many items. */
+  /** Sets the maximum number of items on the page. */
   public PageOptions limit(int items) {
     return new PageOptions(prefix, after, items);
   }

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * A partition group and its assignment.
  *
- * @param name its name
+ * @param name the name of the group
  * @param count the number of partitions
  * @param participants the number of participants, including those that own nothing
- * @param shares one for each participant that owns partitions
+ * @param shares one share for each participant that owns partitions
  * @since 0.5.0
  */
 public record PartitionGroupStatus(String name, int count, int participants, List<Share> shares) {
@@ -17,7 +17,7 @@ public record PartitionGroupStatus(String name, int count, int participants, Lis
     shares = List.copyOf(shares);
   }
 
-  /** The number of partitions without an owner. */
+  /** Returns the number of partitions without an owner. */
   public int unowned() {
     return count - shares.stream().mapToInt(share -> share.partitions().size()).sum();
   }
@@ -25,8 +25,8 @@ public record PartitionGroupStatus(String name, int count, int participants, Lis
   /**
    * The partitions of one participant.
    *
-   * @param instance the value with which it has joined
-   * @param partitions in ascending order
+   * @param instance the value with which the participant has joined
+   * @param partitions the participant's partitions, in ascending order
    */
   public record Share(String instance, List<Integer> partitions) {
     /** Copies the list. */

@@ -1,7 +1,7 @@
 package io.replistore.api.admin;
 
 /**
- * An entry of {@link Admin#problems}.
+ * A condition that may need an operator's attention; see {@link Admin#problems}.
  *
  * @param kind what was found
  * @param severity whether an operator should act
@@ -10,7 +10,7 @@ package io.replistore.api.admin;
  * @param name the recipe's name, a job's ID or a configuration's prefix; for {@link Kind#UNCHECKED}
  *     the list, such as {@code queues}; empty for the quota
  * @param recipeKind the name of a {@link LockKind} or a {@link QueueKind}; empty for other subjects
- * @param description one line for people. It names the subject, and quotes no stored value
+ * @param description a human-readable line that names the subject, and quotes no stored value
  * @since 0.6.0
  */
 public record Problem(
@@ -20,9 +20,12 @@ public record Problem(
     String name,
     String recipeKind,
     String description) {
-  /** What was found. Later releases may add kinds. */
+  /** The kind of problem. Later releases may add kinds. */
   public enum Kind {
-    /** The data uses 80 % of the quota, without reclaimable history. Clients do not report this. */
+    /**
+     * The data uses at least 80 % of the quota, without reclaimable history. Clients do not report
+     * this.
+     */
     QUOTA_FILLING,
     /** A lock or a semaphore has had the same holder for a minute, with or without waiters. */
     LOCK_STUCK,
@@ -34,7 +37,7 @@ public record Problem(
     PARTITIONS_UNOWNED,
     /** A queue has dead letters. */
     DEAD_LETTERS,
-    /** A queue's oldest item is a minute old. */
+    /** A queue's oldest item is at least a minute old. */
     QUEUE_STALLED,
     /** This instance rejects the stored values of a configuration. */
     CONFIG_REJECTED,
@@ -46,11 +49,11 @@ public record Problem(
     UNCHECKED
   }
 
-  /** Whether an operator should act. */
+  /** Indicates whether an operator should act. */
   public enum Severity {
-    /** Needs attention. */
+    /** The problem needs attention. */
     WARNING,
-    /** May explain an incident, but also occurs in a healthy application. */
+    /** The condition may explain an incident, but also occurs in a healthy application. */
     INFO
   }
 }

@@ -1,7 +1,7 @@
 package io.replistore.api.admin;
 
 /**
- * The kinds of queues. The same name means a different queue for each.
+ * The kinds of queues. Queues of different kinds are separate, even if they have the same name.
  *
  * @since 0.5.0
  */

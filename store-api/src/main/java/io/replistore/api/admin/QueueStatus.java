@@ -5,14 +5,15 @@ import java.time.Duration;
 /**
  * The size and the age of a queue.
  *
- * @param kind its kind
- * @param name its name
- * @param depth the items that are not completed, including claimed and delayed ones
- * @param oldestAge the age of the oldest of them, or zero. In a delay queue it counts from the due
- *     time
- * @param claims the items that consumers are working on
- * @param waitingConsumers the consumers that wait for an item, and the workers that accept items
- * @param deadLetters the items in its dead-letter queue
+ * @param kind the kind of queue
+ * @param name the name of the queue
+ * @param depth the number of items that are not completed, including claimed and delayed ones
+ * @param oldestAge the age of the oldest such item, or zero. In a delay queue, the age counts from
+ *     the due time
+ * @param claims the number of items that consumers are working on
+ * @param waitingConsumers the number of consumers that wait for an item, and of workers that accept
+ *     items
+ * @param deadLetters the number of items in the dead-letter queue
  * @since 0.5.0
  */
 public record QueueStatus(

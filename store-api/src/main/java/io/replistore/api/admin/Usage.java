@@ -4,11 +4,11 @@ import io.replistore.api.Bytes;
 import java.util.List;
 
 /**
- * What the keys below a prefix use of the quota.
+ * The part of the quota that the keys with a prefix use.
  *
- * @param total all of them; for the whole store also its leases, so that the bytes add up to the
- *     size in its status
- * @param parts the 100 largest groups of them, largest first. A group ends at the next slash that
+ * @param total the usage of all these keys. For the whole store, the total includes the leases, so
+ *     that the bytes add up to the size in the store's status
+ * @param parts the 100 largest groups of keys, largest first. A group ends at the next slash that
  *     does not directly follow the prefix; a key without one is a group of its own
  * @param isExact false if there was too much to read, so that the numbers are estimates
  * @since 0.5.0
@@ -20,12 +20,12 @@ public record Usage(Part total, List<Part> parts, boolean isExact) {
   }
 
   /**
-   * The keys with one prefix.
+   * The usage of the keys with one prefix.
    *
-   * @param prefix their common prefix
-   * @param keys how many exist
-   * @param currentBytes their latest versions
-   * @param historyBytes replaced and deleted versions, which a compaction frees
+   * @param prefix the common prefix of the keys
+   * @param keys the number of keys that exist
+   * @param currentBytes the size of the latest versions of the keys
+   * @param historyBytes the size of replaced and deleted versions, which a compaction frees
    */
   public record Part(Bytes prefix, long keys, long currentBytes, long historyBytes) {}
 }

@@ -8,15 +8,15 @@ import java.time.Instant;
  * after a total loss, keeps its name but gets a new ID.
  *
  * @param id the cluster ID, as 16 hexadecimal digits; {@code none} if the cluster has none
- * @param first when its oldest retained file was started
- * @param last when its newest file was started
- * @param revision the revision of its newest file
+ * @param first when the cluster's oldest retained file was started
+ * @param last when the cluster's newest file was started
+ * @param revision the revision of the newest file
  * @param liveBytes the amount of data at that revision, as the quota of a store counts it
  * @since 0.3.0
  */
 public record ArchivedCluster(
     String id, Instant first, Instant last, Revision revision, long liveBytes) {
-  /** A description in one line. */
+  /** Describes the cluster's backups in one line. */
   @Override
   public String toString() {
     return "cluster ID %s: %s bytes of data at revision %s, backed up from %s to %s"

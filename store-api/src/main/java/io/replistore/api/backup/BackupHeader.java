@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param format the format version
  * @param cluster the name of the cluster
- * @param founding see {@link #clusterId}
+ * @param founding the cluster ID; see {@link #clusterId}
  * @param member the member that wrote the backup
  * @param revision the revision of the backup: it contains every write up to this one, and none
  *     after it
@@ -21,8 +21,8 @@ import java.util.Optional;
  * @param liveBytes the amount of data at its revision, without the history, as the quota of a store
  *     counts it
  * @param createdAt when the backup was started, by the clock of the member
- * @param release the version of Replistore that wrote it; {@code unreleased} if the classes do not
- *     come from a jar
+ * @param release the version of Replistore that wrote the backup; {@code unreleased} if the classes
+ *     do not come from a jar
  * @since 0.2.0
  */
 public record BackupHeader(
@@ -37,8 +37,9 @@ public record BackupHeader(
     String release) {
 
   /**
-   * The cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits; empty if the
-   * cluster has none. A cluster that was bootstrapped again under the same name has a different ID.
+   * Returns the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits; empty if
+   * the cluster has none. A cluster that was bootstrapped again under the same name has a different
+   * ID.
    *
    * @since 0.4.0
    */
@@ -47,7 +48,7 @@ public record BackupHeader(
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #clusterId}.
    *
    * @deprecated use {@link #clusterId}
    */
@@ -57,7 +58,7 @@ public record BackupHeader(
     return founding;
   }
 
-  /** Whether the store as it was at {@code wanted} can be read from the backup. */
+  /** Returns whether the store as it was at {@code wanted} can be read from the backup. */
   public boolean isReadableAt(Revision wanted) {
     return !wanted.isAfter(revision) && compactRevision.filter(wanted::isBefore).isEmpty();
   }

@@ -22,7 +22,7 @@ public record BackupOptions(
     boolean withHistory, long bytesPerSecondMax, Optional<Duration> timeout) {
   private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
-  /** With the history, and at most 200 MiB/s. */
+  /** By default, a backup includes the history, and is written with at most 200 MiB/s. */
   public static final BackupOptions DEFAULT = new BackupOptions(true, 200L << 20, Optional.empty());
 
   /**
@@ -56,7 +56,7 @@ public record BackupOptions(
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #withoutHistory}.
    *
    * @deprecated use {@link #withoutHistory}
    */

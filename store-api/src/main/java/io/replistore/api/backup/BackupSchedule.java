@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  * @param keepWeekly the number of weeks for which the last backup of the week is kept, counting
  *     only weeks that have one
  * @param options the content and rate limit of the backups
- * @param changesEvery see {@link #incrementalEvery()}
+ * @param changesEvery the interval of incremental backups; see {@link #incrementalEvery()}
  * @since 0.2.0
  */
 public record BackupSchedule(
@@ -34,7 +34,10 @@ public record BackupSchedule(
   /** The maximum interval between backups. */
   public static final Duration EVERY_MAX = Duration.ofDays(365);
 
-  /** Hourly backups, keeping the last 24, 7 daily ones and 4 weekly ones. */
+  /**
+   * The default schedule makes hourly backups, and keeps the last 24, 7 daily ones and 4 weekly
+   * ones.
+   */
   public static final BackupSchedule DEFAULT =
       new BackupSchedule(Duration.ofHours(1), 24, 7, 4, BackupOptions.DEFAULT, Optional.empty());
 
@@ -108,7 +111,7 @@ public record BackupSchedule(
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #incrementalEvery(Duration)}.
    *
    * @deprecated use {@link #incrementalEvery(Duration)}
    */
@@ -118,7 +121,7 @@ public record BackupSchedule(
   }
 
   /**
-   * The interval of incremental backups; empty for none.
+   * Returns the interval of incremental backups; empty for none.
    *
    * @since 0.4.0
    */
@@ -127,7 +130,7 @@ public record BackupSchedule(
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #incrementalEvery()}.
    *
    * @deprecated use {@link #incrementalEvery()}
    */

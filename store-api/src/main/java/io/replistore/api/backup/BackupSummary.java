@@ -10,20 +10,21 @@ import io.replistore.api.Revision;
  * System.out.println(summary.keys() + " keys at revision " + summary.revision());
  * }</pre>
  *
- * @param header where and when it was made
- * @param keys the number of keys that exist at its revision
- * @param versions the number of key versions that it holds, including earlier ones and deletes
- * @param leases the number of leases that it lists: those that exist at its revision, or in an
- *     assembled backup, those that the files around that revision list
+ * @param header where and when the backup was made
+ * @param keys the number of keys that exist at the backup's revision
+ * @param versions the number of key versions that the backup holds, including earlier ones and
+ *     deletes
+ * @param leases the number of leases that the backup lists: those that exist at the backup's
+ *     revision, or in an assembled backup, those that the files around that revision list
  * @param bytes the size of the backup itself
- * @param digest the SHA-256 digest at its end, as 64 hexadecimal digits. Two files with the same
- *     digest are copies of one backup
+ * @param digest the SHA-256 digest at the end of the backup, as 64 hexadecimal digits. Two files
+ *     with the same digest are copies of one backup
  * @since 0.2.0
  */
 public record BackupSummary(
     BackupHeader header, long keys, long versions, long leases, long bytes, String digest) {
 
-  /** The revision of the store that the backup holds. */
+  /** Returns the revision of the store that the backup holds. */
   public Revision revision() {
     return header.revision();
   }

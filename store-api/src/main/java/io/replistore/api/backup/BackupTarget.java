@@ -10,14 +10,17 @@ import java.util.List;
  * files by name. {@code BackupFolder} in store-core is the implementation for directories;
  * docs/operations/backup.md shows one for an object store.
  *
- * <p>It is called by one thread at a time, and may block. If it throws, the backup has failed, and
- * is retried later. A call that makes no progress until a timeout also fails the backup: its thread
- * is interrupted, and later calls do not wait for it to return.
+ * <p>A target is called by one thread at a time, and may block. If it throws, the backup has
+ * failed, and is retried later. A call that makes no progress until a timeout also fails the
+ * backup: its thread is interrupted, and later calls do not wait for it to return.
  *
  * @since 0.2.0
  */
 public interface BackupTarget {
-  /** The names of all complete files, in any order. Files that are not backups may be included. */
+  /**
+   * Returns the names of all complete files, in any order. Files that are not backups may be
+   * included.
+   */
   List<String> list() throws IOException;
 
   /**

@@ -8,7 +8,7 @@ package io.replistore.api.backup;
  * @since 0.2.0
  */
 public interface ScheduledBackups extends AutoCloseable {
-  /** The status of the backups, as far as this member knows. */
+  /** Returns the status of the backups, as far as this member knows. */
   BackupStatus status();
 
   @Override

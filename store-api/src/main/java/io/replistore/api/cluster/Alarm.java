@@ -155,8 +155,8 @@ public enum Alarm {
   }
 
   /**
-   * Whether the member is not healthy while this alarm is raised, because requests, connections or
-   * replication fail. Other alarms are warnings.
+   * Returns whether the member is not healthy while this alarm is raised, because requests,
+   * connections or replication fail. Other alarms are warnings.
    *
    * @since 0.3.0
    */

@@ -44,7 +44,7 @@ public record AutopilotStatus(
     waiting = List.copyOf(waiting);
   }
 
-  /** The status of a store without an autopilot, all of whose members are reachable. */
+  /** Returns the status of a store without an autopilot, all of whose members are reachable. */
   static AutopilotStatus manual(List<Member> members) {
     int voters = (int) members.stream().filter(Member::voter).count();
     return new AutopilotStatus(

@@ -5,12 +5,12 @@ import java.time.Instant;
 /**
  * The validity period of a TLS certificate that a member depends on.
  *
- * @param use what it is for: {@code peer} for connections between members, {@code gateway} for the
- *     clients of an etcd gateway
+ * @param use what the certificate is for: {@code peer} for connections between members, {@code
+ *     gateway} for the clients of an etcd gateway
  * @param isAuthority whether it is the certificate of a CA, rather than the member's own
- * @param subject its distinguished name
- * @param notBefore when it became valid
- * @param notAfter when it expires
+ * @param subject the distinguished name of the certificate's subject
+ * @param notBefore when the certificate became valid
+ * @param notAfter when the certificate expires
  * @since 0.3.0
  */
 public record CertificateStatus(

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public interface Cluster {
   /**
-   * The name of the cluster, which all its members have in their configuration.
+   * Returns the name of the cluster, which all its members have in their configuration.
    *
    * @since 0.2.0
    */
@@ -28,16 +28,16 @@ public interface Cluster {
     return "local";
   }
 
-  /** This member. */
+  /** Returns the name of this member. */
   MemberId self();
 
-  /** The members, sorted by name; never blocks. */
+  /** Returns the members, sorted by name; never blocks. */
   List<Member> members();
 
   /**
-   * The attributes that {@code member} publishes, for example its client address. This queries the
-   * member, and blocks for at most an election timeout. If it does not respond, this returns its
-   * last known attributes, or none if it was not queried before.
+   * Returns the attributes that {@code member} publishes, for example its client address. This
+   * queries the member, and blocks for at most an election timeout. If it does not respond, this
+   * returns its last known attributes, or none if it was not queried before.
    *
    * @since 0.2.0
    */
@@ -47,16 +47,16 @@ public interface Cluster {
   }
 
   /**
-   * Publishes {@code value} under {@code name} in the {@link #attributes} of this member, until it
-   * is closed.
+   * Publishes {@code value} under {@code name} in the {@link #attributes} of this member, until the
+   * member is closed.
    *
-   * @throws io.replistore.api.error.InvalidArgumentException if the two have more than 4096
-   *     characters, or if there are 16 attributes already
+   * @throws io.replistore.api.error.InvalidArgumentException if the name and the value have more
+   *     than 4096 characters, or if there are 16 attributes already
    * @since 0.2.0
    */
   default void setAttribute(String name, String value) {}
 
-  /** The leader, if this member knows one; never blocks. */
+  /** Returns the leader, if this member knows one; never blocks. */
   Optional<MemberId> leader();
 
   /**
@@ -78,18 +78,19 @@ public interface Cluster {
   Membership membership();
 
   /**
-   * The health of all members, as reported by the leader. If there is no leader, or if it does not
-   * respond promptly, this returns the local knowledge of this member, with the reason why there is
-   * no leader. Blocks for at most four election timeouts or two seconds, whichever is longer. Needs
-   * no quorum, and also works after this member has stopped itself.
+   * Returns the health of all members, as reported by the leader. If there is no leader, or if it
+   * does not respond promptly, this returns the local knowledge of this member, with the reason why
+   * there is no leader. Blocks for at most four election timeouts or two seconds, whichever is
+   * longer. Needs no quorum, and also works after this member has stopped itself.
    *
    * @throws StoreClosedException if the store is closed
    */
   ClusterHealth health();
 
   /**
-   * Whether this member may receive requests, and a rolling update may continue with the next one:
-   * for the readiness probe of a container. Never blocks. {@link #localHealth} has the reason.
+   * Returns whether this member may receive requests, and a rolling update may continue with the
+   * next one: for the readiness probe of a container. Never blocks. {@link #localHealth} has the
+   * reason.
    *
    * <p>False while this member is joining, catching up or stalled, while its peers reject it, and
    * while it is new and stopping another voter could cost the quorum. A member that loses its
@@ -107,7 +108,8 @@ public interface Cluster {
   }
 
   /**
-   * Readiness and health of this member, with the reason. Never blocks, and never throws.
+   * Returns the readiness and health of this member, with the reason. Never blocks, and never
+   * throws.
    *
    * @since 0.3.0
    */
@@ -118,8 +120,8 @@ public interface Cluster {
   }
 
   /**
-   * Whether the members can return to the previous release, and for how long. Never blocks, so a
-   * follower's result may be a few seconds old.
+   * Returns whether the members can return to the previous release, and for how long. Never blocks,
+   * so a follower's result may be a few seconds old.
    *
    * @return empty if the cluster uses the storage format of this release, in memory, and on a
    *     client
@@ -148,8 +150,8 @@ public interface Cluster {
    * Waits until {@link #isReady}. If this member has stopped itself, throws the failure that
    * stopped it.
    *
-   * @throws UnavailableException if it is not ready within {@code timeout}; the message gives the
-   *     reason
+   * @throws UnavailableException if this member is not ready within {@code timeout}; the message
+   *     gives the reason
    * @throws StoreClosedException if the store is closed
    * @since 0.2.0
    */

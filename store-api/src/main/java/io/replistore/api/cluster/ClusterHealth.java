@@ -36,9 +36,9 @@ public record ClusterHealth(
   }
 
   /**
-   * Whether there is a leader, every member is {@link MemberHealth.Condition#HEALTHY}, and none
-   * reports a {@linkplain Alarm#isCritical critical} alarm, such as a full store. A voter that has
-   * lost its data is not healthy until it has the data and its vote again.
+   * Returns whether there is a leader, every member is {@link MemberHealth.Condition#HEALTHY}, and
+   * none reports a {@linkplain Alarm#isCritical critical} alarm, such as a full store. A voter that
+   * has lost its data is not healthy until it has the data and its vote again.
    */
   public boolean isHealthy() {
     return leader.isPresent() && members.stream().allMatch(ClusterHealth::isHealthy);

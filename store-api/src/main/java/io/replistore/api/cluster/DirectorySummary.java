@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param clusterId the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits;
  *     empty if the cluster has none
  * @param members the membership, as far as this member knows
- * @param lastTerm the term of its last log entry
- * @param lastIndex the index of its last log entry
- * @param revision the revision of its data after applying that entry
+ * @param lastTerm the term of the member's last log entry
+ * @param lastIndex the index of the member's last log entry
+ * @param revision the revision of the member's data after applying that entry
  * @param findings what may be missing, as sentences for the operator: damage in the directory, and
  *     after a recovery the state of each other member
  * @since 0.4.0

@@ -1,8 +1,9 @@
 package io.replistore.api.cluster;
 
 /**
- * Is notified when the health of the cluster changes, as far as one member knows. The leader knows
- * the health of all members. Every other member knows its own, and whether there is a leader.
+ * A listener that is notified when the health of the cluster changes, as far as one member knows.
+ * The leader knows the health of all members. Every other member knows its own, and whether there
+ * is a leader.
  *
  * <p>Threads, order and exceptions are as documented for {@link LeadershipListener}. A call is made
  * when the {@link MemberHealth.Condition} or the alarms of a member, the leader, the reason why

@@ -4,7 +4,7 @@ import io.replistore.api.Term;
 import java.util.Optional;
 
 /**
- * Is notified when the leader changes, as far as one member knows.
+ * A listener that is notified when the leader changes, as far as one member knows.
  *
  * <ul>
  *   <li>Thread: one that the store reserves for this listener, {@link MembershipListener} and

@@ -6,9 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member of the cluster.
  *
- * @param id its name
- * @param address its peer address, as {@code host:port}; empty in a store that is not replicated
- * @param voter whether it votes in elections and counts for the quorum; false for a learner
+ * @param id the name of the member
+ * @param address the member's peer address, as {@code host:port}; empty in a store that is not
+ *     replicated
+ * @param voter whether the member votes in elections and counts for the quorum; false for a learner
  */
 public record Member(MemberId id, String address, boolean voter) {
   // Written out, because linking the generated methods slows down startup.

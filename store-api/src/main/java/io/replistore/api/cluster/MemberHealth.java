@@ -7,14 +7,14 @@ import java.util.Optional;
  * The health of one member, as reported by the leader, or by the queried member if there is no
  * leader.
  *
- * @param member its name, its address, and whether it votes
+ * @param member the member's name and address, and whether it votes
  * @param condition a summary of the other components
- * @param lag the number of committed log entries that it had not applied at its last response; 0 if
- *     that is not known
- * @param lastContact the time since it last responded to the reporting member; empty if it never
- *     did
+ * @param lag the number of committed log entries that the member had not applied at its last
+ *     response; 0 if that is not known
+ * @param lastContact the time since the member last responded to the reporting member; empty if it
+ *     never did
  * @param lastError why the last probe failed, or why the member cannot reach the leader
- * @param report what it last reported about itself; empty if it never responded
+ * @param report what the member last reported about itself; empty if it never responded
  */
 public record MemberHealth(
     Member member,
@@ -29,8 +29,8 @@ public record MemberHealth(
     /** The member responds, and is at most 1,000 entries behind. */
     HEALTHY,
     /**
-     * It responds, but is empty, joining, catching up, waiting for its vote, or more than 1,000
-     * entries behind.
+     * The member responds, but is empty, joining, catching up, waiting for its vote, or more than
+     * 1,000 entries behind.
      */
     LAGGING,
     /**
@@ -40,7 +40,7 @@ public record MemberHealth(
     STALLED,
     /** The member responds, and reports that it has stopped itself. */
     STOPPED,
-    /** It has not responded within an election timeout, or it cannot reach the leader. */
+    /** The member has not responded within an election timeout, or it cannot reach the leader. */
     UNREACHABLE
   }
 }

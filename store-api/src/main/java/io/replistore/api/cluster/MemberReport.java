@@ -9,15 +9,16 @@ import java.util.Set;
 /**
  * What a member reports about itself.
  *
- * @param role its role in the cluster
- * @param term the term that it is in
- * @param committedIndex the last log entry that it knows to be committed
- * @param appliedIndex the last log entry that it has applied
- * @param revision its current revision
+ * @param role the member's role in the cluster
+ * @param term the term that the member is in
+ * @param committedIndex the last log entry that the member knows to be committed
+ * @param appliedIndex the last log entry that the member has applied
+ * @param revision the member's current revision
  * @param liveBytes the amount of data in the store, as its quota counts it
- * @param storageBytes the approximate size of its data on disk; empty if the storage has failed
+ * @param storageBytes the approximate size of the member's data on disk; empty if the storage has
+ *     failed
  * @param alarms the alarms that are raised
- * @param failure why it has stopped itself; empty if it has not
+ * @param failure why the member has stopped itself; empty if it has not
  */
 public record MemberReport(
     Role role,

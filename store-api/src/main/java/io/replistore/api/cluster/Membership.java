@@ -47,8 +47,9 @@ import java.util.Set;
  */
 public interface Membership {
   /**
-   * The members, sorted by name. This read is linearizable: it reflects every change that was made
-   * before the call. {@link Cluster#members()} returns the local knowledge of this member instead.
+   * Returns the members, sorted by name. This read is linearizable: it reflects every change that
+   * was made before the call. {@link Cluster#members()} returns the local knowledge of this member
+   * instead.
    *
    * @throws io.replistore.api.error.UnavailableException if no leader confirmed the list in time
    */
@@ -60,7 +61,7 @@ public interface Membership {
    * member may be started before or after this call, with {@code join} in its configuration. There
    * can be 100 learners at a time, but only one as long as any member runs release 0.1.
    *
-   * @param address its peer address, as {@code host:port}
+   * @param address the new member's peer address, as {@code host:port}
    * @throws io.replistore.api.error.InvalidArgumentException if the address is not of that form
    * @throws io.replistore.api.error.MemberExistsException if a member has the name or the address,
    *     or if an instance of that name is trying to join from another address, such as a member
@@ -74,9 +75,9 @@ public interface Membership {
    * Promotes a learner that has caught up to a voter.
    *
    * @throws io.replistore.api.error.MemberNotFoundException if there is no such member
-   * @throws io.replistore.api.error.NotLearnerException if it already votes
-   * @throws io.replistore.api.error.LearnerNotReadyException if it has less than 90 % of the
-   *     leader's log, is receiving a snapshot, or does not respond
+   * @throws io.replistore.api.error.NotLearnerException if the member already votes
+   * @throws io.replistore.api.error.LearnerNotReadyException if the learner has less than 90 % of
+   *     the leader's log, is receiving a snapshot, or does not respond
    * @throws QuorumAtRiskException if too few voters respond to form a quorum after the change
    */
   List<Member> promote(MemberId id);
@@ -88,11 +89,12 @@ public interface Membership {
    * <p>If this throws after the first step, {@code id} stays a learner, as {@link #list()} shows.
    * Then retry this call, or {@link #remove} the learner.
    *
-   * @param address its peer address, as {@code host:port}
+   * @param address the new member's peer address, as {@code host:port}
    * @param timeout the total time for all steps; copying the data takes most of it. Each step may
    *     take a full request timeout, even if less than that is left, so that its outcome is known
    * @throws io.replistore.api.error.RequestException as for {@link #addLearner}
-   * @throws io.replistore.api.error.LearnerNotReadyException if it has not caught up in time
+   * @throws io.replistore.api.error.LearnerNotReadyException if the learner has not caught up in
+   *     time
    * @throws QuorumAtRiskException as for {@link #promote}
    */
   List<Member> add(MemberId id, String address, Duration timeout);
@@ -104,7 +106,7 @@ public interface Membership {
    * io.replistore.api.error.MemberRemovedException}.
    *
    * @throws io.replistore.api.error.MemberNotFoundException if there is no such member
-   * @throws io.replistore.api.error.MemberRemovedException if it was already removed
+   * @throws io.replistore.api.error.MemberRemovedException if the member was already removed
    * @throws QuorumAtRiskException if too few of the remaining voters respond to form a quorum, or
    *     if none remains
    */
@@ -151,8 +153,8 @@ public interface Membership {
   List<Member> changeAddress(MemberId id, String address);
 
   /**
-   * The status of the autopilot: the voters, and the next automatic membership change. Queries the
-   * leader, and blocks for at most the request timeout.
+   * Returns the status of the autopilot: the voters, and the next automatic membership change.
+   * Queries the leader, and blocks for at most the request timeout.
    *
    * @throws io.replistore.api.error.UnavailableException if no leader responds in time
    * @since 0.4.0
@@ -164,7 +166,7 @@ public interface Membership {
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #autopilotStatus}.
    *
    * @since 0.2.0
    * @deprecated use {@link #autopilotStatus}
@@ -187,7 +189,7 @@ public interface Membership {
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #pauseAutopilot}.
    *
    * @since 0.2.0
    * @deprecated use {@link #pauseAutopilot}
@@ -207,7 +209,7 @@ public interface Membership {
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #resumeAutopilot}.
    *
    * @since 0.2.0
    * @deprecated use {@link #resumeAutopilot}
@@ -228,8 +230,10 @@ public interface Membership {
    * membership.
    *
    * @param timeout how long to wait for a replacement voter
-   * @throws QuorumAtRiskException if it is the only voter, or if too few other members respond
-   * @throws io.replistore.api.error.UnavailableException if it is still a member after the timeout
+   * @throws QuorumAtRiskException if this member is the only voter, or if too few other members
+   *     respond
+   * @throws io.replistore.api.error.UnavailableException if this member is still a member after the
+   *     timeout
    * @since 0.2.0
    */
   default void leave(Duration timeout) {

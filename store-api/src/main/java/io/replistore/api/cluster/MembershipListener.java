@@ -3,7 +3,8 @@ package io.replistore.api.cluster;
 import java.util.List;
 
 /**
- * Is notified when the membership of the cluster changes, as far as one member knows.
+ * A listener that is notified when the membership of the cluster changes, as far as one member
+ * knows.
  *
  * <p>Threads, order and exceptions are as documented for {@link LeadershipListener}; if the
  * membership changes several times before a call can be made, only the latest list is reported. A

@@ -35,8 +35,8 @@ public interface Monitoring {
   }
 
   /**
-   * The free space on this member's data volume, measured every few seconds. Empty for a store
-   * without a disk, and if the file system reports no plausible value.
+   * Returns the free space on this member's data volume, measured every few seconds. Empty for a
+   * store without a disk, and if the file system reports no plausible value.
    *
    * @since 0.5.0
    */
@@ -45,8 +45,8 @@ public interface Monitoring {
   }
 
   /**
-   * The part of {@link StoreStatus#liveBytes} that the store frees by itself near its quota: the
-   * history with the default compaction, and otherwise 0.
+   * Returns the part of {@link StoreStatus#liveBytes} that the store frees by itself near its
+   * quota: the history with the default compaction, and otherwise 0.
    *
    * @since 0.5.0
    */
@@ -54,29 +54,29 @@ public interface Monitoring {
     return 0;
   }
 
-  /** The number of leases. */
+  /** Returns the number of leases. */
   default int leases() {
     return 0;
   }
 
   /**
-   * The number of puts that this member has applied since it was opened, whichever member received
-   * them, including those in transactions.
+   * Returns the number of puts that this member has applied since it was opened, whichever member
+   * received them, including those in transactions.
    */
   default long puts() {
     return 0;
   }
 
   /**
-   * The number of deletes that this member has applied since it was opened. A range delete counts
-   * as one, however many keys it matched; when a lease ends, each of its keys counts as one.
+   * Returns the number of deletes that this member has applied since it was opened. A range delete
+   * counts as one, however many keys it matched; when a lease ends, each of its keys counts as one.
    */
   default long deletes() {
     return 0;
   }
 
   /**
-   * How often this member has replaced its data with a fresh copy since it was opened.
+   * Returns how often this member has replaced its data with a fresh copy since it was opened.
    *
    * @since 0.3.0
    */
@@ -85,20 +85,22 @@ public interface Monitoring {
   }
 
   /**
-   * The number of slow watchers, which are catching up from the history. Their listeners cannot
-   * keep up with the writes, or they started at an old revision.
+   * Returns the number of slow watchers, which are catching up from the history. Their listeners
+   * cannot keep up with the writes, or they started at an old revision.
    */
   default int watchersBehind() {
     return 0;
   }
 
-  /** The lag of the slowest of {@link #watchersBehind}, in revisions; 0 if there is none. */
+  /**
+   * Returns the lag of the slowest of {@link #watchersBehind}, in revisions; 0 if there is none.
+   */
   default long watcherLagMax() {
     return 0;
   }
 
   /**
-   * The share of this member's {@code memoryBytes} that an etcd gateway may use, in bytes.
+   * Returns the share of this member's {@code memoryBytes} that an etcd gateway may use, in bytes.
    *
    * @since 0.3.0
    */
@@ -106,20 +108,21 @@ public interface Monitoring {
     return 0;
   }
 
-  /** The bytes that this member has sent to and received from its peers. */
+  /** Returns the bytes that this member has sent to and received from its peers. */
   default PeerTraffic peerTraffic() {
     return PeerTraffic.NONE;
   }
 
   /**
-   * The status of each backup schedule of this member, in the order in which they were scheduled.
+   * Returns the status of each backup schedule of this member, in the order in which they were
+   * scheduled.
    */
   default List<BackupStatus> scheduledBackups() {
     return List.of();
   }
 
   /**
-   * On the leader, the status of the autopilot; empty on all other members. {@link
+   * Returns the status of the autopilot on the leader; empty on all other members. {@link
    * Membership#autopilotStatus} queries the leader instead.
    *
    * @since 0.4.0
@@ -130,7 +133,7 @@ public interface Monitoring {
   }
 
   /**
-   * The former name.
+   * This is the former name of {@link #autopilotStatus}.
    *
    * @deprecated use {@link #autopilotStatus}
    */
@@ -140,10 +143,10 @@ public interface Monitoring {
   }
 
   /**
-   * The TLS certificates that this member depends on: its own chain and its CA, for the connections
-   * between members and for everything passed to {@link #monitorCertificates}. A replaced
-   * certificate shows up within 10 seconds. Of an {@code SSLContext} that the application has
-   * built, only the chain that it presents is known.
+   * Returns the TLS certificates that this member depends on: its own chain and its CA, for the
+   * connections between members and for everything passed to {@link #monitorCertificates}. A
+   * replaced certificate shows up within 10 seconds. Of an {@code SSLContext} that the application
+   * has built, only the chain that it presents is known.
    *
    * @since 0.3.0
    */
@@ -159,7 +162,7 @@ public interface Monitoring {
    * @param use becomes {@link CertificateStatus#use}
    * @param contexts returns the current context; called before this method returns, and then every
    *     10 seconds on a thread that may block
-   * @return close it to end the monitoring
+   * @return a subscription to close to end the monitoring
    * @since 0.3.0
    */
   default Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
@@ -167,7 +170,7 @@ public interface Monitoring {
   }
 
   /**
-   * The open configuration views on this member that reject their stored values, by {@link
+   * Returns the open configuration views on this member that reject their stored values, by {@link
    * io.replistore.api.config.ConfigView#prefix}. {@link Alarm#CONFIG_REJECTED} is raised while
    * there is one.
    *

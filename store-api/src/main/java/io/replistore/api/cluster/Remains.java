@@ -31,7 +31,7 @@ public record Remains(
     findings = List.copyOf(findings);
   }
 
-  /** A summary without findings. */
+  /** Creates a summary without findings. */
   public Remains(
       String cluster,
       MemberId member,

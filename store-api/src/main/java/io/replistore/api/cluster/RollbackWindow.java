@@ -33,7 +33,10 @@ public record RollbackWindow(
     pendingFeatures = List.copyOf(pendingFeatures);
   }
 
-  /** One line for an operator, with the earliest end by this machine's clock. */
+  /**
+   * Describes the window in one line for an operator, with the earliest end by this machine's
+   * clock.
+   */
   public String describe() {
     String end =
         remaining

@@ -12,12 +12,13 @@ import java.util.Map;
  * metrics.followerLags().forEach((member, entries) -> gauge(member, entries));
  * }</pre>
  *
- * @param member the member that reports them
- * @param commitIndex the last log entry that it knows to be committed
- * @param appliedIndex the last log entry that it has applied
- * @param appliedEntries the number of entries that it has applied since it was opened. Entries
- *     whose effects were already in its data then are not applied again
- * @param leaderChanges the number of leader changes that it has seen, including the first leader
+ * @param member the member that reports these metrics
+ * @param commitIndex the last log entry that the member knows to be committed
+ * @param appliedIndex the last log entry that the member has applied
+ * @param appliedEntries the number of entries that the member has applied since it was opened.
+ *     Entries whose effects were already in its data then are not applied again
+ * @param leaderChanges the number of leader changes that the member has seen, including the first
+ *     leader
  * @param pendingChanges the number of pending writes on this member, including those that other
  *     members have forwarded to it
  * @param waitingReads the number of reads that are waiting until this member can serve them
@@ -49,8 +50,8 @@ public record StoreMetrics(
    * The Raft log of a member. An in-memory store has no log, and all values are 0.
    *
    * @param entries the number of entries; old ones are removed after a snapshot
-   * @param lastIndex the index of its newest entry
-   * @param bytes the size of its files on disk
+   * @param lastIndex the index of the newest entry
+   * @param bytes the size of the log's files on disk
    */
   public record Log(long entries, long lastIndex, long bytes) {
     /** The metrics of a store without a log. */
@@ -60,11 +61,11 @@ public record StoreMetrics(
   /**
    * The snapshots of a member. An in-memory store has none.
    *
-   * @param made the number of snapshots that it has taken of its own state
+   * @param made the number of snapshots that the member has taken of its own state
    * @param failed the number of failed attempts to take one. The log is then not truncated until
    *     the next snapshot succeeds
-   * @param installed the number of snapshots that it received from a leader and installed, because
-   *     the leader's log no longer had all the entries that it was missing
+   * @param installed the number of snapshots that the member received from a leader and installed,
+   *     because the leader's log no longer had all the entries that the member was missing
    * @param lastIndex the index of the last log entry that the newest snapshot contains; 0 if there
    *     is none
    */

@@ -17,14 +17,14 @@ import java.util.Set;
  * boolean full = status.alarms().contains(Alarm.NO_SPACE);
  * }</pre>
  *
- * @param member the member that reports it
- * @param role its role in the cluster
+ * @param member the member that reports this status
+ * @param role the member's role in the cluster
  * @param leader the leader; empty if this member knows none
- * @param term the Raft term that it is in
- * @param revision its current revision
+ * @param term the Raft term that the member is in
+ * @param revision the member's current revision
  * @param compactRevision the oldest revision that can be read; empty if the store was never
  *     compacted
- * @param appliedIndex the last log entry that it has applied
+ * @param appliedIndex the last log entry that the member has applied
  * @param liveBytes the amount of data in the store, as its quota counts it; equal on all members
  *     that have applied the same entries
  * @param quotaBytes the quota in the limits of this member; 0 if there is none
@@ -33,7 +33,7 @@ import java.util.Set;
  *     snapshots. For a store in memory, the approximate size on the heap. Empty if the storage has
  *     failed
  * @param alarms the alarms that are raised
- * @param failure why it has stopped itself; empty if it has not
+ * @param failure why the member has stopped itself; empty if it has not
  */
 public record StoreStatus(
     MemberId member,
@@ -53,7 +53,7 @@ public record StoreStatus(
     alarms = Set.copyOf(alarms);
   }
 
-  /** Whether this member is the leader. */
+  /** Returns whether this member is the leader. */
   public boolean isLeader() {
     return role == Role.LEADER;
   }

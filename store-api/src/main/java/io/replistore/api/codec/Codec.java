@@ -37,37 +37,37 @@ public interface Codec<T> {
    */
   T decode(Bytes bytes);
 
-  /** The identity codec for {@link Bytes}. */
+  /** Returns the identity codec for {@link Bytes}. */
   static Codec<Bytes> bytes() {
     return BuiltInCodecs.BYTES;
   }
 
   /**
-   * A codec for text in UTF-8. Malformed bytes, and text with an unpaired surrogate, throw {@link
-   * InvalidArgumentException}. Encoded texts are ordered by code point, which is the order of
-   * {@link String#compareTo} for all texts without surrogates.
+   * Returns a codec for text in UTF-8. Malformed bytes, and text with an unpaired surrogate, throw
+   * {@link InvalidArgumentException}. Encoded texts are ordered by code point, which is the order
+   * of {@link String#compareTo} for all texts without surrogates.
    */
   static Codec<String> utf8() {
     return BuiltInCodecs.TEXT;
   }
 
   /**
-   * An order-preserving codec for numbers. A number is encoded as eight big-endian bytes with the
-   * sign bit inverted, so that the encodings sort like the numbers. Bytes of any other length throw
-   * {@link InvalidArgumentException}.
+   * Returns an order-preserving codec for numbers. A number is encoded as eight big-endian bytes
+   * with the sign bit inverted, so that the encodings sort like the numbers. Bytes of any other
+   * length throw {@link InvalidArgumentException}.
    */
   static Codec<Long> int64() {
     return BuiltInCodecs.NUMBER;
   }
 
-  /** A codec made of two functions, which must fulfil the contract of this interface. */
+  /** Returns a codec made of two functions, which must fulfil the contract of this interface. */
   static <T> Codec<T> of(
       Function<? super T, Bytes> encode, Function<? super Bytes, ? extends T> decode) {
     return new BuiltInCodecs.OfFunctions<>(encode, decode);
   }
 
   /**
-   * A codec for another type, whose values are first converted to the type of this codec.
+   * Returns a codec for another type, whose values are first converted to the type of this codec.
    *
    * @param there converts a value of the other type to one of this codec
    * @param back converts it back, and throws for values that {@code there} does not produce

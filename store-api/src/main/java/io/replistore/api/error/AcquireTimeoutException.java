@@ -76,13 +76,13 @@ public final class AcquireTimeoutException extends UnavailableException {
     this.holder = holder.orElse(null);
   }
 
-  /** The timeout of the call. */
+  /** Returns the timeout of the call. */
   public Duration timeout() {
     return timeout;
   }
 
   /**
-   * What was requested, such as {@code lock jobs/nightly}; empty if it was not specified.
+   * Returns what was requested, such as {@code lock jobs/nightly}; empty if it was not specified.
    *
    * @since 0.2.0
    */
@@ -91,8 +91,8 @@ public final class AcquireTimeoutException extends UnavailableException {
   }
 
   /**
-   * The lease of the session that held it when the timeout expired; compare it with {@link
-   * io.replistore.api.coordination.Session#lease}. Not serialized.
+   * Returns the lease of the session that held the lock or semaphore when the timeout expired;
+   * compare it with {@link io.replistore.api.coordination.Session#lease}. Not serialized.
    *
    * @since 0.2.0
    */

@@ -12,7 +12,7 @@ public final class AddressInUseException extends RequestException {
     this.address = address;
   }
 
-  /** The address that was given. */
+  /** Returns the address that was given. */
   public String address() {
     return address;
   }

@@ -28,7 +28,7 @@ public final class AmbiguousBackupException extends RequestException {
     this.clusters = List.copyOf(clusters);
   }
 
-  /** The clusters to choose from, the most recently backed up first. */
+  /** Returns the clusters to choose from, the most recently backed up first. */
   public List<ArchivedCluster> clusters() {
     return clusters;
   }

@@ -23,12 +23,12 @@ public class AnswerTooLargeException extends RequestException {
     this.atLeastBytes = atLeastBytes;
   }
 
-  /** The maximum response size, in bytes. */
+  /** Returns the maximum response size, in bytes. */
   public long maximumBytes() {
     return maximumBytes;
   }
 
-  /** A lower bound of the size of the response, in bytes. Counting stopped at the limit. */
+  /** Returns a lower bound of the size of the response, in bytes. Counting stopped at the limit. */
   public long atLeastBytes() {
     return atLeastBytes;
   }

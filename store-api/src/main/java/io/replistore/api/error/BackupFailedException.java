@@ -19,7 +19,7 @@ public final class BackupFailedException extends UnavailableException {
     this.target = target;
   }
 
-  /** The target of the backup; its path if it is a file. */
+  /** Returns the target of the backup; its path if it is a file. */
   public String target() {
     return target;
   }

@@ -22,12 +22,12 @@ public final class CompactedException extends RequestException {
     this.compactRevision = compactRevision;
   }
 
-  /** The requested revision. */
+  /** Returns the requested revision. */
   public Revision requested() {
     return requested;
   }
 
-  /** The oldest revision that can still be read. */
+  /** Returns the oldest revision that can still be read. */
   public Revision compactRevision() {
     return compactRevision;
   }

@@ -13,9 +13,9 @@ public final class ConfigRejectedException extends RequestException {
   }
 
   /**
-   * As the other constructor, naming the subject.
+   * Reports that the reader rejected {@code subject} by throwing {@code cause}.
    *
-   * @param subject such as {@code the configuration under /flags/}
+   * @param subject a description for the message, such as {@code the configuration under /flags/}
    * @since 0.5.0
    */
   public ConfigRejectedException(String subject, Throwable cause) {

@@ -16,9 +16,9 @@ public final class ConflictException extends UnavailableException {
   }
 
   /**
-   * As the other constructor, naming the subject.
+   * Reports that all {@code attempts} to write {@code subject} conflicted.
    *
-   * @param subject such as {@code the configuration under /flags/}
+   * @param subject a description for the message, such as {@code the configuration under /flags/}
    * @since 0.5.0
    */
   public ConflictException(String subject, int attempts) {
@@ -35,7 +35,7 @@ public final class ConflictException extends UnavailableException {
     this.attempts = attempts;
   }
 
-  /** The number of attempts. */
+  /** Returns the number of attempts. */
   public int attempts() {
     return attempts;
   }

@@ -16,9 +16,9 @@ public final class ContendedException extends UnavailableException {
   }
 
   /**
-   * As the other constructor, naming the subject.
+   * Reports that all {@code attempts} to write {@code subject} conflicted.
    *
-   * @param subject such as {@code counter "visits"}
+   * @param subject a description for the message, such as {@code counter "visits"}
    * @since 0.5.0
    */
   public ContendedException(String subject, int attempts) {
@@ -31,7 +31,7 @@ public final class ContendedException extends UnavailableException {
     this.attempts = attempts;
   }
 
-  /** The number of attempts. */
+  /** Returns the number of attempts. */
   public int attempts() {
     return attempts;
   }

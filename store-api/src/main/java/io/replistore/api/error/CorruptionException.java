@@ -29,7 +29,7 @@ public sealed class CorruptionException extends StoreException permits DataLostE
   }
 
   /**
-   * What is damaged: the message without the remedy.
+   * Returns what is damaged: the message without the remedy.
    *
    * @since 0.3.0
    */
@@ -38,7 +38,7 @@ public sealed class CorruptionException extends StoreException permits DataLostE
   }
 
   /**
-   * This failure with {@code remedy} at the end of its message, unless it already has one.
+   * Returns this failure with {@code remedy} at the end of its message, unless it already has one.
    *
    * @since 0.3.0
    */

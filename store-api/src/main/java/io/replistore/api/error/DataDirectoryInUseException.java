@@ -17,7 +17,7 @@ public final class DataDirectoryInUseException extends RequestException {
     this.directory = directory;
   }
 
-  /** The directory that was given. */
+  /** Returns the directory that was given. */
   public Path directory() {
     return directory;
   }

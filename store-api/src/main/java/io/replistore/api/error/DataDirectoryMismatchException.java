@@ -18,17 +18,17 @@ public final class DataDirectoryMismatchException extends RequestException {
     this.found = found;
   }
 
-  /** The directory that was given. */
+  /** Returns the directory that was given. */
   public Path directory() {
     return directory;
   }
 
-  /** The cluster or member that the directory should belong to. */
+  /** Returns the cluster or member that the directory should belong to. */
   public String expected() {
     return expected;
   }
 
-  /** The cluster or member that the directory belongs to. */
+  /** Returns the cluster or member that the directory belongs to. */
   public String found() {
     return found;
   }

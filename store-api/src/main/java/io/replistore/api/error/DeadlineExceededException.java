@@ -19,7 +19,7 @@ public final class DeadlineExceededException extends UnavailableException {
     this.timeout = timeout;
   }
 
-  /** The timeout of the read. */
+  /** Returns the timeout of the read. */
   public Duration timeout() {
     return timeout;
   }

@@ -17,7 +17,7 @@ public final class DuplicateKeyException extends RequestException {
     this.key = key;
   }
 
-  /** The key that is put. */
+  /** Returns the key that is put. */
   public Bytes key() {
     return key;
   }

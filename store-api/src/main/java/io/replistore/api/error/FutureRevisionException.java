@@ -18,12 +18,12 @@ public final class FutureRevisionException extends RequestException {
     this.current = current;
   }
 
-  /** The requested revision. */
+  /** Returns the requested revision. */
   public Revision requested() {
     return requested;
   }
 
-  /** The current revision of the store. */
+  /** Returns the current revision of the store. */
   public Revision current() {
     return current;
   }

@@ -10,9 +10,9 @@ public final class GuardFailedException extends RequestException {
   }
 
   /**
-   * As the other constructor, naming the subject.
+   * Reports a failed condition of a write to {@code subject}.
    *
-   * @param subject such as {@code the configuration under /flags/}
+   * @param subject a description for the message, such as {@code the configuration under /flags/}
    * @since 0.5.0
    */
   public GuardFailedException(String subject) {

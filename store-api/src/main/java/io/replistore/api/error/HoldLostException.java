@@ -50,7 +50,7 @@ public sealed class HoldLostException extends UnavailableException permits Sessi
     this.reason = reason;
   }
 
-  /** The reason for the loss. */
+  /** Returns the reason for the loss. */
   public LossReason reason() {
     return reason;
   }

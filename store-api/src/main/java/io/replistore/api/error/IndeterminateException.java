@@ -47,7 +47,7 @@ public final class IndeterminateException extends StoreException {
   }
 
   /**
-   * As {@link #IndeterminateException(String, Revision)}, with a cause.
+   * Works like {@link #IndeterminateException(String, Revision)}, with a cause.
    *
    * @since 0.2.0
    */
@@ -56,15 +56,15 @@ public final class IndeterminateException extends StoreException {
     this.appliedAt = appliedAt;
   }
 
-  /** As {@link #IndeterminateException(String)}, with a cause. */
+  /** Works like {@link #IndeterminateException(String)}, with a cause. */
   public IndeterminateException(String reason, @Nullable Throwable cause) {
     super(reason, cause);
     this.appliedAt = null;
   }
 
   /**
-   * The revision at which the request was applied, if known. It does not indicate whether the
-   * conditions of a transaction held, or whether anything changed. In most cases this is empty,
+   * Returns the revision at which the request was applied, if known. It does not indicate whether
+   * the conditions of a transaction held, or whether anything changed. In most cases this is empty,
    * which implies nothing about the outcome. Not serialized.
    */
   public Optional<Revision> appliedAt() {

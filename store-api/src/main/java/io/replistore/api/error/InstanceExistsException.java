@@ -23,12 +23,12 @@ public final class InstanceExistsException extends RequestException {
     this.id = id;
   }
 
-  /** The name of the service. */
+  /** Returns the name of the service. */
   public String service() {
     return service;
   }
 
-  /** The ID of the instance. */
+  /** Returns the ID of the instance. */
   public String id() {
     return id;
   }

@@ -38,17 +38,17 @@ public final class InvalidArgumentException extends RequestException {
     this.requirement = requirement;
   }
 
-  /** The name of the argument. */
+  /** Returns the name of the argument. */
   public String name() {
     return name;
   }
 
-  /** The value that was given. */
+  /** Returns the value that was given. */
   public String actual() {
     return actual;
   }
 
-  /** The requirement that the value violates. */
+  /** Returns the requirement that the value violates. */
   public String requirement() {
     return requirement;
   }

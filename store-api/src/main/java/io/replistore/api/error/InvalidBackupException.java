@@ -46,7 +46,7 @@ public final class InvalidBackupException extends RequestException {
     this(backup, problem, detail, null);
   }
 
-  /** As {@link #InvalidBackupException(String, Problem, String)}, with a cause. */
+  /** Works like {@link #InvalidBackupException(String, Problem, String)}, with a cause. */
   public InvalidBackupException(
       String backup, Problem problem, String detail, @Nullable Throwable cause) {
     super("the backup " + backup + " " + problem.text + ": " + detail, cause);
@@ -54,12 +54,12 @@ public final class InvalidBackupException extends RequestException {
     this.problem = problem;
   }
 
-  /** The name of the backup; its path if it is a file. */
+  /** Returns the name of the backup; its path if it is a file. */
   public String backup() {
     return backup;
   }
 
-  /** What is wrong with the backup. */
+  /** Returns what is wrong with the backup. */
   public Problem problem() {
     return problem;
   }

@@ -35,17 +35,17 @@ public final class InvalidConfigException extends RequestException {
     this.reason = reason;
   }
 
-  /** The name of the invalid option. */
+  /** Returns the name of the invalid option. */
   public String option() {
     return option;
   }
 
-  /** The value that was given. */
+  /** Returns the value that was given. */
   public String value() {
     return value;
   }
 
-  /** Why the value is invalid. */
+  /** Returns why the value is invalid. */
   public String reason() {
     return reason;
   }

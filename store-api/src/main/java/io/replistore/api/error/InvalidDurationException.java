@@ -24,17 +24,17 @@ public final class InvalidDurationException extends RequestException {
     this.maximum = maximum;
   }
 
-  /** The name of the parameter or option. */
+  /** Returns the name of the parameter or option. */
   public String name() {
     return name;
   }
 
-  /** The duration that was given. */
+  /** Returns the duration that was given. */
   public Duration actual() {
     return actual;
   }
 
-  /** The maximum allowed duration. */
+  /** Returns the maximum allowed duration. */
   public Duration maximum() {
     return maximum;
   }

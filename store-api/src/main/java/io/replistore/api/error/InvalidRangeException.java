@@ -16,12 +16,12 @@ public final class InvalidRangeException extends RequestException {
     this.end = end;
   }
 
-  /** The start that was given. */
+  /** Returns the start that was given. */
   public Bytes start() {
     return start;
   }
 
-  /** The end that was given. */
+  /** Returns the end that was given. */
   public Bytes end() {
     return end;
   }

@@ -22,7 +22,7 @@ public final class KeyExistsException extends RequestException {
     this.key = key;
   }
 
-  /** The key that was given. */
+  /** Returns the key that was given. */
   public Bytes key() {
     return key;
   }

@@ -17,7 +17,7 @@ public final class KeyNotFoundException extends RequestException {
     this.key = key;
   }
 
-  /** The key that was given. */
+  /** Returns the key that was given. */
   public Bytes key() {
     return key;
   }

@@ -18,7 +18,7 @@ public final class LearnerException extends UnavailableException {
     this.member = member;
   }
 
-  /** The member that rejected the request. */
+  /** Returns the member that rejected the request. */
   public MemberId member() {
     return member;
   }

@@ -29,17 +29,19 @@ public final class LearnerNotReadyException extends UnavailableException {
     this.leaderIndex = leaderIndex;
   }
 
-  /** The learner that was to be promoted. */
+  /** Returns the learner that was to be promoted. */
   public MemberId member() {
     return member;
   }
 
-  /** The index of the learner's last log entry; 0 if it has not responded to the leader yet. */
+  /**
+   * Returns the index of the learner's last log entry; 0 if it has not responded to the leader yet.
+   */
   public long matchedIndex() {
     return matchedIndex;
   }
 
-  /** The index of the leader's last log entry. */
+  /** Returns the index of the leader's last log entry. */
   public long leaderIndex() {
     return leaderIndex;
   }

@@ -14,7 +14,7 @@ public final class LeaseExistsException extends RequestException {
     this.lease = lease;
   }
 
-  /** The ID that was given. */
+  /** Returns the ID that was given. */
   public LeaseId lease() {
     return lease;
   }

@@ -20,12 +20,12 @@ public final class LeaseKeysOutsideException extends RequestException {
     this.within = within;
   }
 
-  /** The ID that was given. */
+  /** Returns the ID that was given. */
   public LeaseId lease() {
     return lease;
   }
 
-  /** The range that was given. */
+  /** Returns the range that was given. */
   public KeyRange within() {
     return within;
   }

@@ -17,7 +17,7 @@ public final class LeaseNotFoundException extends RequestException {
     this.lease = lease;
   }
 
-  /** The ID that was given. */
+  /** Returns the ID that was given. */
   public LeaseId lease() {
     return lease;
   }

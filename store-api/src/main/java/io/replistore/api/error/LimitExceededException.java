@@ -14,9 +14,9 @@ public final class LimitExceededException extends RequestException {
   }
 
   /**
-   * As the other constructor, naming the subject.
+   * Reports that {@code subject} exceeds {@code limit}.
    *
-   * @param subject such as {@code the value of key "/orders/42"}
+   * @param subject a description for the message, such as {@code the value of key "/orders/42"}
    * @since 0.5.0
    */
   public LimitExceededException(String subject, String limit, long actual, long maximum) {
@@ -34,17 +34,17 @@ public final class LimitExceededException extends RequestException {
     this.maximum = maximum;
   }
 
-  /** The name of the limit, most often one of {@link io.replistore.api.StoreLimits}. */
+  /** Returns the name of the limit, most often one of {@link io.replistore.api.StoreLimits}. */
   public String limit() {
     return limit;
   }
 
-  /** The size of the request, in the unit of the limit. */
+  /** Returns the size of the request, in the unit of the limit. */
   public long actual() {
     return actual;
   }
 
-  /** The value of the limit. */
+  /** Returns the value of the limit. */
   public long maximum() {
     return maximum;
   }

@@ -24,7 +24,7 @@ public final class MajorityAliveException extends RequestException {
     this.answering = Set.copyOf(answering);
   }
 
-  /** The members that responded. */
+  /** Returns the members that responded. */
   public Set<MemberId> answering() {
     return answering;
   }

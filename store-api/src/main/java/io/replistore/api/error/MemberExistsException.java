@@ -17,7 +17,7 @@ public final class MemberExistsException extends RequestException {
     this.existing = existing;
   }
 
-  /** The member that has the name or address. */
+  /** Returns the member that has the name or address. */
   public Member existing() {
     return existing;
   }

@@ -14,7 +14,7 @@ public final class MemberNotFoundException extends RequestException {
     this.member = member;
   }
 
-  /** The name that was given. */
+  /** Returns the name that was given. */
   public MemberId member() {
     return member;
   }

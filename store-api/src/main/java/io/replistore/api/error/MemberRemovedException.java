@@ -33,7 +33,7 @@ public final class MemberRemovedException extends RequestException {
     this.member = member;
   }
 
-  /** The removed member. */
+  /** Returns the removed member. */
   public MemberId member() {
     return member;
   }

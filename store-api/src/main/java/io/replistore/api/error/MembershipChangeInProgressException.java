@@ -17,7 +17,7 @@ public final class MembershipChangeInProgressException extends UnavailableExcept
     this.member = member;
   }
 
-  /** The member that is being added, promoted, removed or moved. */
+  /** Returns the member that is being added, promoted, removed or moved. */
   public MemberId member() {
     return member;
   }

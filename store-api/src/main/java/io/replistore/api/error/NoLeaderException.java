@@ -2,7 +2,10 @@ package io.replistore.api.error;
 
 import org.jspecify.annotations.Nullable;
 
-/** No leader is known. Until there is one, writes and linearizable reads are unavailable. */
+/**
+ * No leader is known, or a client cannot use any of its endpoints. Meanwhile, writes and
+ * linearizable reads are unavailable.
+ */
 public final class NoLeaderException extends UnavailableException {
   private static final long serialVersionUID = 1L;
 
@@ -21,7 +24,7 @@ public final class NoLeaderException extends UnavailableException {
   }
 
   /**
-   * No leader is known, because of a failure such as that of a connection.
+   * Reports that no leader is known, because of a failure such as that of a connection.
    *
    * @since 0.4.0
    */

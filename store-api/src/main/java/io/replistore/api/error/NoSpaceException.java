@@ -25,7 +25,7 @@ public final class NoSpaceException extends UnavailableException {
   }
 
   /**
-   * Reports that something else than the data has reached its limit of {@code quotaBytes}.
+   * Reports that something other than the data has reached its limit of {@code quotaBytes}.
    *
    * @since 0.5.0
    */
@@ -35,12 +35,12 @@ public final class NoSpaceException extends UnavailableException {
     this.quotaBytes = quotaBytes;
   }
 
-  /** The live bytes in the store, without the request. */
+  /** Returns the live bytes in the store, without the request. */
   public long usedBytes() {
     return usedBytes;
   }
 
-  /** The quota, in bytes. */
+  /** Returns the quota, in bytes. */
   public long quotaBytes() {
     return quotaBytes;
   }

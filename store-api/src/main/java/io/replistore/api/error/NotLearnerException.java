@@ -17,7 +17,7 @@ public final class NotLearnerException extends RequestException {
     this.member = member;
   }
 
-  /** The member that was to be promoted. */
+  /** Returns the member that was to be promoted. */
   public MemberId member() {
     return member;
   }

@@ -5,6 +5,9 @@ package io.replistore.api.error;
  * io.replistore.api.ReplicatedStore#namespace} and {@link
  * io.replistore.api.ReplicatedStore#readOnly}. Nothing was changed. Make the call on the underlying
  * store instead.
+ *
+ * <p>A client also throws this exception if the server rejects its credentials, if its user lacks a
+ * permission, or if only a member can make the call.
  */
 public final class NotPermittedException extends RequestException {
   private static final long serialVersionUID = 1L;
@@ -19,12 +22,15 @@ public final class NotPermittedException extends RequestException {
     this.scope = scope;
   }
 
-  /** The name of the rejected method. */
+  /** Returns what was rejected, usually the name of a method. */
   public String operation() {
     return operation;
   }
 
-  /** The kind of view that rejected it: "namespace" and its prefix, or "read-only view". */
+  /**
+   * Returns where the call is not permitted, such as "namespace" and its prefix, "read-only view",
+   * or the roles of a client's user.
+   */
   public String scope() {
     return scope;
   }

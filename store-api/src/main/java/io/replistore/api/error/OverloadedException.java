@@ -23,12 +23,12 @@ public final class OverloadedException extends UnavailableException {
     this.maximum = maximum;
   }
 
-  /** The name of the limit that was reached. */
+  /** Returns the name of the limit that was reached. */
   public String limit() {
     return limit;
   }
 
-  /** The value of the limit. */
+  /** Returns the value of the limit. */
   public long maximum() {
     return maximum;
   }

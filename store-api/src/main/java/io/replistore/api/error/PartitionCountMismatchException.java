@@ -30,12 +30,12 @@ public final class PartitionCountMismatchException extends RequestException {
     this.stored = stored;
   }
 
-  /** The number that the caller gave. */
+  /** Returns the number that the caller gave. */
   public int requested() {
     return requested;
   }
 
-  /** The number that the group's participants use. */
+  /** Returns the number that the group's participants use. */
   public int stored() {
     return stored;
   }

@@ -17,9 +17,9 @@ public final class PermitsMismatchException extends RequestException {
   }
 
   /**
-   * As the other constructor, naming the subject.
+   * Reports that {@code subject} has another number of permits than the caller specified.
    *
-   * @param subject such as {@code semaphore "exports"}
+   * @param subject a description for the message, such as {@code semaphore "exports"}
    * @since 0.5.0
    */
   public PermitsMismatchException(String subject, String requested, String stored) {
@@ -34,12 +34,12 @@ public final class PermitsMismatchException extends RequestException {
     this.stored = stored;
   }
 
-  /** The number that the caller gave. */
+  /** Returns the number that the caller gave. */
   public String requested() {
     return requested;
   }
 
-  /** The value in the store: a number, unless something else has written to the key. */
+  /** Returns the value in the store: a number, unless something else has written to the key. */
   public String stored() {
     return stored;
   }

@@ -15,9 +15,9 @@ public final class QueueFullException extends UnavailableException {
   }
 
   /**
-   * As the other constructor, naming the subject.
+   * Reports that {@code subject} has at least {@code sizeMax} items.
    *
-   * @param subject such as {@code queue "mails"}
+   * @param subject a description for the message, such as {@code queue "mails"}
    * @since 0.5.0
    */
   public QueueFullException(String subject, long sizeMax) {
@@ -28,7 +28,7 @@ public final class QueueFullException extends UnavailableException {
     this.sizeMax = sizeMax;
   }
 
-  /** The maximum number of items that the caller allows. */
+  /** Returns the maximum number of items that the caller allows. */
   public long sizeMax() {
     return sizeMax;
   }

@@ -36,17 +36,17 @@ public final class QuorumAtRiskException extends UnavailableException {
     this.silent = Set.copyOf(silent);
   }
 
-  /** The quorum size after the change. */
+  /** Returns the quorum size after the change. */
   public int quorum() {
     return quorum;
   }
 
-  /** The voters after the change that respond to the leader. */
+  /** Returns the voters after the change that respond to the leader. */
   public Set<MemberId> answering() {
     return answering;
   }
 
-  /** The voters after the change that do not respond, or have lost their data. */
+  /** Returns the voters after the change that do not respond, or have lost their data. */
   public Set<MemberId> silent() {
     return silent;
   }

@@ -86,8 +86,8 @@ public abstract sealed class StoreException extends RuntimeException implements 
   }
 
   /**
-   * A human-readable description of any failure: its message, without the class name if the message
-   * is clear by itself. {@link #getMessage()} of a {@link StorageException} ends with the
+   * Returns a human-readable description of any failure: its message, without the class name if the
+   * message is clear by itself. {@link #getMessage()} of a {@link StorageException} ends with the
    * description of its cause, such as {@code No space left on device}.
    *
    * @since 0.2.0

@@ -15,9 +15,9 @@ public final class TooManyParticipantsException extends RequestException {
   }
 
   /**
-   * As the other constructor, naming the subject.
+   * Reports that {@code subject} already has all its {@code participants}.
    *
-   * @param subject such as {@code double barrier "import"}
+   * @param subject a description for the message, such as {@code double barrier "import"}
    * @since 0.5.0
    */
   public TooManyParticipantsException(String subject, int participants) {
@@ -29,7 +29,7 @@ public final class TooManyParticipantsException extends RequestException {
     this.participants = participants;
   }
 
-  /** The number of participants that the barrier waits for. */
+  /** Returns the number of participants that the barrier waits for. */
   public int participants() {
     return participants;
   }

@@ -28,12 +28,12 @@ public final class UndecodableException extends RequestException {
     this.part = part;
   }
 
-  /** The full key of the entry in the store. Not serialized. */
+  /** Returns the full key of the entry in the store. Not serialized. */
   public Bytes key() {
     return key;
   }
 
-  /** The part that cannot be decoded. */
+  /** Returns the part that cannot be decoded. */
   public Part part() {
     return part;
   }

@@ -45,17 +45,17 @@ public final class UnsupportedFormatException extends RequestException {
     this.supported = supported;
   }
 
-  /** The directory that was given; empty if the exception is about a part of the data. */
+  /** Returns the directory that was given; empty if the exception is about a part of the data. */
   public Path directory() {
     return directory;
   }
 
-  /** The format version on disk. */
+  /** Returns the format version on disk. */
   public int found() {
     return found;
   }
 
-  /** The newest format version that this release reads. */
+  /** Returns the newest format version that this release reads. */
   public int supported() {
     return supported;
   }

@@ -20,10 +20,32 @@ public interface AsyncKeyValueStore {
     return put(Bytes.utf8(key), Bytes.utf8(value), o -> o);
   }
 
-  /** See {@link KeyValueStore#put(Bytes, Bytes, UnaryOperator)}. */
+  /** Sets the value of a key; see {@link KeyValueStore#put(Bytes, Bytes, UnaryOperator)}. */
   CompletableFuture<PutResult> put(Bytes key, Bytes value, UnaryOperator<PutOptions> options);
 
-  /** See {@link KeyValueStore#touch}. */
+  /**
+   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
+   * #touch(Bytes, UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default CompletableFuture<PutResult> touch(String key) {
+    return touch(Bytes.utf8(key));
+  }
+
+  /**
+   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
+   * #touch(Bytes, UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default CompletableFuture<PutResult> touch(Bytes key) {
+    return touch(key, o -> o);
+  }
+
+  /**
+   * Puts a key again with its current value; see {@link KeyValueStore#touch(Bytes, UnaryOperator)}.
+   */
   CompletableFuture<PutResult> touch(Bytes key, UnaryOperator<PutOptions> options);
 
   /** Reads one key linearizably; see {@link KeyValueStore#get(String)}. */
@@ -31,7 +53,7 @@ public interface AsyncKeyValueStore {
     return get(Bytes.utf8(key), o -> o);
   }
 
-  /** See {@link KeyValueStore#get(Bytes, UnaryOperator)}. */
+  /** Reads one key; see {@link KeyValueStore#get(Bytes, UnaryOperator)}. */
   CompletableFuture<GetResult> get(Bytes key, UnaryOperator<GetOptions> options);
 
   /** Reads a whole range linearizably; see {@link KeyValueStore#range(KeyRange)}. */
@@ -39,7 +61,7 @@ public interface AsyncKeyValueStore {
     return range(range, o -> o);
   }
 
-  /** See {@link KeyValueStore#range(KeyRange, UnaryOperator)}. */
+  /** Reads a range; see {@link KeyValueStore#range(KeyRange, UnaryOperator)}. */
   CompletableFuture<RangeResult> range(KeyRange range, UnaryOperator<RangeOptions> options);
 
   /** Deletes one key; see {@link KeyValueStore#delete(String)}. */
@@ -47,10 +69,22 @@ public interface AsyncKeyValueStore {
     return delete(KeyRange.single(key), o -> o);
   }
 
-  /** See {@link KeyValueStore#delete(KeyRange, UnaryOperator)}. */
+  /** Deletes a range; see {@link KeyValueStore#delete(KeyRange, UnaryOperator)}. */
   CompletableFuture<DeleteResult> delete(KeyRange range, UnaryOperator<DeleteOptions> options);
 
-  /** See {@link KeyValueStore#compact(Revision, UnaryOperator)}. */
+  /**
+   * Compacts with the default options; see {@link KeyValueStore#compact(Revision)}.
+   *
+   * @since 0.6.0
+   */
+  default CompletableFuture<CompactResult> compact(Revision revision) {
+    return compact(revision, o -> o);
+  }
+
+  /**
+   * Discards the history before {@code revision}; see {@link KeyValueStore#compact(Revision,
+   * UnaryOperator)}.
+   */
   CompletableFuture<CompactResult> compact(
       Revision revision, UnaryOperator<CompactOptions> options);
 }

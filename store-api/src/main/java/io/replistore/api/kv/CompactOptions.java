@@ -25,7 +25,10 @@ public record CompactOptions(boolean physical, Optional<Duration> timeout) {
     Timeouts.check(timeout);
   }
 
-  /** Returns as soon as the compacted revisions can no longer be read. */
+  /**
+   * With the default options, the call returns as soon as the compacted revisions can no longer be
+   * read.
+   */
   public static final CompactOptions DEFAULT = new CompactOptions(false, Optional.empty());
 
   /**

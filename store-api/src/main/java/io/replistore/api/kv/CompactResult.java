@@ -6,6 +6,7 @@ import io.replistore.api.Result;
 /**
  * The result of a compaction.
  *
- * @param header its revision is the current one; a compaction does not create a revision
+ * @param header the response header, whose revision is the current one; a compaction does not
+ *     create a revision
  */
 public record CompactResult(Header header) implements Result {}

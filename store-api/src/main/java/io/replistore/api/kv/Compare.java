@@ -22,10 +22,10 @@ import java.util.Objects;
  * }</pre>
  */
 public sealed interface Compare {
-  /** The keys that the condition applies to. */
+  /** Returns the keys that the condition applies to. */
   KeyRange range();
 
-  /** The operator that compares the stored value with the operand. */
+  /** Returns the operator that compares the stored value with the operand. */
   Operator operator();
 
   /** A comparison operator. The stored value is on the left, the operand on the right. */
@@ -40,8 +40,8 @@ public sealed interface Compare {
     NOT_EQUAL;
 
     /**
-     * Whether this operator accepts {@code comparison}, the result of comparing the stored value
-     * with the operand.
+     * Returns whether this operator accepts {@code comparison}, the result of comparing the stored
+     * value with the operand.
      */
     public boolean holds(int comparison) {
       return switch (this) {

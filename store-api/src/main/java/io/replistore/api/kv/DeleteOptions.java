@@ -24,10 +24,12 @@ public record DeleteOptions(boolean previous, Optional<Duration> timeout) {
     Timeouts.check(timeout);
   }
 
-  /** Does not return the deleted entries, and uses the store's request timeout. */
+  /**
+   * By default, a delete does not return the deleted entries, and uses the store's request timeout.
+   */
   public static final DeleteOptions DEFAULT = new DeleteOptions(false, Optional.empty());
 
-  /** Returns the entries that were deleted. */
+  /** Makes the delete return the entries that were deleted. */
   public DeleteOptions withPrevious() {
     return new DeleteOptions(true, timeout);
   }

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The result of a delete.
  *
- * @param header its revision is that of the delete, or the current one if there was nothing to
- *     delete
+ * @param header the response header, whose revision is that of the delete, or the current one if
+ *     there was nothing to delete
  * @param deleted the number of deleted keys
  * @param previous the deleted entries in key order; empty unless they were requested
  */

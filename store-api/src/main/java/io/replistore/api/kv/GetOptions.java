@@ -32,7 +32,7 @@ public record GetOptions(
     Timeouts.check(timeout);
   }
 
-  /** A linearizable read at the latest revision. */
+  /** By default, a read is linearizable and sees the latest revision. */
   public static final GetOptions DEFAULT =
       new GetOptions(
           ReadConsistency.LINEARIZABLE, Optional.empty(), Optional.empty(), Optional.empty());

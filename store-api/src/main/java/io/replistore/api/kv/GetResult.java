@@ -10,26 +10,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of reading one key.
  *
- * @param header its revision is the store's current revision at the time of the read
+ * @param header the response header, whose revision is the store's current revision at the time of
+ *     the read
  * @param keyValue the entry, or null if the key does not exist
  */
 public record GetResult(Header header, @Nullable KeyValue keyValue) implements Result {
-  /** Whether the key exists. */
+  /** Returns whether the key exists. */
   public boolean exists() {
     return keyValue != null;
   }
 
-  /** The entry, if the key exists. */
+  /** Returns the entry, if the key exists. */
   public Optional<KeyValue> find() {
     return Optional.ofNullable(keyValue);
   }
 
-  /** The value, or null if the key does not exist. */
+  /** Returns the value, or null if the key does not exist. */
   public @Nullable Bytes value() {
     return keyValue == null ? null : keyValue.value();
   }
 
-  /** The value decoded as UTF-8, or null if the key does not exist. */
+  /** Returns the value decoded as UTF-8, or null if the key does not exist. */
   public @Nullable String utf8() {
     return keyValue == null ? null : keyValue.valueUtf8();
   }

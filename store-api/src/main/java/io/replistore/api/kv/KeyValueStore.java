@@ -74,6 +74,26 @@ public interface KeyValueStore {
   PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options);
 
   /**
+   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
+   * #touch(Bytes, UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default PutResult touch(String key) {
+    return touch(Bytes.utf8(key));
+  }
+
+  /**
+   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
+   * #touch(Bytes, UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default PutResult touch(Bytes key) {
+    return touch(key, o -> o);
+  }
+
+  /**
    * Puts a key again with its current value. This creates a new revision and version of the key. As
    * with any put, the key is detached from its lease unless the options specify otherwise; {@code o
    * -> o.keepLease()} keeps it attached.
@@ -192,9 +212,9 @@ public interface KeyValueStore {
    * interrupt its thread.
    *
    * @return the total number of deleted keys, and the revision of the last step
-   * @throws IndeterminateException if it fails or is interrupted after it has deleted keys. The
-   *     message has their number and the remaining range, and the cause is the failure. Repeat the
-   *     call to delete the rest
+   * @throws IndeterminateException if the call fails or is interrupted after it has deleted keys.
+   *     The message has their number and the remaining range, and the cause is the failure. Repeat
+   *     the call to delete the rest
    * @since 0.5.0
    */
   default DeleteResult deleteInSteps(KeyRange range) {

@@ -24,7 +24,7 @@ public sealed interface Op {
   /**
    * Puts a key.
    *
-   * @param key not empty
+   * @param key the key, which must not be empty
    * @param value the new value, or null to keep the current one
    * @param options the options of the put
    */
@@ -111,7 +111,27 @@ public sealed interface Op {
   }
 
   /**
-   * Puts a key again with its current value; see {@link KeyValueStore#touch}.
+   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
+   * #touch(Bytes, UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  static Op touch(String key) {
+    return touch(Bytes.utf8(key));
+  }
+
+  /**
+   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
+   * #touch(Bytes, UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  static Op touch(Bytes key) {
+    return touch(key, o -> o);
+  }
+
+  /**
+   * Puts a key again with its current value; see {@link KeyValueStore#touch(Bytes, UnaryOperator)}.
    *
    * @throws EmptyKeyException if {@code key} is empty
    */

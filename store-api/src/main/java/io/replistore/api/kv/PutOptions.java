@@ -44,7 +44,7 @@ public record PutOptions(
     TTL
   }
 
-  /** No lease, no previous entry. */
+  /** By default, a put detaches the key from any lease, and does not return the previous entry. */
   public static final PutOptions DEFAULT =
       new PutOptions(LeaseMode.DETACH, LeaseId.NONE, false, Optional.empty());
 
@@ -72,7 +72,7 @@ public record PutOptions(
     Timeouts.check(timeout);
   }
 
-  /** Options without a TTL. */
+  /** Creates options without a TTL. */
   public PutOptions(
       LeaseMode leaseMode, LeaseId lease, boolean previous, Optional<Duration> timeout) {
     this(leaseMode, lease, previous, timeout, Optional.empty());
@@ -81,7 +81,7 @@ public record PutOptions(
   /**
    * Deletes the key once {@code ttl} has elapsed. The put grants a lease for this key alone, in the
    * same write. That lease ends when the key is deleted or overwritten, unless the later put uses
-   * {@link #keepLease}. The TTL has the limits of a lease's, which the put checks. Replaces {@link
+   * {@link #keepLease}. The put checks the TTL against the limits for leases. Replaces {@link
    * #lease(LeaseId)} and {@link #keepLease}.
    *
    * @since 0.4.0
@@ -101,7 +101,7 @@ public record PutOptions(
     return new PutOptions(LeaseMode.KEEP, LeaseId.NONE, previous, timeout);
   }
 
-  /** Returns the entry as it was before the put. */
+  /** Makes the put return the entry as it was before the put. */
   public PutOptions withPrevious() {
     return new PutOptions(leaseMode, lease, true, timeout, ttl);
   }

@@ -36,10 +36,10 @@ public record RangeOptions(
     COUNT_ONLY
   }
 
-  /** No limit. */
+  /** The limit that allows any number of entries. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
-  /** A linearizable read of the whole range, in key order. */
+  /** By default, a read is linearizable and returns the whole range, in key order. */
   public static final RangeOptions DEFAULT =
       new RangeOptions(
           GetOptions.DEFAULT, Sort.BY_KEY, UNLIMITED, RevisionFilter.NONE, Projection.FULL);
@@ -94,13 +94,13 @@ public record RangeOptions(
     return with(read.timeout(timeout));
   }
 
-  /** Returns the entries in this order. */
+  /** Makes the read return the entries in this order. */
   public RangeOptions sort(Sort changed) {
     return new RangeOptions(read, changed, limit, filter, projection);
   }
 
   /**
-   * Returns at most {@code entries} entries.
+   * Makes the read return at most {@code entries} entries.
    *
    * @throws InvalidArgumentException if {@code entries} is not positive
    */
@@ -136,12 +136,12 @@ public record RangeOptions(
             filter.minMod(), filter.maxMod(), filter.minCreate(), Optional.of(revision)));
   }
 
-  /** Returns the entries without their values. */
+  /** Makes the read return the entries without their values. */
   public RangeOptions keysOnly() {
     return new RangeOptions(read, sort, limit, filter, Projection.KEYS_ONLY);
   }
 
-  /** Returns only the number of keys in the range. */
+  /** Makes the read return only the number of keys in the range. */
   public RangeOptions countOnly() {
     return new RangeOptions(read, sort, limit, filter, Projection.COUNT_ONLY);
   }

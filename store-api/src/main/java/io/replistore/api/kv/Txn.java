@@ -32,7 +32,7 @@ public interface Txn {
   Txn when(Compare... compares);
 
   /**
-   * As {@link #when(Compare...)}, for a list.
+   * Works like {@link #when(Compare...)}, for a list.
    *
    * @since 0.6.0
    */
@@ -44,7 +44,7 @@ public interface Txn {
   Txn then(Op... ops);
 
   /**
-   * As {@link #then(Op...)}, for a list.
+   * Works like {@link #then(Op...)}, for a list.
    *
    * @since 0.6.0
    */
@@ -56,7 +56,7 @@ public interface Txn {
   Txn orElse(Op... ops);
 
   /**
-   * As {@link #orElse(Op...)}, for a list.
+   * Works like {@link #orElse(Op...)}, for a list.
    *
    * @since 0.6.0
    */

@@ -25,7 +25,7 @@ public record TxnOptions(ReadConsistency consistency, Optional<Duration> timeout
     Timeouts.check(timeout);
   }
 
-  /** Linearizable, with the store's timeout. */
+  /** By default, a transaction is linearizable and uses the store's request timeout. */
   public static final TxnOptions DEFAULT =
       new TxnOptions(ReadConsistency.LINEARIZABLE, Optional.empty());
 

@@ -31,7 +31,7 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
   }
 
   /**
-   * As {@link #when(Compare...)}, for a list.
+   * Works like {@link #when(Compare...)}, for a list.
    *
    * @since 0.6.0
    */
@@ -40,8 +40,8 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
   }
 
   /**
-   * Whether the transaction is read-only: neither branch contains a put or a delete, not even in a
-   * nested transaction. Such a transaction is served without being written to the log.
+   * Returns whether the transaction is read-only: neither branch contains a put or a delete, not
+   * even in a nested transaction. Such a transaction is served without being written to the log.
    */
   public boolean onlyReads() {
     return onlyRead(success) && onlyRead(failure);
@@ -61,7 +61,7 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
   }
 
   /**
-   * As {@link #then(Op...)}, for a list.
+   * Works like {@link #then(Op...)}, for a list.
    *
    * @since 0.6.0
    */
@@ -75,7 +75,7 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
   }
 
   /**
-   * As {@link #orElse(Op...)}, for a list.
+   * Works like {@link #orElse(Op...)}, for a list.
    *
    * @since 0.6.0
    */

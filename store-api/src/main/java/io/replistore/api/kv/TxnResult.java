@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * The result of a transaction.
  *
- * @param header its revision is that of the transaction, or the current one if it changed nothing.
- *     The header of an operation, including a nested transaction, has the revision of the store
- *     right after that operation
+ * @param header the response header, whose revision is that of the transaction, or the current one
+ *     if it changed nothing. The header of an operation, including a nested transaction, has the
+ *     revision of the store right after that operation
  * @param succeeded whether all conditions held, so that the success branch was taken
  * @param results the result of each operation of the branch that was taken, in their order
  */
@@ -20,7 +20,8 @@ public record TxnResult(Header header, boolean succeeded, List<OpResult> results
   }
 
   /**
-   * The result of the read at {@code index} in the branch that was taken, counted from zero.
+   * Returns the result of the read at {@code index} in the branch that was taken, counted from
+   * zero.
    *
    * @throws IndexOutOfBoundsException if the branch has no such operation
    * @throws ClassCastException if that operation is not a read

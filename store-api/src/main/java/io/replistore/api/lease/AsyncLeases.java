@@ -14,26 +14,29 @@ import java.util.concurrent.CompletableFuture;
  * }</pre>
  */
 public interface AsyncLeases {
-  /** See {@link Leases#grant(Duration)}. */
+  /** Grants a lease with an ID that the store chooses; see {@link Leases#grant(Duration)}. */
   CompletableFuture<Lease> grant(Duration ttl);
 
-  /** See {@link Leases#grant(LeaseId, Duration)}. */
+  /** Grants a lease with the given ID; see {@link Leases#grant(LeaseId, Duration)}. */
   CompletableFuture<Lease> grant(LeaseId id, Duration ttl);
 
-  /** See {@link Leases#revoke(LeaseId)}. */
+  /** Revokes a lease and deletes its keys; see {@link Leases#revoke(LeaseId)}. */
   CompletableFuture<LeaseRevoked> revoke(LeaseId id);
 
-  /** See {@link Leases#revoke(LeaseId, KeyRange)}. */
+  /**
+   * Revokes a lease if all its keys lie in a range; see {@link Leases#revoke(LeaseId, KeyRange)}.
+   */
   CompletableFuture<LeaseRevoked> revoke(LeaseId id, KeyRange within);
 
-  /** See {@link Leases#keepAlive(LeaseId)}. */
+  /** Renews a lease; see {@link Leases#keepAlive(LeaseId)}. */
   CompletableFuture<Lease> keepAlive(LeaseId id);
 
-  /** See {@link Leases#timeToLive(LeaseId)}. */
+  /** Reads the remaining TTL and the keys of a lease; see {@link Leases#timeToLive(LeaseId)}. */
   CompletableFuture<LeaseStatus> timeToLive(LeaseId id);
 
   /**
-   * See {@link Leases#hasKeyIn(LeaseId, List)}.
+   * Checks whether a lease has a key in one of the ranges; see {@link Leases#hasKeyIn(LeaseId,
+   * List)}.
    *
    * @since 0.2.0
    */

@@ -22,7 +22,7 @@ public record LeaseId(long value) implements Comparable<LeaseId> {
     return value == 0 ? NONE : new LeaseId(value);
   }
 
-  /** Whether this is {@link #NONE}. */
+  /** Returns whether this is {@link #NONE}. */
   public boolean isNone() {
     return value == 0;
   }
@@ -43,7 +43,7 @@ public record LeaseId(long value) implements Comparable<LeaseId> {
     return Long.hashCode(value);
   }
 
-  /** The value in hexadecimal, as etcd's tools show it. */
+  /** Returns the value in hexadecimal, as etcd's tools show it. */
   @Override
   public String toString() {
     return Long.toHexString(value);

@@ -8,7 +8,7 @@ import java.util.List;
  * The leases that a member knows.
  *
  * @param header the response header
- * @param leases in ascending order of their ids
+ * @param leases the IDs of the leases, in ascending order
  */
 public record LeaseList(Header header, List<LeaseId> leases) implements Result {
   /** Stores an unmodifiable copy of {@code leases}. */

@@ -50,8 +50,8 @@ public interface Leases {
   /**
    * Grants a lease under an id that the store chooses.
    *
-   * @param ttl how long it lives without a keep-alive, with a precision of milliseconds; a shorter
-   *     time than {@link io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that
+   * @param ttl how long the lease lives without a keep-alive, with a precision of milliseconds; a
+   *     shorter time than {@link io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that
    * @throws InvalidDurationException if {@code ttl} is not positive or too long; nothing is granted
    * @throws NoSpaceException if the store is full; nothing is granted
    */
@@ -91,9 +91,9 @@ public interface Leases {
    * UnavailableException}, the lease may or may not have been renewed; it is safe to retry.
    *
    * <p>The first renewal of a lease from {@link #grant} can be a write, and so can one that comes
-   * late, or is for the lease of a key with a TTL. Any other does not wait until the store has
-   * caught up with a burst of writes. So a lease that is revoked at such a moment may be renewed
-   * once more; the next call reports that it is gone.
+   * late, or is for the lease of a key with a TTL. Any other renewal does not wait until the store
+   * has caught up with a burst of writes. So a lease that is revoked at such a moment may be
+   * renewed once more; the next call reports that it is gone.
    *
    * @throws LeaseNotFoundException if there is no such lease, or if it has expired and is about to
    *     be revoked
@@ -110,8 +110,8 @@ public interface Leases {
   LeaseStatus timeToLive(LeaseId id);
 
   /**
-   * Whether a lease has a key in one of {@code ranges}. Unlike {@link #timeToLive}, this does not
-   * read all its keys, however many there are.
+   * Returns whether a lease has a key in one of {@code ranges}. Unlike {@link #timeToLive}, this
+   * does not read all its keys, however many there are.
    *
    * @throws LeaseNotFoundException if there is no such lease
    * @since 0.2.0
@@ -121,8 +121,8 @@ public interface Leases {
   }
 
   /**
-   * The leases that this member knows. Does not block, and needs no quorum; recent changes may be
-   * missing.
+   * Returns the leases that this member knows. Does not block, and needs no quorum; recent changes
+   * may be missing.
    *
    * @throws ResponseTooLargeException if the list would take more than an eighth of the heap
    */

@@ -82,6 +82,16 @@ public interface Maintenance {
   }
 
   /**
+   * Schedules hourly backups with the {@linkplain BackupSchedule#DEFAULT default schedule}; see
+   * {@link #scheduleBackups(BackupTarget, UnaryOperator)}.
+   *
+   * @since 0.6.0
+   */
+  default ScheduledBackups scheduleBackups(BackupTarget target) {
+    return scheduleBackups(target, o -> o);
+  }
+
+  /**
    * Schedules automatic backups, which this member makes while it is the leader. Call this on every
    * member with the same schedule, so that backups continue after a failover. Members may share the
    * {@code target}, which makes the newest backup easiest to find.

@@ -19,7 +19,9 @@ import java.util.Optional;
 public record StoreHash(Header header, Revision at, Optional<Revision> compactRevision, long hash)
     implements Result {
 
-  /** Whether both hashes were computed over the same history, so that they must be equal. */
+  /**
+   * Returns whether both hashes were computed over the same history, so that they must be equal.
+   */
   public boolean isComparableWith(StoreHash other) {
     return at.equals(other.at) && compactRevision.equals(other.compactRevision);
   }

@@ -56,26 +56,26 @@ public interface LiveView extends AutoCloseable {
     CLOSED
   }
 
-  /** The range that the view shows. */
+  /** Returns the range that the view shows. */
   KeyRange range();
 
-  /** The latest snapshot. */
+  /** Returns the latest snapshot. */
   ViewSnapshot snapshot();
 
-  /** The entry of {@code key} in the latest snapshot; empty if the key does not exist. */
+  /** Returns the entry of {@code key} in the latest snapshot; empty if the key does not exist. */
   default Optional<KeyValue> get(Bytes key) {
     return snapshot().get(key);
   }
 
-  /** As {@link #get(Bytes)}, for the UTF-8 encoding of {@code key}. */
+  /** Works like {@link #get(Bytes)}, for the UTF-8 encoding of {@code key}. */
   default Optional<KeyValue> get(String key) {
     return snapshot().get(key);
   }
 
   /**
-   * The revision of the latest snapshot. It may be lower than the revision of the store although
-   * the view is up to date, because writes outside of the range need not advance it. {@link #await}
-   * does advance it.
+   * Returns the revision of the latest snapshot. It may be lower than the revision of the store
+   * although the view is up to date, because writes outside of the range need not advance it.
+   * {@link #await} does advance it.
    */
   default Revision revision() {
     return snapshot().revision();
@@ -102,13 +102,13 @@ public interface LiveView extends AutoCloseable {
    */
   CompletableFuture<ViewSnapshot> await(Revision revision);
 
-  /** The current state of the view. */
+  /** Returns the current state of the view. */
   State state();
 
   /**
-   * Why the last attempt to read the range has failed, or why the view has ended, for example
-   * {@link StoreClosedException} if the store was closed. Empty if the view is live, or was closed
-   * by {@link #close}.
+   * Returns why the last attempt to read the range has failed, or why the view has ended, for
+   * example {@link StoreClosedException} if the store was closed. Empty if the view is live, or was
+   * closed by {@link #close}.
    */
   Optional<StoreException> failure();
 

@@ -5,7 +5,7 @@ import io.replistore.api.KeyValue;
 
 /** How one key differs between two snapshots of a view. */
 public sealed interface ViewChange {
-  /** The key that differs. */
+  /** Returns the key that differs. */
   Bytes key();
 
   /**

@@ -4,7 +4,7 @@ import io.replistore.api.error.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is notified when a {@link LiveView} changes.
+ * A listener that is notified when a {@link LiveView} changes.
  *
  * <ul>
  *   <li>Updates: the difference between the latest snapshot and the one that was last reported; the

@@ -17,7 +17,7 @@ import io.replistore.api.error.InvalidArgumentException;
  *     MiB. In addition, each entry takes about 250 bytes on the heap, which are not counted
  */
 public record ViewOptions(long entriesMax, long bytesMax) {
-  /** At most 1,000,000 entries and 256 MiB. */
+  /** By default, a view holds at most 1,000,000 entries and 256 MiB. */
   public static final ViewOptions DEFAULT = new ViewOptions(1_000_000, 256L << 20);
 
   /**

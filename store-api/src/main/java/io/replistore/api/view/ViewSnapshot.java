@@ -20,63 +20,66 @@ import java.util.stream.StreamSupport;
  * }</pre>
  */
 public interface ViewSnapshot extends Iterable<KeyValue> {
-  /** The revision; {@link Revision#ZERO} before the view was ready. */
+  /** Returns the revision of this snapshot; {@link Revision#ZERO} before the view was ready. */
   Revision revision();
 
-  /** The number of keys. */
+  /** Returns the number of keys. */
   int size();
 
-  /** Whether there is no key. */
+  /** Returns whether there is no key. */
   default boolean isEmpty() {
     return size() == 0;
   }
 
-  /** The entry of {@code key}; empty if the key does not exist. */
+  /** Returns the entry of {@code key}; empty if the key does not exist. */
   Optional<KeyValue> get(Bytes key);
 
-  /** As {@link #get(Bytes)}, for the UTF-8 encoding of {@code key}. */
+  /** Works like {@link #get(Bytes)}, for the UTF-8 encoding of {@code key}. */
   default Optional<KeyValue> get(String key) {
     return get(Bytes.utf8(key));
   }
 
-  /** The entry with the lowest key; empty if there is no key. */
+  /** Returns the entry with the lowest key; empty if there is no key. */
   Optional<KeyValue> first();
 
-  /** The entry with the highest key; empty if there is no key. */
+  /** Returns the entry with the highest key; empty if there is no key. */
   Optional<KeyValue> last();
 
-  /** The entry with the highest key below {@code key}. */
+  /** Returns the entry with the highest key below {@code key}. */
   Optional<KeyValue> lower(Bytes key);
 
-  /** The entry with the highest key that is not above {@code key}. */
+  /** Returns the entry with the highest key that is not above {@code key}. */
   Optional<KeyValue> floor(Bytes key);
 
-  /** The entry with the lowest key that is not below {@code key}. */
+  /** Returns the entry with the lowest key that is not below {@code key}. */
   Optional<KeyValue> ceiling(Bytes key);
 
-  /** The entry with the lowest key above {@code key}. */
+  /** Returns the entry with the lowest key above {@code key}. */
   Optional<KeyValue> higher(Bytes key);
 
-  /** The entries whose keys are in {@code range}, in the order of the keys, as a lazy stream. */
+  /**
+   * Returns the entries whose keys are in {@code range}, in the order of the keys, as a lazy
+   * stream.
+   */
   Stream<KeyValue> stream(KeyRange range);
 
-  /** All entries in the order of the keys, as a lazy stream. */
+  /** Returns all entries in the order of the keys, as a lazy stream. */
   default Stream<KeyValue> stream() {
     return StreamSupport.stream(spliterator(), false);
   }
 
   /**
-   * The entries as an unmodifiable map in the order of the keys. The map reads from this snapshot,
-   * and nothing is copied. The same applies to its submaps and to its descending map.
+   * Returns the entries as an unmodifiable map in the order of the keys. The map reads from this
+   * snapshot, and nothing is copied. The same applies to its submaps and to its descending map.
    */
   default NavigableMap<Bytes, KeyValue> asMap() {
     return asMap(key -> key, key -> key, entry -> entry);
   }
 
   /**
-   * As {@link #asMap()}, but with keys and values of other types, which are converted each time
-   * they are accessed. The order is still that of the keys as bytes. If a conversion throws, the
-   * call of the map that needed it throws the same exception.
+   * Works like {@link #asMap()}, but with keys and values of other types, which are converted each
+   * time they are accessed. The order is still that of the keys as bytes. If a conversion throws,
+   * the call of the map that needed it throws the same exception.
    *
    * @param toBytes converts a key of the map to the key in this snapshot
    * @param toKey converts a key of this snapshot to the key in the map

@@ -28,27 +28,30 @@ public record Event(
 
   /** Whether the event contains the entry before the change. */
   public enum Previous {
-    /** Not included, because the watcher did not request it. */
+    /** The previous entry is not included, because the watcher did not request it. */
     NOT_REQUESTED,
-    /** Not included, because the key did not exist. */
+    /** The previous entry is not included, because the key did not exist. */
     ABSENT,
-    /** Included. */
+    /** The previous entry is included. */
     PRESENT,
-    /** Not included, because it was compacted before this event was delivered to the watcher. */
+    /**
+     * The previous entry is not included, because it was compacted before this event was delivered
+     * to the watcher.
+     */
     COMPACTED
   }
 
-  /** The key that changed. */
+  /** Returns the key that changed. */
   public Bytes key() {
     return keyValue.key();
   }
 
-  /** The revision of the change. */
+  /** Returns the revision of the change. */
   public Revision revision() {
     return keyValue.modRevision();
   }
 
-  /** Whether this is the put that created the key. */
+  /** Returns whether this is the put that created the key. */
   public boolean isCreate() {
     return type == Type.PUT && keyValue.createRevision().equals(keyValue.modRevision());
   }

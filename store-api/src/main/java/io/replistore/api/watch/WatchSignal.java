@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Java 17, use {@link WatchHandler} instead.
  */
 public sealed interface WatchSignal {
-  /** The changes in this signal, in order; empty unless it is {@link Events}. */
+  /** Returns the changes in this signal, in order; empty unless it is {@link Events}. */
   default List<Event> events() {
     return List.of();
   }
@@ -23,7 +23,8 @@ public sealed interface WatchSignal {
    * Keys have changed. The events are in the order of their revisions, and within a revision in the
    * order in which the request made the changes. All events of a revision are in the same signal.
    *
-   * @param events never empty. If a revision is too large for memory, they are a {@link StoredList}
+   * @param events the changes; never empty. If a revision is too large for memory, they are a
+   *     {@link StoredList}
    * @param revision the latest revision that this signal covers
    */
   record Events(List<Event> events, Revision revision) implements WatchSignal {
@@ -32,7 +33,7 @@ public sealed interface WatchSignal {
       events = events instanceof StoredList ? events : List.copyOf(events);
     }
 
-    /** The start revision for a new watch that resumes without gaps or duplicates. */
+    /** Returns the start revision for a new watch that resumes without gaps or duplicates. */
     public Revision resumeFrom() {
       return revision.next();
     }
@@ -44,7 +45,7 @@ public sealed interface WatchSignal {
    * @param revision that revision, inclusive
    */
   record Progress(Revision revision) implements WatchSignal {
-    /** The start revision for a new watch that resumes without gaps or duplicates. */
+    /** Returns the start revision for a new watch that resumes without gaps or duplicates. */
     public Revision resumeFrom() {
       return revision.next();
     }
@@ -67,12 +68,12 @@ public sealed interface WatchSignal {
    *     exception of the listener
    */
   record Closed(@Nullable Throwable cause) implements WatchSignal {
-    /** Whether the application has ended the watch, by closing the watcher or the store. */
+    /** Returns whether the application has ended the watch, by closing the watcher or the store. */
     public boolean isOrderly() {
       return cause == null;
     }
 
-    /** The cause if it is a {@link StoreException}, otherwise null. */
+    /** Returns the cause if it is a {@link StoreException}, otherwise null. */
     public @Nullable StoreException storeException() {
       return cause instanceof StoreException exception ? exception : null;
     }

@@ -8,7 +8,7 @@ import io.replistore.api.KeyRange;
  * store.
  */
 public interface Watcher extends AutoCloseable {
-  /** The range that is watched. */
+  /** Returns the range that is watched. */
   KeyRange range();
 
   /**
@@ -38,7 +38,7 @@ public interface Watcher extends AutoCloseable {
    */
   default void resume() {}
 
-  /** Whether the last signal has been delivered. */
+  /** Returns whether the last signal has been delivered. */
   boolean isEnded();
 
   /**

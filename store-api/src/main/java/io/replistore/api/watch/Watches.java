@@ -34,8 +34,8 @@ public interface Watches {
    * same holds while this member repairs itself; the signal then comes when the repair has ended.
    *
    * <p>On a client, a watch without a start first reads the current revision, and waits up to 2 s
-   * for it. If no server responds, it starts after the highest revision that the client has seen,
-   * or after the first one that it sees. A watch with a start never blocks.
+   * for it. If no server responds, the watch starts after the highest revision that the client has
+   * seen, or after the first one that it sees. A watch with a start never blocks.
    *
    * @throws InvalidRangeException if {@code range} is empty
    * @throws OverloadedException if this member already has {@link
@@ -93,7 +93,8 @@ public interface Watches {
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener);
 
   /**
-   * As {@link #snapshotAndWatch(KeyRange, UnaryOperator, WatchListener)} with default options.
+   * Works like {@link #snapshotAndWatch(KeyRange, UnaryOperator, WatchListener)} with default
+   * options.
    *
    * @since 0.2.0
    */
@@ -111,7 +112,7 @@ public interface Watches {
    */
   LiveView view(KeyRange range, UnaryOperator<ViewOptions> options);
 
-  /** As {@link #view(KeyRange, UnaryOperator)}, with the default limits. */
+  /** Works like {@link #view(KeyRange, UnaryOperator)}, with the default limits. */
   default LiveView view(KeyRange range) {
     return view(range, o -> o);
   }
