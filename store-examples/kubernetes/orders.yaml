@@ -56,7 +56,7 @@ spec:
         app: orders
         part: voter
     spec:
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 75 # also covers a Spring application: preStop, and two shutdown phases of 30 s
       enableServiceLinks: false # a service named "http" would set HTTP_PORT to a URL
       topologySpreadConstraints: # losing a node should cost at most one voter
         - topologyKey: kubernetes.io/hostname

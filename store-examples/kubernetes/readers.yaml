@@ -18,7 +18,7 @@ spec:
         app: orders
         part: reader
     spec:
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 75 # also covers a Spring application: preStop, and two shutdown phases of 30 s
       enableServiceLinks: false # a service named "http" would set HTTP_PORT to a URL
       securityContext:
         runAsNonRoot: true
