@@ -187,6 +187,7 @@ class ApplicationBrowserTest {
     browser.picture("config-values");
 
     click("main", "Edit values");
+    awaitText("dialog", "To empty a masked value");
     type("limit", "many");
     field("Delete old").click();
     click("dialog", "Add value");

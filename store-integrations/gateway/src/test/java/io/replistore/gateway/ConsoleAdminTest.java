@@ -253,6 +253,7 @@ class ConsoleAdminTest {
           "nothing was changed");
     }
     assertResponse(served.post("/console/revert?seen=&" + FLAGS + version, "", user), 400, "seen");
+    assertResponse(served.post("/console/revert?sen=1&" + FLAGS + version, "", user), 400, "seen");
     assertResponse(served.post("/console/revert?" + seen() + version, "", user), 200, "result");
     assertResponse(served.post("/console/erase-history?" + seen(), "", user), 200, "true");
     assertThat(view("history?" + FLAGS, user)).doesNotContain("v499");

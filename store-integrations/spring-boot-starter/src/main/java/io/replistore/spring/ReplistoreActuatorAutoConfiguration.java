@@ -12,6 +12,7 @@ import io.replistore.spring.internal.actuator.AnnotatedJobs;
 import io.replistore.spring.internal.actuator.ApplicationState;
 import io.replistore.spring.internal.actuator.ClientEndpoint;
 import io.replistore.spring.internal.actuator.ClientExtension;
+import io.replistore.spring.internal.actuator.MalformedChanges;
 import io.replistore.spring.internal.actuator.MembershipOperations;
 import io.replistore.spring.internal.actuator.ReactiveWrites;
 import io.replistore.spring.internal.actuator.StoreHealth;
@@ -30,6 +31,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -168,6 +170,16 @@ public class ReplistoreActuatorAutoConfiguration {
     @Bean
     ReactiveWrites replistoreReactiveWrites(ObjectProvider<PathMappedEndpoints> endpoints) {
       return new ReactiveWrites(endpoints.getIfAvailable());
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  @ConditionalOnProperty("management.endpoint.replistore.config-changes")
+  static class ServletConfiguration {
+    @Bean
+    MalformedChanges replistoreMalformedChanges() {
+      return new MalformedChanges();
     }
   }
 

@@ -192,7 +192,7 @@ class ConfigSecretsTest {
               context,
               409,
               "configurations/revert",
-              Map.of("prefix", prefix, "revision", bad.value())));
+              Map.of("prefix", prefix, "revision", bad.value(), "seen", repaired.value())));
       gateway(200, "/console/erase-history" + query + repaired, "");
 
       store.kv().put(prefix, "password: " + MARK);

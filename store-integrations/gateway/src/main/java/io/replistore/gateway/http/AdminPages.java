@@ -71,7 +71,10 @@ public final class AdminPages {
       Map.ofEntries(
           entry(
               "change", (admin, q) -> admin.change(q.bytes("prefix"), q.revision("seen"), q::edit)),
-          entry("revert", AdminPages::revert),
+          entry(
+              "revert",
+              (admin, q) ->
+                  admin.revert(q.bytes("prefix"), q.revision("revision"), q.revision("seen"))),
           entry("erase-history", AdminPages::eraseHistory));
 
   private final AdminAccess access;
@@ -121,7 +124,11 @@ public final class AdminPages {
   /** Responds, or returns false if there is no endpoint with that name. */
   boolean handle(Exchange exchange, Caller caller, String name) {
     Route view = VIEWS.get(name);
-    Route operation = OPERATIONS.getOrDefault(name, CONFIG_CHANGES.get(name));
+    // Both have a revert. Only that of the operations may omit "seen", for compatibility.
+    Route operation =
+        hasOperations
+            ? OPERATIONS.getOrDefault(name, CONFIG_CHANGES.get(name))
+            : CONFIG_CHANGES.getOrDefault(name, OPERATIONS.get(name));
     if (view != null) {
       ConsoleQuery query = new ConsoleQuery(exchange);
       respond(query, access.view(caller, query.namespace(), json(view, query)));

@@ -3,6 +3,10 @@ package io.replistore.examples.orders.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.HeldLock;
@@ -18,6 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
@@ -49,6 +54,7 @@ class RunbookTest {
       try (ConfigurableApplicationContext context = start("servlet")) {
         service = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
         access();
+        malformedChange();
         missedRuns();
         stuckLock();
         harmfulFlagAndDeadLetter();
@@ -91,6 +97,25 @@ class RunbookTest {
             .with("Sec-Fetch-Site", "cross-site");
     assertThat(status(formOfAnotherSite, "POST", "replistore/locks/release?name=a&token=1"))
         .isIn(403, 415);
+  }
+
+  private void malformedChange() {
+    Logger spring = (Logger) LoggerFactory.getLogger("org.springframework.web");
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    spring.addAppender(log);
+    spring.setLevel(Level.INFO);
+    try {
+      var response = Http.OPERATOR.send("POST", url("configurations/change"), "{\"put\": hunter2}");
+      assertThat(response.status()).isEqualTo(400);
+      assertThat(Http.OPERATOR.send("POST", url("locks/release"), "{\"name\": otherPath}").status())
+          .isEqualTo(400);
+      assertThat(log.list.toString()).contains("otherPath").doesNotContain("hunter2");
+      assertThat(response.body()).contains("JSON object").doesNotContain("hunter2");
+    } finally {
+      spring.setLevel(null);
+      spring.detachAppender(log);
+    }
   }
 
   private void missedRuns() {

@@ -46,10 +46,11 @@ export function editValues(title, values, confirm) {
     const stored = new Map(values.map(({ name, value }) => [name, value]));
     const rows = values.map(row);
     const list = el("div", { class: "scroll" }, rows.map(each => each.element));
+    const hint = values.some(({ value }) => value === MASK) && el("small", {}, "To empty a masked value, close this dialog and select “Reveal values” first.");
     const problem = el("p", { class: "problem", role: "alert" });
     const button = (text, onclick) => el("button", { type: "button", onclick }, text);
     const actions = el("div", { class: "actions" }, button("Add value", add), button("Close", () => end()), button("Review", review));
-    const dialog = el("dialog", { class: "confirm large", "aria-label": title, onclose: () => end() }, el("h1", {}, title), list, problem, actions);
+    const dialog = el("dialog", { class: "confirm large", "aria-label": title, onclose: () => end() }, el("h1", {}, title), list, hint, problem, actions);
 
     function end(outcome) {
       dialog.remove();

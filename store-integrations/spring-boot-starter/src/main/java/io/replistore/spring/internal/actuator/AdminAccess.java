@@ -54,6 +54,13 @@ public final class AdminAccess {
     }
   }
 
+  /** Only {@code admin-operations} permits an operation without {@code seen}, for compatibility. */
+  void checkConditional(Parameters request) {
+    if (!hasOperations && request.optional("seen").isEmpty()) {
+      throw request.invalid("seen is missing");
+    }
+  }
+
   void checkEnabled(Route operation) {
     boolean isRepair = AdminOperations.REPAIRS.contains(operation);
     boolean isEnabled =

@@ -107,6 +107,7 @@ public abstract class AdminExtension {
                   .with("after", after)
                   .with("limit", limit)
                   .with("namespace", namespace);
+          access.checkConditional(request);
           return handle(route, security, request);
         });
   }

@@ -156,7 +156,11 @@ final class AdminViews {
   }
 
   private static Map<String, Object> history(Caller caller, Parameters request) {
-    Bytes prefix = Bytes.utf8(request.text("prefix"));
+    // Any prefix of a key has a current version, which would reveal the key letter by letter.
+    Bytes prefix =
+        !caller.mask().isShown() && request.hasPartialPrefix()
+            ? request.configuration(caller.admin())
+            : Bytes.utf8(request.text("prefix"));
     Page<ConfigChange> page = new Page<>(caller.admin().history(prefix), Optional.empty());
     if (page.items().isEmpty()) {
       throw new Rejection(

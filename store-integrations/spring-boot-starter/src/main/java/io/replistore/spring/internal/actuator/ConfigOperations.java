@@ -2,9 +2,9 @@ package io.replistore.spring.internal.actuator;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
-import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.StoreException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -40,6 +40,7 @@ final class ConfigOperations {
     return write(
         caller,
         prefix,
+        Map.of(),
         "the values of revision " + version,
         "choose another of GET history",
         () ->
@@ -51,36 +52,59 @@ final class ConfigOperations {
   private static Map<String, Object> change(Caller caller, Parameters request) {
     Bytes prefix = Bytes.utf8(request.text("prefix"));
     Revision seen = request.revision("seen");
+    Map<String, String> puts = puts(request);
     return write(
         caller,
         prefix,
+        puts,
         "these values",
         "correct them",
-        () -> caller.admin().change(prefix, seen, edit -> edit(edit, request)));
+        () ->
+            caller
+                .admin()
+                .change(
+                    prefix,
+                    seen,
+                    edit -> {
+                      lines(request, "delete").stream()
+                          .filter(name -> !name.isBlank())
+                          .map(String::strip)
+                          .forEach(edit::delete);
+                      puts.forEach(edit::put);
+                    }));
   }
 
   /** Takes lines, because Spring Boot passes no JSON objects or arrays to an endpoint. */
-  private static void edit(ConfigEdit edit, Parameters request) {
-    List<String> puts = request.optional("put").orElse("").lines().toList();
-    List<String> deletes = request.optional("delete").orElse("").lines().toList();
-    if (puts.isEmpty() && deletes.isEmpty()) {
+  private static List<String> lines(Parameters request, String name) {
+    return request.optional(name).orElse("").lines().toList();
+  }
+
+  private static Map<String, String> puts(Parameters request) {
+    List<String> lines = lines(request, "put");
+    if (lines.isEmpty() && request.optional("delete").isEmpty()) {
       throw request.invalid("put or delete is missing");
     }
-    deletes.stream().filter(name -> !name.isBlank()).map(String::strip).forEach(edit::delete);
-    for (int i = 0; i < puts.size(); i++) {
-      String[] parts = puts.get(i).split("=", 2);
+    Map<String, String> puts = new LinkedHashMap<>();
+    for (int i = 0; i < lines.size(); i++) {
+      String[] parts = lines.get(i).split("=", 2);
       if (parts.length == 2 && !parts[0].isBlank()) {
-        edit.put(parts[0].strip(), parts[1]);
-      } else if (!puts.get(i).isBlank()) {
+        puts.put(parts[0].strip(), parts[1]);
+      } else if (!lines.get(i).isBlank()) {
         // The line may be a secret.
         throw request.invalid(
             "nothing has changed: line " + (i + 1) + " of put must be name=value");
       }
     }
+    return puts;
   }
 
   private static Map<String, Object> write(
-      Caller caller, Bytes prefix, String values, String remedy, Supplier<Revision> write) {
+      Caller caller,
+      Bytes prefix,
+      Map<String, String> puts,
+      String values,
+      String remedy,
+      Supplier<Revision> write) {
     Revision before = caller.kv().get(prefix).revision();
     try {
       Revision after = write.get();
@@ -95,7 +119,7 @@ final class ConfigOperations {
               + "; "
               + remedy
               + ". Reason: "
-              + caller.maskRejection(prefix, StoreException.describe(e)));
+              + caller.maskRejection(prefix, puts, StoreException.describe(e)));
     }
   }
 

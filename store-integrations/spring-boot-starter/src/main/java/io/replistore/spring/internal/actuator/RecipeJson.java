@@ -134,7 +134,9 @@ final class RecipeJson {
         .put("prefix", names.apply(Fields.text(status.prefix())))
         .put("revision", status.revision())
         .put("inEffect", status.inEffect())
-        .put("rejection", status.rejection().map(why -> caller.maskRejection(status.prefix(), why)))
+        .put(
+            "rejection",
+            status.rejection().map(why -> caller.maskRejection(status.prefix(), Map.of(), why)))
         .put("unread", status.unread().stream().map(names).toList())
         .toMap();
   }
