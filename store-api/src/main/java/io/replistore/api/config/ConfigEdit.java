@@ -7,8 +7,8 @@ import io.replistore.api.kv.Compare;
 
 /**
  * Collects the edits that make up one change of a configuration. If a name is edited several times,
- * the last edit wins. It may only be used during the call of {@link ConfigView#change} that
- * provided it, and by the thread of that call.
+ * the last edit wins. This object may only be used during the call of {@link ConfigView#change}
+ * that provided it, and by the thread of that call.
  */
 public interface ConfigEdit {
   /** The current content of the configuration, without the edits. */

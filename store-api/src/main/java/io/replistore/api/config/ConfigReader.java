@@ -1,10 +1,10 @@
 package io.replistore.api.config;
 
 /**
- * Creates the application's configuration object from the values in the store. It defines the
- * names, their defaults, and which values are valid. The result must depend only on the argument.
- * The method must read all values that it needs before it returns, must be fast, and must not call
- * the store.
+ * Creates the application's configuration object from the values in the store. The reader defines
+ * the names, their defaults, and which values are valid. The result must depend only on the
+ * argument. The method must read all values that it needs before it returns, must be fast, and must
+ * not call the store.
  *
  * <pre>{@code
  * record Limits(int rate, String mode) {

@@ -6,7 +6,7 @@ import java.util.Objects;
 /**
  * The reason why the stored values are not a valid configuration.
  *
- * @param revision the revision at which it was read
+ * @param revision the revision at which the invalid values were read
  * @param cause what the reader threw; an {@link Error} is wrapped in this exception
  */
 public record ConfigRejection(Revision revision, RuntimeException cause) {

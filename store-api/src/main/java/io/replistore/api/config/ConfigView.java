@@ -22,19 +22,21 @@ import java.util.function.Consumer;
  * <p><b>Invalid content.</b> If the {@link ConfigReader} rejects the stored values, the last valid
  * configuration stays in effect, and {@link #rejected} and the listeners report why. The member
  * also raises {@link io.replistore.api.cluster.Alarm#CONFIG_REJECTED} until the view is closed. The
- * changes of one transaction are always seen together.
+ * changes of one transaction are always seen together. Where the log shows a reader's message,
+ * stored values of 6 or more characters are masked.
  *
  * <p><b>Restarts.</b> While a view rejects the content, the history keeps the last valid version. A
  * view that opens on invalid content uses the newest version that its reader accepts, from the
  * history or from the last 100 puts that are not compacted. If there is none, {@link #current}
  * throws: the defaults never replace stored values. A client that may not write the history keeps
  * the last valid version in the key that equals the prefix. A view that may write neither relies on
- * other views.
+ * other views. If all keys are deleted and the reader rejects the defaults, the last values do not
+ * survive a restart.
  *
  * <p><b>Without a leader.</b> The configuration is available as soon as the view has been created.
- * It is read from the local data of this member, so it may be stale, but an application can start
- * while no other member is reachable. A new member has no data yet, and returns the defaults until
- * the view is {@link #ready}.
+ * The configuration is read from the local data of this member, so it may be stale, but an
+ * application can start while no other member is reachable. A new member has no data yet, and
+ * returns the defaults until the view is {@link #ready}.
  *
  * <p><b>Changes.</b> {@link #change} validates a change with the reader before writing it. The keys
  * can also be put directly, but that is not validated: invalid content is then rejected by every
@@ -42,9 +44,11 @@ import java.util.function.Consumer;
  *
  * <p><b>History.</b> Views record the {@linkplain ConfigOptions#historyVersions(int) last 20
  * versions}, including direct writes, under {@code /coordination-history/}; see {@link
- * io.replistore.api.admin.Admin#history}. One view records each change in the background, within 3
+ * io.replistore.api.admin.Admin#history}. One view records each change in the background with one
+ * write, normally within 3 seconds. After a burst of 60 changes, a view records one version every 5
  * seconds. Views work without the history if they may not write there. They also log keys that no
- * view on this instance reads.
+ * view on this instance reads. A reader that calls {@link ConfigValues#names} counts as reading all
+ * keys.
  *
  * <p><b>Threads.</b> Thread-safe; {@link #current} takes no lock. A view is not garbage collected
  * while it is open: end it with {@link #close}, or by closing the store.

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A candidate in an election. It participates until it is closed, and needs no thread.
+ * A candidate in an election. The candidate participates until it is closed, and needs no thread.
  *
  * <pre>{@code
  * try (Candidacy candidacy = election.join("node-a", listener)) { ... }

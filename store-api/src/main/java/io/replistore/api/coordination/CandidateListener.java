@@ -14,9 +14,9 @@ import io.replistore.api.error.StoreException;
  *   <li>Thread: one of the store's listener threads, not always the same one. (In an in-memory
  *       store with a manual clock: the thread whose call caused the event, before that call
  *       returns.)
- *   <li>Blocking: allowed, and so are calling the store and closing the candidacy. It delays the
- *       next call of this listener, and the candidate only campaigns again after {@code onRevoked}
- *       has returned.
+ *   <li>Blocking: allowed, and so are calling the store and closing the candidacy. A blocked call
+ *       delays the next call of this listener, and the candidate only campaigns again after {@code
+ *       onRevoked} has returned.
  *   <li>Exceptions: logged, and the candidate keeps its leadership. After an exception of {@code
  *       onElected}, the store's health shows a warning until that leadership ends. A {@link
  *       LeaderWorker} lets another candidate try instead.

@@ -51,8 +51,8 @@ public interface Claim extends Fenced, AutoCloseable {
   /**
    * How often the item has been claimed, including this claim; 1 for its first delivery. The count
    * is written with the claim, so it includes consumers that crashed, and claims that were undone
-   * because their response was lost. A {@link QueueWorker} takes back a delivery that has failed
-   * through its own fault. Claims by versions before 0.4.0 are not counted.
+   * because their response was lost. A delivery does not count if a {@link QueueWorker} was the
+   * cause of its failure, as at shutdown. Claims by versions before 0.4.0 are not counted.
    *
    * @since 0.4.0
    */
@@ -73,7 +73,8 @@ public interface Claim extends Fenced, AutoCloseable {
   /**
    * Moves a dead letter back to its queue, in one transaction, which completes this claim. The item
    * starts again without deliveries: at the end of a FIFO queue, with its former priority (0 if
-   * {@link #deadLetter} is empty), or due now. Calling it twice does nothing.
+   * {@link #deadLetter} is empty), or due now. A second call does nothing. A redrive also works in
+   * a full store, except on etcd.
    *
    * @throws QueueFullException if the queue has {@link QueueOptions#sizeMax} items; the claim is
    *     still held
@@ -93,9 +94,9 @@ public interface Claim extends Fenced, AutoCloseable {
    * Removes the item permanently. If the response is lost, the outcome is looked up in the history
    * of the store. Completing a claim twice does nothing.
    *
-   * <p>If it fails while the claim is held, call it again, or {@link #close} the claim, which
-   * returns the item to the queue. A thread that is already interrupted waits at most two seconds,
-   * and keeps its interrupt flag.
+   * <p>If this call fails while the claim is held, repeat the call, or {@link #close} the claim,
+   * which returns the item to the queue. A thread that is already interrupted waits at most two
+   * seconds, and keeps its interrupt flag.
    *
    * @throws HoldLostException if the claim is no longer held; nothing has changed
    * @throws UnavailableException if the store could not be reached; the item was not removed
@@ -123,12 +124,12 @@ public interface Claim extends Fenced, AutoCloseable {
   void release();
 
   /**
-   * As {@link #release()}, but consumers skip the item until {@code delay} has passed. It then has
-   * its former position again, and counts towards the size of the queue meanwhile. After the last
-   * allowed delivery, the item becomes a dead letter without a delay.
+   * As {@link #release()}, but consumers skip the item until {@code delay} has passed. The item
+   * then has its former position again, and counts towards the size of the queue meanwhile. After
+   * the last allowed delivery, the item becomes a dead letter without a delay.
    *
-   * <p>The delay is measured with wall clocks, as in a {@link SharedDelayQueue}. It is lost if the
-   * session ends before the release reaches the store. Consumers before 0.4.0 ignore it.
+   * <p>The delay is measured with wall clocks, as in a {@link SharedDelayQueue}. The delay is lost
+   * if the session ends before the release reaches the store. Consumers before 0.4.0 ignore it.
    *
    * @param delay at least zero, at most {@link SharedDelayQueue#DELAY_MAX}; it is rounded up to
    *     milliseconds

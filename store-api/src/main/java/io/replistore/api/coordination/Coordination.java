@@ -30,10 +30,10 @@ import java.util.function.UnaryOperator;
  *
  * <p><b>Sessions.</b> A lock, or anything else that one process holds, is held with a session: a
  * lease that the store keeps alive for this process. Recipes that are created here use the default
- * session, whose TTL is the store's option {@code sessionTtl}, 15 s by default. It is opened on
- * first use and closed with the store; if it is lost, the next use opens a new one. To choose
- * another TTL for some recipes, or to release everything that is held at once, open your own {@link
- * Session}, which offers the same recipes.
+ * session, whose TTL is the store's option {@code sessionTtl}, 15 s by default. The default session
+ * is opened on first use and closed with the store; if it is lost, the next use opens a new one. To
+ * choose another TTL for some recipes, or to release everything that is held at once, open your own
+ * {@link Session}, which offers the same recipes.
  *
  * <p><b>Names and keys.</b> A recipe is identified by its kind and its name, which can be any
  * non-empty string. Its keys begin with {@code /coordination/KIND/NAME/}, where slashes and percent
@@ -87,7 +87,7 @@ public interface Coordination extends SessionRecipes {
 
   /**
    * The keys that begin with {@code prefix}, with keys and values of the application's own types;
-   * see {@link KeySpace}. It works directly on these keys, and has none under {@code
+   * see {@link KeySpace}. A key space works directly on these keys, and has none under {@code
    * /coordination/}.
    *
    * @param prefix may be empty, for all keys
@@ -101,9 +101,9 @@ public interface Coordination extends SessionRecipes {
 
   /**
    * The configuration that {@code reader} creates from the keys that begin with {@code prefix}; see
-   * {@link ConfigView}. It is read from the local data of this member before this returns. The
-   * caller must close the view. Like a key space it works directly on these keys. Its history is
-   * under {@code /coordination-history/}.
+   * {@link ConfigView}. The configuration is read from the local data of this member before this
+   * returns. The caller must close the view. Like a key space, the view works directly on these
+   * keys. Its history is under {@code /coordination-history/}.
    *
    * @throws InvalidArgumentException if {@code prefix} is empty
    * @throws StoreClosedException if the store is closed

@@ -5,13 +5,13 @@ import java.time.Instant;
 /**
  * Why an item is in a {@linkplain ItemQueue#deadLetters dead-letter queue}.
  *
- * @param deliveries how often it was delivered from its queue
- * @param time when it was moved, by the wall clock of the consumer that moved it
+ * @param deliveries how often the item was delivered from its queue
+ * @param time when the item was moved, by the wall clock of the consumer that moved it
  * @param error why its last delivery failed, in at most {@link #ERROR_BYTES_MAX} bytes of UTF-8;
  *     empty if it was released without an error
  * @since 0.5.0
  */
 public record DeadLetter(long deliveries, Instant time, String error) {
-  /** A longer error is truncated. */
+  /** The maximum length of {@link #error}, in bytes. A longer error is truncated. */
   public static final int ERROR_BYTES_MAX = 500;
 }

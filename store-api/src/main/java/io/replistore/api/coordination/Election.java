@@ -11,11 +11,13 @@ import java.util.function.UnaryOperator;
 
 /**
  * Elects a leader among several candidates. At each revision of the store at most one candidate is
- * the leader. When it resigns or its session ends, the candidate that joined next takes over. See
- * {@link Fenced} for the guarantees and their limits.
+ * the leader. When the leader resigns or its session ends, the candidate that joined next takes
+ * over. See {@link Fenced} for the guarantees and their limits.
  *
- * <p>A candidate needs no thread. All waiting candidates of a process share one watcher on the
- * queue.
+ * <p>Most applications call {@link #worker}, which runs the leader's work on a thread and
+ * interrupts it when the leadership ends. If the work has its own threads, {@link #join} with a
+ * listener instead. Such a candidate needs no thread. All waiting candidates of a process share one
+ * watcher on the queue.
  *
  * <p><b>Keys.</b> {@code /coordination/election/NAME/LEASE-NUMBER}, with the value of the
  * candidate, attached to the lease of the session. The candidate whose key was created first is the
@@ -24,7 +26,7 @@ import java.util.function.UnaryOperator;
  *
  * <pre>{@code
  * Election election = store.coordination().election("scheduler");
- * Candidacy candidacy = election.join("node-a", listener);
+ * LeaderWorker worker = election.worker(leadership -> planUntilInterrupted(leadership));
  * }</pre>
  */
 public interface Election {
@@ -33,10 +35,10 @@ public interface Election {
 
   /**
    * Adds a candidate, which campaigns until its candidacy is closed. Does not block; while the
-   * store cannot be reached, it keeps retrying. It also does so while the store rejects it, which
-   * {@link CandidateListener#onJoinRejected} reports. If the key of the candidate is deleted, it
-   * rejoins at the end of the queue. With the default session it also rejoins when the session is
-   * lost; a candidacy with your own session ends with that session.
+   * store cannot be reached, the candidate keeps retrying. The candidate also retries while the
+   * store rejects it, which {@link CandidateListener#onJoinRejected} reports. If the key of the
+   * candidate is deleted, it rejoins at the end of the queue. With the default session it also
+   * rejoins when the session is lost; a candidacy with your own session ends with that session.
    *
    * @param value what {@link #leader} and {@link #observe} report about the candidate while it
    *     leads

@@ -12,7 +12,8 @@ import java.time.Duration;
  *
  * @param handOverTimeout how long a leader that resigns or withdraws keeps the leadership while
  *     {@link CandidateListener#onRevoked} finishes its work. Afterwards its guard is false, and the
- *     next leader starts. With zero there is no hand-over: the leadership is released first
+ *     next leader starts. With zero there is no hand-over: the leadership is released first. The
+ *     option of the departing leader applies, and a lost session has no hand-over
  * @since 0.5.0
  */
 public record ElectionOptions(Duration handOverTimeout) {
@@ -22,7 +23,7 @@ public record ElectionOptions(Duration handOverTimeout) {
   /**
    * Checks the timeout.
    *
-   * @throws InvalidArgumentException if it is negative or more than 24 hours
+   * @throws InvalidArgumentException if the timeout is negative or more than 24 hours
    */
   public ElectionOptions {
     if (handOverTimeout.isNegative() || handOverTimeout.compareTo(Duration.ofHours(24)) > 0) {

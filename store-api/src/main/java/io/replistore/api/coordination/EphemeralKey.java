@@ -7,16 +7,17 @@ import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.RegistrationListener;
 
 /**
- * A key that exists as long as this process runs and reaches the store. It has a session of its
- * own. If that session is lost, or another client deletes the key or changes its value while
+ * A key that exists as long as this process runs and reaches the store. The key has a session of
+ * its own. If that session is lost, or another client deletes the key or changes its value while
  * keeping its lease, the key is put again with the latest value. Failed attempts are retried as for
  * a {@link Registration}, also while the store is full.
  *
- * <p>If another client puts the key with another lease or with none, this one ends as {@link
- * Registration.State#REPLACED} and leaves the key alone. It is not a lock: for a while, two
- * processes can both report {@code REGISTERED}.
+ * <p>If another client puts the key with another lease or with none, this object ends as {@link
+ * Registration.State#REPLACED} and leaves the key alone. An ephemeral key is not a lock: for a
+ * while, two processes can both report {@code REGISTERED}.
  *
- * <p>Thread-safe. It is not garbage collected while it is open: close it, or the store.
+ * <p>Thread-safe. An ephemeral key is not garbage collected while it is open: close it, or the
+ * store.
  *
  * @since 0.4.0
  */

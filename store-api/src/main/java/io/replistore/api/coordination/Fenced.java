@@ -28,22 +28,23 @@ public interface Fenced {
   FencingToken token();
 
   /**
-   * A condition for transactions that is true only while this is held. It must be used on the store
-   * or namespace that this was obtained from. Once it is false, it stays false.
+   * A condition for transactions that is true only while the resource is held. The condition must
+   * be used on the store or namespace that the resource was obtained from. Once the condition is
+   * false, it stays false.
    */
   Compare guard();
 
   /**
-   * Whether this is held, as far as this process knows: it was not released, its key was not
-   * deleted, and its {@link Session#isAlive session is alive}. Once false, it stays false. Never
-   * blocks, except that on a client the first call reads the key, for at most 2 seconds, unless
-   * {@link #onLost} was called before.
+   * Whether the resource is held, as far as this process knows: it was not released, its key was
+   * not deleted, and its {@link Session#isAlive session is alive}. Once false, it stays false.
+   * Never blocks, except that on a client the first call reads the key, for at most 2 seconds,
+   * unless {@link #onLost} was called before.
    */
   boolean isHeld();
 
   /**
-   * Calls {@code listener} exactly once when this is lost, or immediately if it already is. The
-   * listener is not called if this is released first.
+   * Calls {@code listener} exactly once when the resource is lost, or immediately if it already is.
+   * The listener is not called if the resource is released first.
    */
   Subscription onLost(LossListener listener);
 }

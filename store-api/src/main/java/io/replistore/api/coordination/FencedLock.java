@@ -47,11 +47,11 @@ public interface FencedLock {
 
   /**
    * Acquires the lock, waiting at most for {@code timeout}, and for up to two seconds more if the
-   * store does not respond. It keeps waiting while there is no leader. If this throws, the lock is
-   * not held, and the call leaves the queue, immediately or as soon as the store can be reached. If
-   * the thread is interrupted while it waits, this throws {@link UnavailableException}, unless the
-   * lock was acquired at that very moment; then it is returned. In both cases the interrupt flag
-   * stays set.
+   * store does not respond. The call keeps waiting while there is no leader. If this throws, the
+   * lock is not held, and the call leaves the queue, immediately or as soon as the store can be
+   * reached. If the thread is interrupted while it waits, this throws {@link UnavailableException},
+   * unless the lock was acquired at that very moment; then it is returned. In both cases the
+   * interrupt flag stays set.
    *
    * @throws InvalidDurationException if {@code timeout} is negative; zero tries once, and there is
    *     no upper limit
@@ -78,7 +78,8 @@ public interface FencedLock {
   /**
    * Like {@link #lock}, but no thread waits. Threads and failures are as described in {@link
    * io.replistore.api.AsyncStore}. The calls of one thread enter the queue in their order; on a
-   * client, consecutive readers enter in any order.
+   * client, consecutive readers enter in any order. Attempts such as {@link #tryLockAsync}, calls
+   * that can hold together, and calls that an outage delays may also be reordered.
    *
    * <p>Cancelling the returned future leaves the queue, and releases the lock if it was just
    * acquired. So does completing it in any other way, such as {@code orTimeout}. If {@code cancel}
@@ -111,9 +112,9 @@ public interface FencedLock {
    * of that stage. If {@code work} throws or returns null, the lock is released and the future
    * fails.
    *
-   * <p>If the caller cancels or completes the future while it waits, as {@code orTimeout} does, it
-   * leaves the queue and {@code work} is not called. Work that has started is not cancelled, and
-   * keeps the lock until it ends.
+   * <p>If the caller cancels or completes the future while it waits, as {@code orTimeout} does, the
+   * request leaves the queue and {@code work} is not called. Work that has started is not
+   * cancelled, and keeps the lock until it ends.
    *
    * @param timeout limits the wait for the lock, not the work
    * @param work called on a callback thread of the store

@@ -3,8 +3,8 @@ package io.replistore.api.coordination;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lock that is held until this object is closed, or until it is lost with its session. It belongs
- * to this object, not to a thread. See {@link Fenced} for its guarantees and their limits.
+ * A lock that is held until this object is closed, or until it is lost with its session. The lock
+ * belongs to this object, not to a thread. See {@link Fenced} for its guarantees and their limits.
  *
  * <pre>{@code
  * try (HeldLock held = lock.lock(Duration.ofSeconds(5))) {

@@ -21,15 +21,17 @@ import java.util.function.UnaryOperator;
  * moment. So a single consumer receives the items strictly in order, except for items that return
  * to the queue. Parallel consumers may finish items out of order, and may also start neighbouring
  * items out of order. Workers on several instances divide the items by a hash, among the first 64
- * of the highest priority. So do a restarted client and its predecessor, until the session of that
- * expires.
+ * of the highest priority. A client that has crashed keeps its share until its session expires. An
+ * instance that loses two races for an item in a row prefers its own share for 2 seconds, even over
+ * higher priorities.
  *
  * <p><b>Cost.</b> Adding, claiming and completing an item take one write each. A consumer that has
  * to wait joins a FIFO list of waiting consumers, which takes one write as well. Only the first of
  * them tries to claim a new item; if it has not done so after 100 ms, the other consumers try too.
- * A worker writes its place once. If the instance of an item is busy, an idle one claims the item
- * after 0.5 to 2 seconds. The consumers of a process share an in-memory copy of the head of the
- * queue, without the values: about 450 bytes per item, by default in at most 1/16 of the heap.
+ * A worker joins that list only once. If the instance to which an item is assigned is busy, an idle
+ * instance claims the item after 0.5 to 2 seconds. The consumers of a process share an in-memory
+ * copy of the head of the queue, without the values: about 450 bytes per item, by default in at
+ * most 1/16 of the heap.
  *
  * <p><b>At most once.</b> {@code add} adds at most one item. If the response is lost, {@code add}
  * looks for the item in the store. It throws {@link IndeterminateException} only if the item is not
@@ -51,9 +53,9 @@ public interface ItemQueue {
   long size();
 
   /**
-   * Creates a consumer, which the caller must close. It costs nothing until it is first used. It
-   * claims items with the session from which this queue was obtained; for a queue from {@link
-   * Coordination} that is the default session.
+   * Creates a consumer, which the caller must close. The consumer costs nothing until its first
+   * use, and claims items with the session from which this queue was obtained; for a queue from
+   * {@link Coordination} that is the default session.
    */
   QueueConsumer consumer();
 
@@ -67,8 +69,8 @@ public interface ItemQueue {
   }
 
   /**
-   * Starts a worker, which the caller must close. Does not wait for the store. It uses the same
-   * session as a {@link #consumer}, and completes one item and claims the next in one write.
+   * Starts a worker, which the caller must close. Does not wait for the store. The worker uses the
+   * same session as a {@link #consumer}, and completes one item and claims the next in one write.
    *
    * @since 0.5.0
    */
@@ -81,10 +83,10 @@ public interface ItemQueue {
    * in which they did. An item moves there atomically, also in a full store, and stays until a
    * consumer of that queue completes it.
    *
-   * <p>It is a FIFO queue without limits that has the name and the session of this queue. Its items
-   * do not count towards this queue's size. They keep their value, but get a new {@link
-   * Claim#added} revision and delivery count. {@link Claim#deadLetter} has the reason, and {@link
-   * Claim#redrive} returns one to this queue.
+   * <p>The dead-letter queue is a FIFO queue without limits that has the name and the session of
+   * this queue. Its items do not count towards this queue's size. They keep their value, but get a
+   * new {@link Claim#added} revision and delivery count. {@link Claim#deadLetter} has the reason,
+   * and {@link Claim#redrive} returns one to this queue.
    *
    * @since 0.4.0
    */

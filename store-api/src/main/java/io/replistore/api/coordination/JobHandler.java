@@ -8,8 +8,8 @@ package io.replistore.api.coordination;
 @FunctionalInterface
 public interface JobHandler {
   /**
-   * Makes one run, or for a partitioned job the part of one partition. The run has succeeded if
-   * this method returns without having been interrupted, and has failed if it throws.
+   * Does the work of one run. A partitioned job calls this method once per partition. The run has
+   * succeeded if this method returns without having been interrupted, and has failed if it throws.
    */
   void run(JobRun run) throws Exception;
 }

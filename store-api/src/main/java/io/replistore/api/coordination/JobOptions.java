@@ -11,7 +11,8 @@ import java.time.Duration;
  *     instance makes one call
  * @param catchUp how long after its due time a run may still start if a crash or an outage has
  *     prevented or interrupted it. Only the latest such run starts, and at most three times if it
- *     keeps ending in a crash. With zero none does, and the run is reported as missed
+ *     keeps ending in a crash. Once two partitions have used up these attempts, no other partition
+ *     catches up on that run. With zero, the run is reported as missed instead
  * @param runTimeout how long one call may take. The call is then interrupted and not repeated, and
  *     another instance takes the job over. Zero sets no limit
  * @param drainTimeout how long {@link ScheduledJob#close} waits for a run before it interrupts it

@@ -5,7 +5,8 @@ import io.replistore.api.Bytes;
 /**
  * The leader of an election.
  *
- * @param value the value with which it joined, or that of its last {@link Leadership#proclaim}
+ * @param value the value with which the leader joined, or that of its last {@link
+ *     Leadership#proclaim}
  * @param token the fencing token of its leadership
  */
 public record Leader(Bytes value, FencingToken token) {}

@@ -10,8 +10,8 @@ public interface LeaderHandler {
   /**
    * Does the leader's work until the thread is interrupted. The leadership is held until this
    * method returns or throws, unless it is lost earlier, so guard each write with {@link
-   * Leadership#guard}. To pass the leadership on, return: after {@link Leadership#resign} the next
-   * leader starts at once.
+   * Leadership#guard}. To pass the leadership on, return from this method. {@link
+   * Leadership#resign} would let the next leader start while this method is still running.
    */
   void lead(Leadership leadership) throws Exception;
 }

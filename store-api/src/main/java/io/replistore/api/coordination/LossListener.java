@@ -11,7 +11,7 @@ package io.replistore.api.coordination;
  *       the thread whose call caused or detected the loss, before that call returns.)
  *   <li>Order: several listeners are called in no particular order.
  *   <li>Blocking: allowed, and so are calling the store and closing locks, sessions and similar
- *       resources. It delays nothing else.
+ *       resources. A blocked call delays nothing else.
  *   <li>Exceptions: logged and otherwise ignored.
  * </ul>
  *

@@ -10,23 +10,23 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Participation extends AutoCloseable {
   /**
-   * The partitions that are assigned to it and not being handed over, in ascending order. Never
-   * blocks.
+   * The partitions that are assigned to this participant and not being handed over, in ascending
+   * order. Never blocks.
    */
   List<HeldPartition> partitions();
 
   /**
    * Hands all partitions over and leaves the group. The future completes when that is done and the
    * listener has returned. Each of these two waits is limited by the {@linkplain
-   * PartitionOptions#handOverTimeout hand-over timeout}. While the store cannot be reached it also
-   * waits until the session is lost. It never fails.
+   * PartitionOptions#handOverTimeout hand-over timeout}. While the store cannot be reached, the
+   * future also waits until the session is lost. The future never fails.
    */
   CompletableFuture<Void> withdraw();
 
   /**
-   * As {@link #withdraw}, and waits for it, unless the caller is the listener or is interrupted. In
-   * an in-memory store with a manual clock, other listeners must use {@link #withdraw}, because the
-   * hand-over needs their thread.
+   * Calls {@link #withdraw} and waits for the hand-over, unless the caller is the listener or is
+   * interrupted. In an in-memory store with a manual clock, other listeners must use {@link
+   * #withdraw}, because the hand-over needs their thread.
    */
   @Override
   void close();

@@ -21,7 +21,9 @@ import java.util.zip.CRC32C;
  *       participants differ by at most one, unless {@link PartitionListener#onAssigned} keeps
  *       failing.
  *   <li>Movement: a join moves only the partitions that the new participant gets, and a leave only
- *       those of the leaver. Changes that overlap can move a partition twice.
+ *       those of the leaver. Changes that overlap can move a partition twice. A participant whose
+ *       {@code onAssigned} has kept failing gets the smaller of two uneven shares, which can move
+ *       one more partition.
  *   <li>Failover: the partitions of a crashed participant move after the TTL of its session.
  * </ul>
  *
@@ -52,9 +54,9 @@ public interface PartitionGroup {
 
   /**
    * Adds a participant, which takes its share of the partitions until it is closed. Does not block,
-   * and needs no thread. It keeps retrying while the store cannot be reached, and while it is
-   * {@linkplain PartitionListener#onJoinRejected rejected}. With the default session it rejoins
-   * when the session is lost; with your own session it ends with that session.
+   * and needs no thread. The participant keeps retrying while the store cannot be reached, and
+   * while it is {@linkplain PartitionListener#onJoinRejected rejected}. With the default session it
+   * rejoins when the session is lost; with your own session it ends with that session.
    *
    * @param value what {@link #owners} reports about the participant, such as its address
    * @throws InvalidArgumentException if {@code value} exceeds {@link #VALUE_BYTES_MAX}
@@ -104,8 +106,8 @@ public interface PartitionGroup {
   Map<Integer, PartitionOwner> owners();
 
   /**
-   * Calls {@code listener} with the owners, and again whenever they change. Does not block. There
-   * are none while the group is in use with another count.
+   * Calls {@code listener} with the owners, and again whenever they change. Does not block. No
+   * owners are reported while the group is in use with another count.
    *
    * @throws StoreClosedException if the store is closed
    */

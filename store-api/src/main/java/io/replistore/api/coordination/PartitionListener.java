@@ -22,15 +22,16 @@ import java.util.concurrent.CompletionStage;
 public interface PartitionListener {
   /**
    * The participant now owns {@code held}. If this throws, the partition is released and claimed
-   * again with backoff. After three failures in a row it goes to another participant, and this one
-   * gets no further partitions until a later trial succeeds.
+   * again with backoff. After three failures in a row the partition goes to another participant,
+   * and this participant gets no further partitions until a later trial succeeds.
    */
   void onAssigned(HeldPartition held);
 
   /**
-   * The partition is to move. It stays held until the returned stage completes, normally or not, or
-   * until the {@linkplain PartitionOptions#handOverTimeout timeout}. If this throws, it is released
-   * at once.
+   * Called when the partition must move to another participant. The partition stays held until the
+   * returned stage completes, normally or not, or until the {@linkplain
+   * PartitionOptions#handOverTimeout timeout}. If this method throws, the partition is released at
+   * once.
    */
   CompletionStage<?> onRevoked(HeldPartition held);
 

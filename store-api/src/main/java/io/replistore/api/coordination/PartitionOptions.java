@@ -50,8 +50,8 @@ public record PartitionOptions(Duration handOverTimeout, @Nullable String identi
    * participant replaces earlier ones with that identity, so an instance in a crash loop has one
    * share instead of one per restart. Their partitions still move only when their sessions end.
    *
-   * <p>If the earlier one is alive, it hands its partitions over, logs a warning, and joins again
-   * with a share of its own.
+   * <p>If the earlier participant is alive, it hands its partitions over, logs a warning, and joins
+   * again with a share of its own.
    *
    * @since 0.5.0
    */

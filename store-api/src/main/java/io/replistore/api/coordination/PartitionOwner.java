@@ -5,8 +5,8 @@ import io.replistore.api.Bytes;
 /**
  * The owner of a partition.
  *
- * @param value the value with which it has joined
- * @param token its fencing token for this partition
+ * @param value the value with which the owner has joined
+ * @param token the owner's fencing token for this partition
  * @since 0.4.0
  */
 public record PartitionOwner(Bytes value, FencingToken token) {}

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The parts of a transaction that add one item to a queue, so that the item is added if and only if
- * the caller's own writes are applied. It reserves nothing, so it may be discarded.
+ * the caller's own writes are applied. An addition reserves nothing, so it may be discarded.
  *
  * <pre>{@code
  * QueueAddition mail = mails.addition("order 7 is paid");
@@ -18,9 +18,9 @@ import java.util.List;
  *     .succeeded();
  * }</pre>
  *
- * <p>Use it once, and on the store or namespace that the queue came from. A transaction can add
- * several items, but only one to each queue that has a {@link QueueOptions#sizeMax}; a second one
- * is rejected with {@link io.replistore.api.error.DuplicateKeyException}.
+ * <p>Use an addition once, and on the store or namespace that the queue came from. A transaction
+ * can add several items, but only one to each queue that has a {@link QueueOptions#sizeMax}; a
+ * second one is rejected with {@link io.replistore.api.error.DuplicateKeyException}.
  *
  * @param guard the conditions for the transaction. They are false while this item is in the queue,
  *     and, with a {@code sizeMax}, if the queue may have filled up meanwhile: retry with a new

@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Claims items of a queue. It watches the queue from its first use until it is closed and none of
- * its claims is held, so waiting calls need not poll. Thread-safe; each thread receives different
- * items.
+ * Claims items of a queue. The consumer watches the queue from its first use until it is closed and
+ * none of its claims is held, so waiting calls need not poll. Thread-safe; each thread receives
+ * different items.
  *
  * <p><b>Errors.</b> Calls need a leader to read and to claim, but not while they wait. All of them
  * can throw
@@ -41,9 +41,9 @@ public interface QueueConsumer extends AutoCloseable {
   /**
    * Claims the first available item, and waits for one if there is none.
    *
-   * <p>With {@link QueueOptions#deliveriesMax}, it keeps an item that may kill the process apart
-   * from others, as a {@link QueueWorker} does. That delays the call by up to 10 seconds per such
-   * item, but never beyond {@code timeout}, and not at all if this thread took a claim that is
+   * <p>With {@link QueueOptions#deliveriesMax}, this method keeps an item that may kill the process
+   * apart from others, as a {@link QueueWorker} does. That delays the call by up to 10 seconds per
+   * such item, but never beyond {@code timeout}, and not at all if this thread took a claim that is
    * still held.
    *
    * @param timeout zero tries once, as {@link #poll} does; there is no upper limit
@@ -60,8 +60,8 @@ public interface QueueConsumer extends AutoCloseable {
   Optional<Claim> poll();
 
   /**
-   * The first available item, without claiming it; another consumer may claim it at any time. If it
-   * has used up its deliveries, the next claim moves it to the dead-letter queue.
+   * The first available item, without claiming it; another consumer may claim it at any time. If
+   * the item has used up its deliveries, the next claim moves it to the dead-letter queue.
    */
   Optional<QueueItem> peek();
 

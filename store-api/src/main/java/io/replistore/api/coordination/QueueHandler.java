@@ -8,10 +8,10 @@ package io.replistore.api.coordination;
 @FunctionalInterface
 public interface QueueHandler {
   /**
-   * Processes one item. If it returns, the worker completes the claim. If it throws anything, the
-   * worker releases the claim with a backoff. The handler may also end the claim itself, for
-   * example with {@link Claim#completion} in its own transaction. It must not hand the claim to
-   * work that outlasts the call.
+   * Processes one item. If the handler returns, the worker completes the claim. If the handler
+   * throws, even an {@link Error}, the worker releases the claim with a backoff. The handler may
+   * also end the claim itself, for example with {@link Claim#completion} in its own transaction.
+   * The handler must not pass the claim to work that outlasts the call.
    */
   void handle(Claim claim) throws Exception;
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param deadLetter as {@link Claim#deadLetter}. Since 0.5.0
  */
 public record QueueItem(Bytes value, Revision added, Optional<DeadLetter> deadLetter) {
-  /** An item that is no dead letter. */
+  /** Creates an item that is not a dead letter. */
   public QueueItem(Bytes value, Revision added) {
     this(value, added, Optional.empty());
   }

@@ -12,11 +12,12 @@ import io.replistore.api.error.InvalidArgumentException;
  * @param sizeMax the maximum number of items in the queue, including claimed ones; positive, or
  *     {@link #UNLIMITED}. The limit is enforced exactly even if several members add items at the
  *     same time. A process counts the items again only when the slots that were free have been
- *     used. Only producers that set it check it: a producer without a limit is never rejected
+ *     used. The limit is not stored, so a producer without a limit is never rejected
  * @param deliveriesMax how often an item is {@linkplain Claim#deliveries delivered} at most;
  *     positive, or {@link #UNLIMITED}. If the last delivery ends without a completion, the item
  *     moves to the {@linkplain ItemQueue#deadLetters dead-letter queue}: with the release, or after
- *     a crash when the next consumer reaches it. Only consumers that set it check it. Since 0.4.0
+ *     a crash when the next consumer reaches it. The limit is not stored, so set it on every
+ *     consumer. Since 0.4.0
  */
 public record QueueOptions(long sizeMax, long deliveriesMax) {
   /** No limit. */

@@ -24,6 +24,28 @@ import org.jspecify.annotations.Nullable;
  * Schedule.of(after -> after.truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.HOURS));
  * }</pre>
  *
+ * <p><b>Late and missed runs.</b> With fixed due times, these rules apply:
+ *
+ * <ul>
+ *   <li>Runs that fall due during a graceful hand-over start late, in order.
+ *   <li>If all instances are stopped for up to 5 minutes, the job makes one late run. A job that
+ *       has a {@linkplain JobOptions#catchUp catch-up window}, or that reads {@link
+ *       JobRun#dueTime}, makes all of them.
+ *   <li>Runs that fall due after a crash, during a longer stop, or during the previous run are
+ *       missed. The latest one still starts if it is within the catch-up window. After a restore,
+ *       the time since the backup counts as such a stop.
+ *   <li>If the owner is paused for several due times, the latest run starts and the others are
+ *       missed.
+ * </ul>
+ *
+ * <p><b>Changing a schedule.</b> The new owner's schedule applies from the hand-over. A run that
+ * was already due still starts, and a new interval counts from the last run.
+ *
+ * <p><b>Clocks.</b> A run is due by the owner's wall clock. Skew of up to a minute, or one period
+ * if that is longer, only shifts the run. After a larger step back, the job continues by the new
+ * clock, so due times can repeat. A large step forward counts as an outage. After a crash, a
+ * frequent job that does not record every run tolerates only as much skew as the failover takes.
+ *
  * @since 0.6.0
  */
 public final class Schedule {
@@ -82,8 +104,8 @@ public final class Schedule {
    * @param next returns the first due time that is later than its argument, or null if there is
    *     none. The due times must be the same on all instances and for all arguments, including past
    *     ones; for a distance from the last run, use {@link #every}. The library calls the function
-   *     often and on its own threads, so it must be fast and must not block. If it throws, the job
-   *     ends on this instance, and the store's health shows that
+   *     often and on its own threads, so it must be fast and must not block. If the function
+   *     throws, the job ends on this instance, and the store's health shows that
    */
   public static Schedule of(Function<Instant, @Nullable Instant> next) {
     return new Schedule(null, Objects.requireNonNull(next, "next"), "custom");

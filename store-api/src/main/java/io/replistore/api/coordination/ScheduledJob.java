@@ -1,9 +1,10 @@
 package io.replistore.api.coordination;
 
 /**
- * This instance's part in a job that runs on a schedule, once in the cluster or once per partition.
- * The store records each run, and the next owner continues the schedule, so a graceful deployment
- * loses no run and repeats none.
+ * A job that runs on a schedule, once in the cluster or once per partition. Every instance
+ * schedules the job, and one of them, the owner, runs it. {@link Schedule} describes late and
+ * missed runs. The store records each run, and the next owner continues the schedule, so a graceful
+ * deployment loses no run and repeats none.
  *
  * <pre>{@code
  * ScheduledJob job = store.coordination().schedule(
@@ -16,17 +17,42 @@ package io.replistore.api.coordination;
  *
  * <p><b>Interrupts.</b> A run is interrupted at its {@linkplain JobOptions#runTimeout timeout},
  * when this instance loses the job, and when {@link #close} stops waiting. A run that is still
- * going 10 seconds later is abandoned, and only its guard fences it.
+ * going 10 seconds later is abandoned, and only its guard fences it. Until that run returns, the
+ * store's health shows it, and this instance leaves the job to the others.
  *
  * <p><b>Failures.</b> A run that throws is logged and recorded, and is repeated only if an operator
  * {@linkplain io.replistore.api.admin.Admin#rerun requests} that. After three failed runs in a row,
- * the store's health shows the cause, and another instance gets the job.
+ * the store's health shows the cause, and another instance gets the job. With {@link
+ * JobOptions#catchUp}, a run that failed because the store was unreachable counts as interrupted,
+ * and is retried after 5 seconds.
+ *
+ * <p><b>Returning after failures.</b> An instance that has handed a failing job over joins again
+ * within a minute. Its alarm ends then, or when a run succeeds there. If the job fails everywhere,
+ * each instance hands it over less and less often, down to once in 15 minutes. After a timeout, the
+ * instance joins again after a minute, or as soon as no other instance is left.
+ *
+ * <p><b>Partitions.</b> A run calls the handler for the owned partitions in ascending order. A
+ * failing instance gives up its partitions only if all its calls throw while those of another
+ * instance succeed. The instance then stays away for 4 to 8 periods, and twice as long each further
+ * time.
+ *
+ * <p><b>Reruns.</b> A rerun is one attempt for each partition that failed, with the original due
+ * time, under the guard and the timeout. The rerun waits until no run is in progress. Runs that
+ * fall due meanwhile start late, or are missed after 5 minutes. A full store rejects reruns, and
+ * can lose the record with its failures.
  *
  * <p><b>Lifetime.</b> This instance takes part until the job is closed, its store is closed, or the
- * {@link Session} from which the job was scheduled ends; the default session is replaced.
+ * {@link Session} from which the job was scheduled ends. The loss of the default session is not
+ * final, because the store opens a new one.
  *
  * <p><b>Keys.</b> The owner is decided by the election or partition group {@code job:NAME}. The
  * records are under {@code /coordination/job/} and {@code /coordination/job-instance/}.
+ *
+ * <p><b>Records.</b> The owner writes a record before and after each call, and twice per hand-over.
+ * A frequent job writes only every 10 seconds, or every 250 ms times the partition count if that is
+ * longer. If a crash interrupts such a job, the next run replaces the interrupted one. A job with
+ * fixed due times and a catch-up window records every run. The records of a removed job are deleted
+ * 30 days after its next run would have been due.
  *
  * @since 0.6.0
  */
@@ -35,7 +61,8 @@ public interface ScheduledJob extends AutoCloseable {
    * Starts no further run, and hands the job over when the current run has returned. After {@link
    * JobOptions#drainTimeout}, or if the caller is interrupted, the run is interrupted. Call this
    * method before closing the store, or the next owner treats the stop as a crash. A call from the
-   * handler does not wait. Closing twice does nothing.
+   * handler does not wait. Closing twice does nothing. The time during which the job is closed on
+   * all instances counts as downtime.
    */
   @Override
   void close();

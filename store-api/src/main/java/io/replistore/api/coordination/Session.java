@@ -7,15 +7,16 @@ import java.util.Optional;
 
 /**
  * A lease that is renewed automatically until the session is closed. Locks and all other resources
- * that are held with a session are released when it ends. It also ends if this process dies, or
- * cannot renew the lease within its TTL.
+ * that are held with a session are released when the session ends. A session also ends if this
+ * process dies, or cannot renew the lease within its TTL.
  *
- * <p><b>Guarantees.</b> The lease is renewed about three times per TTL. When it has ended, or may
- * have ended, listeners are called exactly once ({@link #onLost}), and the session stays lost.
- * {@link #isAlive} returns false no later than one TTL after the last acknowledged renewal was
- * <em>sent</em>. The leader only starts counting when it receives the renewal, so {@code isAlive}
- * is false before the lease can expire. A {@linkplain SessionOptions#safetyMargin(Duration) safety
- * margin} is subtracted from the TTL for both the renewals and this deadline.
+ * <p><b>Guarantees.</b> The lease is renewed about three times per TTL. When the lease has ended,
+ * or may have ended, listeners are called exactly once ({@link #onLost}), and the session stays
+ * lost. {@link #isAlive} returns false no later than one TTL after the last acknowledged renewal
+ * was <em>sent</em>. The leader only starts counting when it receives the renewal, so {@code
+ * isAlive} is false before the lease can expire. A {@linkplain
+ * SessionOptions#safetyMargin(Duration) safety margin} is subtracted from the TTL for both the
+ * renewals and this deadline.
  *
  * <p><b>Limits.</b> A process may be paused directly after {@code isAlive} has returned true, and
  * resume when the session has already ended. Its writes to the store are then rejected if they have

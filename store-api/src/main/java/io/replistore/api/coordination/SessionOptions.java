@@ -44,14 +44,19 @@ public record SessionOptions(Duration ttl, Duration safetyMargin) {
   }
 
   /**
-   * Sets how long before its lease can expire a session that cannot renew it is lost, with {@link
-   * LossReason#UNCONFIRMED}. Its locks and other keys remain for that long, so work that cannot be
-   * fenced has time to stop before a successor starts. There is no such time if the lease is
-   * revoked, a key is deleted, or a live session or its store is closed.
+   * Sets the safety margin. A session that cannot renew its lease is lost this long before the
+   * lease can expire, with {@link LossReason#UNCONFIRMED}. Even if the store becomes reachable
+   * again, its locks and other keys remain for that long, so work that cannot be fenced has time to
+   * stop before a successor starts. There is no such time if the lease is revoked, a key is
+   * deleted, or a live session or its store is closed.
    *
-   * <p>From zero to half of the TTL; otherwise opening the session throws {@link
-   * io.replistore.api.error.InvalidConfigException}. The session survives only outages that are
-   * shorter than the rest of the TTL, so raise the TTL by the margin.
+   * <p>The margin must be from zero to half of the TTL, also if it is inherited from the store;
+   * otherwise opening the session throws {@link io.replistore.api.error.InvalidConfigException}.
+   * The session survives only outages that are shorter than the rest of the TTL, so raise the TTL
+   * by the margin.
+   *
+   * <p>Allow for the time to stop, the longest process pause, and clock drift: a clock that is 1 %
+   * slower than the leader's uses 1 % of the TTL. Ephemeral keys and registrations have no margin.
    *
    * @since 0.5.0
    */

@@ -31,17 +31,17 @@ public interface SharedBarrier {
   /**
    * Holds the barrier, so that callers of {@link #await} wait.
    *
-   * @return false if it was already held
-   * @throws IndeterminateException if it is not known whether it is held now
+   * @return false if the barrier was already held
+   * @throws IndeterminateException if it is not known whether the barrier is held now
    */
   boolean hold();
 
   /**
    * Releases the barrier, so that all waiting callers continue. It does not matter who holds it.
    *
-   * @return false if it was not held
-   * @throws IndeterminateException if it is not known whether it was released. A retry is safe,
-   *     unless another caller has held the barrier again in the meantime
+   * @return false if the barrier was not held
+   * @throws IndeterminateException if it is not known whether the barrier was released. A retry is
+   *     safe, unless another caller has held the barrier again in the meantime
    */
   boolean release();
 
@@ -49,12 +49,13 @@ public interface SharedBarrier {
   boolean isHeld();
 
   /**
-   * Waits until the barrier is released; returns immediately if it is not held. It returns after a
-   * release even if the barrier is held again immediately. A leader is needed to start waiting and
-   * to return false after the timeout, but not in between. If there is no leader by then, or the
-   * thread is interrupted, this throws {@link UnavailableException}; the interrupt flag stays set.
+   * Waits until the barrier is released; returns immediately if it is not held. The call returns
+   * after a release even if the barrier is held again immediately. A leader is needed to start
+   * waiting and to return false after the timeout, but not in between. If there is no leader by
+   * then, or the thread is interrupted, this throws {@link UnavailableException}; the interrupt
+   * flag stays set.
    *
-   * @return false if it was not released within {@code timeout}
+   * @return false if the barrier was not released within {@code timeout}
    * @throws InvalidDurationException if {@code timeout} is negative; zero tries once, and there is
    *     no upper limit
    */

@@ -57,7 +57,7 @@ public interface SharedCounter {
    * @throws ContendedException if every attempt conflicted; nothing has changed
    * @throws io.replistore.api.error.OverloadedException if 50,000 additions of this process wait
    *     for this counter; nothing has changed
-   * @throws IndeterminateException if it is not known whether it was added
+   * @throws IndeterminateException if it is not known whether {@code delta} was added
    */
   default CounterValue addAndGet(long delta) {
     return updateAndGet(value -> Math.addExact(value, delta));
@@ -81,7 +81,7 @@ public interface SharedCounter {
    *
    * @return the new value
    * @throws ContendedException if every attempt conflicted; nothing has changed
-   * @throws IndeterminateException if it is not known whether it was set
+   * @throws IndeterminateException if it is not known whether the counter was set
    */
   CounterValue updateAndGet(LongUnaryOperator update);
 
@@ -91,7 +91,7 @@ public interface SharedCounter {
    *
    * @throws ContendedException if other clients wrote the counter during every attempt, and its
    *     value was still {@code expected} afterwards; this call has changed nothing
-   * @throws IndeterminateException if it is not known whether it was set
+   * @throws IndeterminateException if it is not known whether the counter was set
    */
   CounterSwap compareAndSet(long expected, long update);
 
@@ -100,7 +100,7 @@ public interface SharedCounter {
    * even to the same value. Both the revision and the value must match, because combined additions
    * share a revision.
    *
-   * @throws IndeterminateException if it is not known whether it was set
+   * @throws IndeterminateException if it is not known whether the counter was set
    */
   CounterSwap compareAndSet(CounterValue expected, long update);
 

@@ -26,8 +26,8 @@ import java.util.OptionalLong;
  * InvalidArgumentException} if the key holds a value that is not a count. {@link #trySetCount} and
  * {@link #countDown} throw {@link NotPermittedException} on a read-only view.
  *
- * <p><b>Keys.</b> {@code /coordination/latch/NAME/value}. It has no lease, and stays until it is
- * deleted explicitly.
+ * <p><b>Keys.</b> {@code /coordination/latch/NAME/value}. The key has no lease, and stays until it
+ * is deleted explicitly.
  *
  * <pre>{@code
  * SharedLatch loaded = store.coordination().latch("loaded");
@@ -67,7 +67,7 @@ public interface SharedLatch {
    * no leader by then, or the thread is interrupted, this throws {@link UnavailableException}; the
    * interrupt flag stays set.
    *
-   * @return false if it did not become zero within {@code timeout}
+   * @return false if the count did not become zero within {@code timeout}
    * @throws InvalidDurationException if {@code timeout} is negative; zero tries once, and there is
    *     no upper limit
    */

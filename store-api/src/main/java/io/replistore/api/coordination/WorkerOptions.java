@@ -8,8 +8,8 @@ import java.time.Duration;
  * Options for a {@link QueueWorker}. Durations are at most {@link SharedDelayQueue#DELAY_MAX}.
  *
  * @param concurrency how many items are processed at a time, from 1 to 1,000
- * @param backoffMin how long an item is skipped after its first failed delivery. It doubles with
- *     each delivery, and jitter shortens it by up to half
+ * @param backoffMin how long an item is skipped after its first failed delivery. The backoff
+ *     doubles with each delivery, and jitter shortens it by up to half
  * @param backoffMax the longest backoff
  * @param itemTimeout how long a handler may take for one item before it is interrupted
  * @param drainTimeout how long {@link QueueWorker#close} waits for running handlers; may be zero

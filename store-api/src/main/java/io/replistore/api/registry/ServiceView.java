@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The instances of a service in memory, updated automatically like a {@link LiveView}. It shows the
- * local data of this member. While there is no leader it does not change, because no lease can
- * expire then.
+ * The instances of a service in memory, updated automatically like a {@link LiveView}. The view
+ * shows the local data of this member. While there is no leader the view does not change, because
+ * no lease can expire then.
  *
  * <p>Thread-safe; {@link #instances} takes no lock. A view is not garbage collected while it is
  * open: end it with {@link #close}, or by closing the store.

@@ -7,8 +7,8 @@ import java.util.Objects;
  * Reports that a subscription has missed at least one message: the topic had already removed it,
  * and its history was compacted.
  *
- * <p>It is also reported after this member has repaired itself, if the subscription cannot find its
- * last message again or had none. Messages up to {@code through} may then have been missed, and
+ * <p>A gap is also reported after this member has repaired itself, if the subscription cannot find
+ * its last message again or had none. Messages up to {@code through} may then have been missed, and
  * {@code from} equals {@code through}.
  *
  * @param from the revision that the subscription had reached

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Thread: one of the store's listener threads, not always the same one; one call at a time.
  *   <li>Order: by revision, and within a revision in publication order. No message is delivered
  *       twice, and none is lost unless {@link #onGap} reports it.
- *   <li>Blocking: allowed, and so is calling the store. It delays this subscription, but no
- *       publisher and no other listener.
+ *   <li>Blocking: allowed, and so is calling the store. A blocked call delays this subscription,
+ *       but no publisher and no other listener.
  *   <li>Exceptions: an exception ends the subscription.
  *   <li>Last call: {@link #onClosed}, exactly once.
  * </ul>

@@ -4,8 +4,8 @@ import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 
 /**
- * A subscription to a topic, active until it is closed or ends by itself. It is not garbage
- * collected while it is open: end it with {@link #close}, or by closing the store.
+ * A subscription to a topic, active until it is closed or ends by itself. A subscription is not
+ * garbage collected while it is open: end it with {@link #close}, or by closing the store.
  */
 public interface TopicSubscription extends Subscription {
   /**

@@ -33,12 +33,31 @@ import org.springframework.util.ReflectionUtils;
  * }
  * }</pre>
  *
+ * <p><b>Values.</b> If a placeholder names a stored property, the result follows that property too.
+ * A list with a missing index is renumbered, and a value that is not UTF-8 causes a warning. With
+ * Jasypt, values may have the form {@code ENC(...)}; a value that cannot be decrypted is passed on
+ * unchanged, with a warning. The reason for a rejection masks stored values, in the application's
+ * own messages from 4 characters on. If all keys are deleted and the defaults are invalid, a {@link
+ * #bean} keeps its values through a restart, but a {@link #view} does not.
+ *
+ * <p><b>Startup.</b> If the cluster has no valid configuration, the start fails. In these cases the
+ * application starts anyway, and calls of the bean throw:
+ *
+ * <ul>
+ *   <li>There is no quorum.
+ *   <li>No values are stored at all.
+ *   <li>{@code replistore.config.fail-fast} is false.
+ *   <li>The values have placeholders, and the store is a property source.
+ * </ul>
+ *
+ * <p>A client without a usable endpoint fails to start, unless {@code fail-fast} is false.
+ *
  * @since 0.2.0
  */
 public final class LiveConfigurations implements ApplicationContextAware {
   private final LiveViews views;
 
-  /** Creates one for the store of {@code coordination}. */
+  /** Creates the configurations of the store of {@code coordination}. */
   public LiveConfigurations(Coordination coordination) {
     this.views = new LiveViews(coordination);
   }

@@ -26,20 +26,25 @@ import java.lang.annotation.Target;
  *   <li>The store records the scheduled runs of each partition, and its next owner continues that
  *       schedule, as with {@link OnLeader}.
  *   <li>If a call throws, the run continues with the next partition, and throws the first exception
- *       at its end.
- *   <li>When a partition moves, and at shutdown, no new call starts for it, and it is handed over
- *       when the running ones have returned. A call that outlasts Spring's shutdown timeout is
- *       interrupted.
+ *       at its end, with up to 9 others as suppressed exceptions. Advice, such as a database
+ *       transaction, applies to each call.
+ *   <li>When a partition moves, and at shutdown, no new call starts for it, and the partition is
+ *       handed over when the running calls have returned, or after 24 hours. A call that outlasts
+ *       Spring's shutdown timeout is interrupted.
  *   <li>If a partition is lost, its running calls are interrupted. A paused instance may briefly
  *       continue, so fence writes with {@link HeldPartition#guard}.
- *   <li>While the owners are undecided, as at startup, a run waits up to 30 s for them.
+ *   <li>While the owners are undecided, as at startup, a run waits up to 30 s for them. The first
+ *       run also waits for this instance's share, while partitions arrive less than 1 s apart.
  *   <li>An instance on which the method's schedule is disabled does not join for that method.
- *   <li>A direct call with {@code null} is a run for all owned partitions. One with a partition, as
- *       from another such method, runs only if this instance owns it.
+ *   <li>A direct call with {@code null} is a run for all owned partitions. A call with a partition,
+ *       as from another such method, runs only if this instance owns it.
  * </ul>
  *
- * <p>With {@code replistore.enabled=false} the method never runs. It cannot also have {@link
- * OnLeader}.
+ * <p>With {@code replistore.enabled=false} the method never runs. The method cannot also have
+ * {@link OnLeader}.
+ *
+ * <p>Spring's error "Only no-arg methods" means that this annotation is missing, or that the
+ * application has replaced the processor of {@code @Scheduled}.
  *
  * @since 0.4.0
  */
@@ -54,8 +59,8 @@ public @interface OnPartitions {
   String name();
 
   /**
-   * The number of partitions, from 1 to {@value PartitionGroup#COUNT_MAX}. It must be the same for
-   * all methods and instances that use the name.
+   * The number of partitions, from 1 to {@value PartitionGroup#COUNT_MAX}. The count must be the
+   * same for all methods and instances that use the name.
    */
   int count();
 
