@@ -69,7 +69,7 @@ class GuideTest {
     }
   }
 
-  /** The first snippet of the README. */
+  /** The first snippet of the guide to locks. */
   private static boolean sendBill(ReplicatedStore store) {
     FencedLock lock = store.coordination().lock("billing");
     try (HeldLock held = lock.lock(Duration.ofSeconds(5))) {

@@ -24,12 +24,10 @@ public final class ClusterOfThree {
   }
 
   static ReplicatedStore open(String name, String address, Path directory) {
-    return RaftStore.open(
-        RaftStoreConfig.builder()
-            .clusterName("orders")
-            .self(name, address) // for example "a" and "127.0.0.1:7400"
-            .peers("a=127.0.0.1:7400", "b=127.0.0.1:7401", "c=127.0.0.1:7402")
-            .dataDirectory(directory)
-            .build());
+    RaftStoreConfig.Builder config = RaftStoreConfig.builder().clusterName("orders");
+    config.peers("a=127.0.0.1:7400", "b=127.0.0.1:7401", "c=127.0.0.1:7402");
+    config.self(name, address).dataDirectory(directory); // "a", "127.0.0.1:7400", Path.of("data/a")
+    ReplicatedStore store = RaftStore.open(config.build());
+    return store;
   }
 }

@@ -1,0 +1,79 @@
+package io.replistore.examples.guide;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.config.ConfigView;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.LeaderHandler;
+import io.replistore.api.coordination.LeaderWorker;
+import io.replistore.api.coordination.QueueHandler;
+import io.replistore.api.coordination.QueueWorker;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.kv.Op;
+import io.replistore.core.InMemoryStore;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Runs the snippets of the README and the guides that are no class of their own. */
+class ShortSnippetsTest {
+  @AutoClose private final ReplicatedStore store = InMemoryStore.create();
+
+  @Test
+  void leaderWrites() {
+    LeaderHandler plan =
+        leadership -> {
+          while (true) {
+            store.txn().when(leadership.guard()).then(Op.put("/plan", "latest")).commit();
+            Thread.sleep(1_000); // interrupted when the leadership ends
+          }
+        };
+    LeaderWorker worker = store.coordination().election("planner").worker(plan);
+
+    await().until(() -> store.kv().get("/plan").exists());
+    worker.close();
+    assertTrue(store.coordination().election("planner").leader().isEmpty());
+  }
+
+  @Test
+  void configurationFollowsAChange() {
+    ConfigView<Integer> rate =
+        store.coordination().config("/config/", values -> values.integer("rate", 100));
+    rate.addListener(now -> System.out.println("new rate: " + now.value()));
+    rate.change(edit -> edit.put("rate", "200")); // reaches every instance
+
+    await().until(() -> rate.value() == 200);
+  }
+
+  @Test
+  void formerHolderCannotWrite() {
+    Session paused = store.coordination().openSession();
+    HeldLock held = paused.lock("billing").tryLock().orElseThrow();
+    assertTrue(store.coordination().lock("billing").tryLock().isEmpty());
+
+    store.leases().revoke(paused.lease()); // as if the session had expired
+
+    assertTrue(store.coordination().lock("billing").tryLock().isPresent());
+    assertFalse(store.txn().when(held.guard()).then(Op.put("/bills/42", "x")).commit().succeeded());
+  }
+
+  @Test
+  void handlerCompletesInItsTransaction() {
+    QueueHandler invoice =
+        claim -> {
+          Op work = Op.put("/invoices/" + claim.utf8(), "sent");
+          store.txn().when(claim.guard()).then(work).then(claim.completion()).commit();
+        };
+
+    SharedQueue orders = Shipping.orders(store);
+    try (QueueWorker worker = orders.worker(invoice)) {
+      orders.add("7");
+      await().until(() -> orders.size() == 0);
+    }
+    assertEquals("sent", store.kv().get("/invoices/7").utf8());
+  }
+}
