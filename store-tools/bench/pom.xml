@@ -89,6 +89,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-gateway</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
@@ -135,7 +140,7 @@
       <artifactId>zookeeper</artifactId>
       <version>${zookeeper.version}</version>
       <exclusions>
-        <!-- It uses JDK sockets here. -->
+        <!-- It uses JDK sockets here, and jetcd's Netty for TLS. -->
         <exclusion>
           <groupId>io.netty</groupId>
           <artifactId>*</artifactId>
@@ -145,6 +150,12 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- With TLS, ZooKeeper loads these classes even if it does not use epoll. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <!-- Its server needs these, but does not declare them. -->
     <dependency>

@@ -11,11 +11,13 @@ import java.util.List;
 
 /** A process that this one has started, and that does not outlive it. */
 final class ChildProcess implements AutoCloseable {
+  private final ProcessBuilder builder;
   private final Process process;
   private final boolean endsWithInput;
 
-  private ChildProcess(Process process, boolean endsWithInput) {
-    this.process = process;
+  private ChildProcess(ProcessBuilder builder, boolean endsWithInput) throws IOException {
+    this.builder = builder;
+    this.process = builder.start();
     this.endsWithInput = endsWithInput;
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
   }
@@ -25,8 +27,7 @@ final class ChildProcess implements AutoCloseable {
     return new ChildProcess(
         new ProcessBuilder(command)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start(),
+            .redirectError(ProcessBuilder.Redirect.DISCARD),
         false);
   }
 
@@ -40,7 +41,7 @@ final class ChildProcess implements AutoCloseable {
   /** Starts a program that responds to lines on stdin, and exits when stdin closes. */
   static ChildProcess interactive(List<String> command) throws IOException {
     return new ChildProcess(
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start(), true);
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT), true);
   }
 
   /** The command to run a class with this process's JVM and classpath, and additional options. */
@@ -59,6 +60,11 @@ final class ChildProcess implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(args);
     return command;
+  }
+
+  /** Starts a new process with the same command. */
+  ChildProcess startAgain() throws IOException {
+    return new ChildProcess(builder, endsWithInput);
   }
 
   ProcessHandle handle() {

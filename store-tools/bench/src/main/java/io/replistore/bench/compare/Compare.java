@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
  * }</pre>
  *
  * <p>The tables are those of {@link Table} and {@link Scenario}, {@code FIRST_MINUTE}, {@code
- * FOOTPRINT}, {@code OPEN_LOOP}, {@code REMOTE_STORE}, {@code TTL_KEYS} and {@code TTL_EXPIRY};
- * {@code ALL} stands for all of them. {@code TTL_UPGRADE} needs 0.4.0 as the baseline. {@code DOCS}
- * writes the latest results into the documentation: {@code -Dcompare="ALL DOCS"} regenerates
- * everything.
+ * FOOTPRINT}, {@code LOW_RATE}, {@code ROLLING_RESTART}, {@code OPEN_LOOP}, {@code REMOTE_STORE},
+ * {@code TTL_KEYS} and {@code TTL_EXPIRY}; {@code ALL} stands for all of them. {@code TTL_UPGRADE}
+ * needs 0.4.0 as the baseline. {@code DOCS} writes the latest results into the documentation:
+ * {@code -Dcompare="ALL DOCS"} regenerates everything.
  *
  * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
  * turns, which repeat until throughput stops rising, at most {@code turns=24} times; then {@code
@@ -34,6 +34,12 @@ import java.util.stream.Collectors;
  * included; then {@code settle=1} and {@code turns=9}, both in turns, with {@code time=1000} for
  * each run; {@code AGED_DEPLOYMENT.keys=100000}, for each prefix; {@code FIRST_MINUTE.time=60000}.
  * etcd cannot be aged.
+ *
+ * <p>{@code LOW_RATE} and {@code ROLLING_RESTART} take {@code systems=} in the same way, except
+ * {@code CLIENT}, and with their prefix {@code turns=9}. Their ratios compare the first system with
+ * the others. Further options: {@code LOW_RATE.warmUp=10000}, the milliseconds of back-to-back
+ * puts; {@code LOW_RATE.time=4000}; {@code LOW_RATE.tls=false,true}; {@code
+ * ROLLING_RESTART.rate=20}, the puts/s of each caller.
  *
  * <p>The other tables also take only options with their prefix: {@code TTL_KEYS.keys=3000000},
  * {@code TTL_KEYS.rounds=5}, {@code TTL_EXPIRY.keys=3000000}, {@code TTL_EXPIRY.after=400000} and
@@ -101,6 +107,8 @@ public final class Compare {
         for (Scenario scenario : Scenario.values()) {
           deploy(scenario);
         }
+        run(LowRateTable.NAME);
+        run(RollingRestartTable.NAME);
         run(TtlKeysTable.NAME);
         run(TtlExpiry.NAME);
         run(FootprintTable.NAME);
@@ -108,6 +116,23 @@ public final class Compare {
         if (Target.ETCD.available()) {
           run(RemoteStoreTable.NAME);
         }
+      }
+      case LowRateTable.NAME -> {
+        comparison.select(List.of());
+        List<Boolean> tls =
+            Arrays.stream(options.getOrDefault(word + ".tls", "false,true").split(",", -1))
+                .map(Boolean::valueOf)
+                .toList();
+        LowRateTable table =
+            new LowRateTable(
+                own(word, "warmUp", 10_000), own(word, "turns", 9), own(word, "time", 4_000));
+        save(word, table.measure(systemsExceptClient(word), tls, deployments.link()));
+      }
+      case RollingRestartTable.NAME -> {
+        comparison.select(List.of());
+        RollingRestartTable table =
+            new RollingRestartTable(own(word, "turns", 9), own(word, "rate", 20));
+        save(word, table.measure(systemsExceptClient(word)));
       }
       case FootprintTable.NAME -> {
         comparison.select(List.of());
@@ -163,6 +188,10 @@ public final class Compare {
         .map(Deployment.Kind::valueOf)
         .filter(Deployment.Kind::isAvailable)
         .toList();
+  }
+
+  private List<Deployment.Kind> systemsExceptClient(String table) {
+    return systems(table).stream().filter(kind -> kind != Deployment.Kind.CLIENT).toList();
   }
 
   private void save(String table, String markdown) throws IOException {

@@ -43,6 +43,10 @@ final class Deployment implements AutoCloseable {
       return command;
     }
 
+    boolean isEmbedded() {
+      return this == EMBEDDED || this == BASELINE;
+    }
+
     boolean isAvailable() {
       return switch (this) {
         case BASELINE -> !System.getProperty(Deployment.BASELINE, "").isEmpty();
@@ -59,9 +63,10 @@ final class Deployment implements AutoCloseable {
   private final DelayedLink link;
   private final List<ChildProcess> instances = new ArrayList<>();
   private final Kind kind;
+  private final boolean hasTls;
   private Scenario scenario;
   private Servers servers =
-      new Servers(List.of("", "", ""), List.of(), this::leadingInstance, () -> {});
+      new Servers(List.of("", "", ""), List.of(), () -> Instance.leader(instances), () -> {});
   private long loadMillis;
 
   private record Servers(
@@ -71,13 +76,13 @@ final class Deployment implements AutoCloseable {
       AutoCloseable owner) {}
 
   /** Starts all processes, and loads the data. */
-  Deployment(Kind kind, Scenario scenario, DelayedLink link) throws Exception {
+  Deployment(Kind kind, Scenario scenario, DelayedLink link, boolean hasTls) throws Exception {
+    this.hasTls = hasTls;
     this.kind = kind;
     this.scenario = scenario;
     this.link = link;
     for (int i = 0; i < SIZE; i++) {
-      List<String> command = ChildProcess.javaCommand(List.of(), Instance.class, List.of());
-      instances.add(ChildProcess.interactive(kind.withClassPath(command)));
+      instances.add(Instance.start(kind));
     }
     openStore();
   }
@@ -93,7 +98,8 @@ final class Deployment implements AutoCloseable {
   }
 
   private void openStore() throws Exception {
-    Place direct = Place.in(Files.createTempDirectory(scratch.path(), "store"));
+    Place plain = Place.in(Files.createTempDirectory(scratch.path(), "store"));
+    Place direct = hasTls ? plain.withTls() : plain;
     Place place = scenario == Scenario.DELAYED_DEPLOYMENT ? direct.behind(link) : direct;
     servers = serversAt(place);
     runOnAll(Command.OPEN, i -> new Instance.Location(kind, place, i, servers.addresses.get(i)));
@@ -126,9 +132,7 @@ final class Deployment implements AutoCloseable {
   }
 
   private static Servers of(EtcdServers etcd) {
-    List<String> endpoints = etcd.endpoints();
-    return new Servers(
-        endpoints, etcd.processes(), () -> endpoints.indexOf(EtcdClient.leader(endpoints)), etcd);
+    return new Servers(etcd.endpoints(), etcd.processes(), etcd::leader, etcd);
   }
 
   private static Servers of(ZooKeeperServers zooKeeper) {
@@ -144,18 +148,14 @@ final class Deployment implements AutoCloseable {
         + System.getProperty("java.class.path");
   }
 
-  private int leadingInstance() throws IOException {
-    for (int i = 0; i < SIZE; i++) {
-      if (Boolean.parseBoolean(Command.LEADS.query(instances.get(i), ""))) {
-        return i;
-      }
-    }
-    throw new IllegalStateException("the cluster has no leader");
-  }
-
   /** The instance that embeds a follower or is connected to one. */
   ChildProcess follower() throws Exception {
     return instances.get((servers.leader.call() + 1) % SIZE);
+  }
+
+  /** The instance that is neither at the leader nor the {@link #follower}. */
+  ChildProcess otherFollower() throws Exception {
+    return instances.get((servers.leader.call() + 2) % SIZE);
   }
 
   /** How long {@link #measure} has kept these JVMs busy. */
@@ -188,18 +188,14 @@ final class Deployment implements AutoCloseable {
       }
     }
     List<Activity> after = activities();
-    double cpuNanos = 0;
-    double sleeps = 0;
-    for (int i = 0; i < after.size(); i++) {
-      cpuNanos += after.get(i).since(before.get(i), Activity.Counters::cpuNanos);
-      sleeps += after.get(i).since(before.get(i), Activity.Counters::sleeps);
-    }
+    double cpuNanos = Activity.growth(before, after, Activity.Counters::cpuNanos);
+    double sleeps = Activity.growth(before, after, Activity.Counters::sleeps);
     return operations == 0
         ? Optional.empty()
         : Optional.of(new Sample(perSecond, cpuNanos / 1e3 / operations, sleeps / operations));
   }
 
-  private List<Activity> activities() throws IOException {
+  List<Activity> activities() throws IOException {
     List<Activity> all = new ArrayList<>();
     for (ChildProcess instance : instances) {
       all.add(Activity.of(instance.handle()));

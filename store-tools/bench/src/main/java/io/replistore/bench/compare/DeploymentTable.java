@@ -5,7 +5,6 @@ import io.replistore.bench.compare.Deployment.Sample;
 import io.replistore.bench.compare.Scenario.Row;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -118,7 +117,7 @@ record DeploymentTable(
           table(
               "operations per second",
               kinds,
-              (row, kind) -> spread("%,.0f", values(row, kind, Sample::perSecond))),
+              (row, kind) -> Medians.spread("%,.0f", values(row, kind, Sample::perSecond))),
           table(
               kinds.get(0).title + " as a multiple of",
               kinds.subList(1, kinds.size()),
@@ -137,7 +136,7 @@ record DeploymentTable(
       if (ours.length == 0) {
         return "";
       }
-      return spread(
+      return Medians.spread(
           "%.2f",
           IntStream.range(0, theirs.length)
               .mapToDouble(turn -> ours[turn] / theirs[turn])
@@ -150,16 +149,6 @@ record DeploymentTable(
           "%,.0f / %.0f",
           median(values(row, kind, Sample::cpuMicros)),
           median(values(row, kind, Sample::contextSwitches)));
-    }
-
-    private static String spread(String format, double[] values) {
-      DoubleSummaryStatistics range = DoubleStream.of(values).summaryStatistics();
-      return String.format(
-          Locale.ROOT,
-          format + " (" + format + " to " + format + ")",
-          median(values),
-          range.getMin(),
-          range.getMax());
     }
 
     private static double median(double[] values) {

@@ -24,7 +24,7 @@ final class Deployments implements AutoCloseable {
       deployment = null;
     }
     if (deployment == null) {
-      deployment = new Deployment(kind, scenario, link);
+      deployment = new Deployment(kind, scenario, link, false);
       running.put(kind, deployment);
     } else {
       deployment.changeTo(scenario);

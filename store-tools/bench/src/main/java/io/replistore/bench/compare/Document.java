@@ -51,6 +51,8 @@ final class Document {
     for (String table :
         List.of(
             FirstMinuteTable.NAME,
+            LowRateTable.NAME,
+            RollingRestartTable.NAME,
             FootprintTable.NAME,
             OpenLoopTable.NAME,
             TtlKeysTable.NAME,

@@ -3,6 +3,7 @@ package io.replistore.bench.compare;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.kv.PutResponse;
@@ -16,6 +17,8 @@ import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
 import io.replistore.api.kv.ReadConsistency;
+import java.io.File;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** A jetcd client for any etcd-compatible server. */
 final class EtcdClient implements Client {
@@ -45,19 +49,28 @@ final class EtcdClient implements Client {
   EtcdClient(EtcdServers servers) throws Exception {
     this.servers = servers;
 
-    client = connect(servers.endpoints());
-    operator = connect(servers.endpoints());
+    client = connect(servers.endpoints(), servers.tls());
+    operator = connect(servers.endpoints(), servers.tls());
     kv = client.getKVClient();
     await(kv.get(bytes(new byte[1]))); // waits for a leader
   }
 
-  private static io.etcd.jetcd.Client connect(List<String> endpoints) {
-    return io.etcd.jetcd.Client.builder().endpoints(endpoints.toArray(String[]::new)).build();
+  private static io.etcd.jetcd.Client connect(List<String> endpoints, @Nullable Certificates tls)
+      throws IOException {
+    ClientBuilder builder =
+        io.etcd.jetcd.Client.builder().endpoints(endpoints.toArray(String[]::new));
+    if (tls != null) {
+      File identity = tls.identity().toFile();
+      builder
+          .authority("localhost")
+          .sslContext(ssl -> ssl.trustManager(tls.ca().toFile()).keyManager(identity, identity));
+    }
+    return builder.build();
   }
 
   /** Writes one key as soon as there is a leader, and disconnects. */
   static void putOnce(List<String> endpoints) throws Exception {
-    try (io.etcd.jetcd.Client client = connect(endpoints)) {
+    try (io.etcd.jetcd.Client client = connect(endpoints, null)) {
       ByteSequence any = bytes(new byte[1]);
       await(client.getKVClient().get(any)); // waits until there is a leader
       await(client.getKVClient().put(any, any));
@@ -65,10 +78,10 @@ final class EtcdClient implements Client {
   }
 
   /** Waits for a leader, and returns its endpoint. */
-  static String leader(List<String> endpoints) throws Exception {
-    try (io.etcd.jetcd.Client client = connect(endpoints)) {
+  static String leader(EtcdServers servers) throws Exception {
+    try (io.etcd.jetcd.Client client = connect(servers.endpoints(), servers.tls())) {
       await(client.getKVClient().get(bytes(new byte[1]))); // waits until there is a leader
-      for (String endpoint : endpoints) {
+      for (String endpoint : servers.endpoints()) {
         StatusResponse status = await(client.getMaintenanceClient().statusMember(endpoint));
         if (status.getHeader().getMemberId() == status.getLeader()) {
           return endpoint;
@@ -198,7 +211,7 @@ final class EtcdClient implements Client {
 
   @Override
   public void killLeader() throws Exception {
-    servers.kill(leader(servers.endpoints()));
+    servers.kill(leader(servers));
   }
 
   @Override

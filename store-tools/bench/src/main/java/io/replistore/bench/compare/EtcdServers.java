@@ -14,12 +14,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An etcd-compatible cluster on loopback; members are identified by client endpoint. They run etcd
  * or {@code store-server}, which has the same flags.
  */
-final class EtcdServers implements AutoCloseable {
+final class EtcdServers implements Restartable {
   private static final String BINARY = System.getProperty("etcd", "etcd");
   private static final String SHARED = "bench.endpoints";
   private static final int DEFAULT_SNAPSHOT_COUNT = 100_000;
@@ -31,11 +32,11 @@ final class EtcdServers implements AutoCloseable {
   private EtcdServers(Place place, int size, UnaryOperator<List<String>> command)
       throws IOException {
     this.place = place;
-    String peers = String.join(",", place.members(size)).replace("=", "=http://");
+    String peers = String.join(",", place.members(size)).replace("=", "=" + place.scheme());
     for (int i = 0; i < size; i++) {
       String endpoint = url(place.routes(), size + i);
       endpoints.add(endpoint);
-      members.put(endpoint, start(place, i, size + i, peers, command));
+      members.put(endpoint, ChildProcess.program(command.apply(flags(i, size + i, peers))));
     }
   }
 
@@ -86,20 +87,13 @@ final class EtcdServers implements AutoCloseable {
         .findFirst();
   }
 
-  private static String url(List<Integer> ports, int index) {
-    return "http://127.0.0.1:" + ports.get(index);
+  private String url(List<Integer> ports, int index) {
+    return place.scheme() + "127.0.0.1:" + ports.get(index);
   }
 
-  private static ChildProcess start(
-      Place place,
-      int number,
-      int clientPortIndex,
-      String peers,
-      UnaryOperator<List<String>> command)
-      throws IOException {
-
-    return ChildProcess.program(
-        command.apply(
+  private List<String> flags(int number, int clientPortIndex, String peers) {
+    List<String> flags =
+        new ArrayList<>(
             List.of(
                 "--name=m" + number,
                 "--data-dir=" + place.directory().resolve("m" + number),
@@ -110,7 +104,47 @@ final class EtcdServers implements AutoCloseable {
                 "--advertise-client-urls=" + url(place.routes(), clientPortIndex),
                 "--snapshot-count="
                     + Integer.getInteger(Maintained.SNAPSHOT_PUTS, DEFAULT_SNAPSHOT_COUNT),
-                "--quota-backend-bytes=" + (8L << 30))));
+                "--quota-backend-bytes=" + (8L << 30)));
+    Certificates tls = tls();
+    if (tls != null) {
+      for (String prefix : List.of("--", "--peer-")) {
+        flags.add(prefix + "cert-file=" + tls.identity());
+        flags.add(prefix + "key-file=" + tls.identity());
+        flags.add(prefix + "trusted-ca-file=" + tls.ca());
+        flags.add(prefix + "client-cert-auth=true");
+      }
+    }
+    return flags;
+  }
+
+  @Nullable Certificates tls() {
+    return place.tls();
+  }
+
+  @Override
+  public int clientPort(int index) {
+    return place.routes().get(endpoints.size() + index);
+  }
+
+  @Override
+  public int leader() throws Exception {
+    return endpoints.indexOf(EtcdClient.leader(this));
+  }
+
+  @Override
+  public void stop(int index) throws IOException, InterruptedException {
+    Objects.requireNonNull(members.get(endpoints.get(index))).close();
+  }
+
+  @Override
+  public void start(int index) throws IOException {
+    String endpoint = endpoints.get(index);
+    members.put(endpoint, Objects.requireNonNull(members.get(endpoint)).startAgain());
+  }
+
+  @Override
+  public void awaitReady(int index) throws Exception {
+    new EtcdClient(new EtcdServers(place, List.of(endpoints.get(index)))).close();
   }
 
   List<String> endpoints() {
@@ -133,7 +167,8 @@ final class EtcdServers implements AutoCloseable {
     Objects.requireNonNull(members.get(endpoint)).kill();
   }
 
-  List<ProcessHandle> processes() {
+  @Override
+  public List<ProcessHandle> processes() {
     return members.values().stream().map(ChildProcess::handle).toList();
   }
 

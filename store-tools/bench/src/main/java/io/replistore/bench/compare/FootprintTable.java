@@ -103,7 +103,7 @@ final class FootprintTable implements AutoCloseable {
     return new Cluster(
         "etcd",
         members(servers.processes(), place),
-        () -> servers.endpoints().indexOf(EtcdClient.leader(servers.endpoints())));
+        () -> servers.endpoints().indexOf(EtcdClient.leader(servers)));
   }
 
   private Cluster zooKeeper() throws Exception {

@@ -38,6 +38,15 @@ final class Instance {
     MEASURE_BESIDE_WRITER,
     /** Returns a column of the {@link FirstMinuteTable}, after a number of milliseconds. */
     FIRST_MINUTE,
+    /** Starts {@link PacedPuts} with a number of puts per second. */
+    START_PUTS,
+    STOP_PUTS,
+    /** Returns the calls of the stopped puts. */
+    CALLS,
+    /** Records from now on when a watcher sees those puts. */
+    WATCH,
+    /** Waits for a number of such times, and returns them. */
+    EVENTS,
     CLOSE;
 
     void send(ChildProcess instance, Object argument) throws IOException {
@@ -48,24 +57,50 @@ final class Instance {
       send(instance, argument);
       return instance.receive();
     }
+
+    <T> T query(ChildProcess instance, Object argument, Class<T> type) throws IOException {
+      return JSON.readValue(query(instance, argument), type);
+    }
   }
 
-  /** {@code server} is the address to connect to, and empty for an embedded member. */
+  /**
+   * {@code server} has the addresses to connect to, separated by commas. For an embedded member, it
+   * is the address of its own gateway, or empty.
+   */
   record Location(Deployment.Kind kind, Place place, int index, String server) {
     Client open() throws Exception {
+      List<String> servers = List.of(server.split(",", -1));
       return switch (kind) {
-        case EMBEDDED, BASELINE -> Replistore.member(place, index);
-        case CLIENT -> ReplistoreClient.remote(List.of(server));
-        case ZOOKEEPER -> new ZooKeeperClient(new ZooKeeperServers(server));
-        case ETCD -> new EtcdClient(new EtcdServers(place, List.of(server)));
+        case EMBEDDED, BASELINE -> Replistore.member(place, index, server);
+        case CLIENT -> ReplistoreClient.remote(servers, place.tls());
+        case ZOOKEEPER -> new ZooKeeperClient(new ZooKeeperServers(place, server));
+        case ETCD -> new EtcdClient(new EtcdServers(place, servers));
       };
     }
   }
 
   private @Nullable Client client;
   private @Nullable Stage stage;
+  private @Nullable PacedPuts puts;
+  private @Nullable EventTimes events;
 
   private Instance() {}
+
+  /** Starts a JVM with the classes of {@code kind}. */
+  static ChildProcess start(Deployment.Kind kind) throws IOException {
+    List<String> command = ChildProcess.javaCommand(List.of(), Instance.class, List.of());
+    return ChildProcess.interactive(kind.withClassPath(command));
+  }
+
+  /** The index of the instance that embeds the leader. */
+  static int leader(List<ChildProcess> instances) throws IOException {
+    for (int i = 0; i < instances.size(); i++) {
+      if (Boolean.parseBoolean(Command.LEADS.query(instances.get(i), ""))) {
+        return i;
+      }
+    }
+    throw new IllegalStateException("the cluster has no leader");
+  }
 
   /** Runs until the input ends. */
   public static void main(String[] args) {
@@ -94,6 +129,11 @@ final class Instance {
       case MEASURE -> response = measure(argument);
       case MEASURE_BESIDE_WRITER -> response = measureBesideWriter(argument);
       case FIRST_MINUTE -> response = FirstMinuteTable.column(stage(), Long.parseLong(argument));
+      case START_PUTS -> puts = new PacedPuts(stage(), Long.parseLong(argument));
+      case STOP_PUTS -> Objects.requireNonNull(puts).stop();
+      case CALLS -> response = JSON.writeValueAsString(Objects.requireNonNull(puts).calls());
+      case WATCH -> events().clear();
+      case EVENTS -> response = JSON.writeValueAsString(events().take(Integer.parseInt(argument)));
       case CLOSE -> client().close();
     }
     return response;
@@ -119,6 +159,13 @@ final class Instance {
       System.err.println(written.get().errors() + " puts of the writer failed");
     }
     return measured.get();
+  }
+
+  private EventTimes events() throws Exception {
+    if (events == null) {
+      events = new EventTimes(stage());
+    }
+    return events;
   }
 
   private Client client() {

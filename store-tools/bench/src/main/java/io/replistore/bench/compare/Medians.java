@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
@@ -37,6 +39,17 @@ record Medians(List<String> columns, Map<String, Map<String, Double>> rows) {
 
   private static double median(List<Measurement> rounds, Figure metric) {
     return median(rounds.stream().mapToDouble(metric::of));
+  }
+
+  /** The median and the range. */
+  static String spread(String format, double[] values) {
+    DoubleSummaryStatistics range = DoubleStream.of(values).summaryStatistics();
+    return String.format(
+        Locale.ROOT,
+        format + " (" + format + " to " + format + ")",
+        median(DoubleStream.of(values)),
+        range.getMin(),
+        range.getMax());
   }
 
   static double median(DoubleStream values) {

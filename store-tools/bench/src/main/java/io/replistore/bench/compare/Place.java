@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster's location, which survives restarts.
@@ -15,9 +16,11 @@ import java.util.stream.IntStream;
  * @param directory its data directory
  * @param ports the loopback ports that its servers bind
  * @param routes for each of these, the port that others connect to
+ * @param tls what all connections use; null for plaintext
  */
-record Place(Path directory, List<Integer> ports, List<Integer> routes) {
-  private static final int PORTS = 10;
+record Place(
+    Path directory, List<Integer> ports, List<Integer> routes, @Nullable Certificates tls) {
+  private static final int PORTS = 12;
 
   /** Below the ephemeral port range. */
   private static final int LOWEST_PORT = 10_000;
@@ -33,7 +36,7 @@ record Place(Path directory, List<Integer> ports, List<Integer> routes) {
             .limit(PORTS)
             .boxed()
             .toList();
-    return new Place(directory, ports, ports);
+    return new Place(directory, ports, ports, null);
   }
 
   /** The same place, with every connection passing through {@code link}. */
@@ -42,7 +45,16 @@ record Place(Path directory, List<Integer> ports, List<Integer> routes) {
     for (int port : ports) {
       delayed.add(link.routeTo(port));
     }
-    return new Place(directory, ports, delayed);
+    return new Place(directory, ports, delayed, tls);
+  }
+
+  /** The same place with mutual TLS. */
+  Place withTls() throws Exception {
+    return new Place(directory, ports, routes, Certificates.generate(directory));
+  }
+
+  String scheme() {
+    return tls == null ? "http://" : "https://";
   }
 
   private static boolean free(int port) {

@@ -41,7 +41,7 @@ record RemoteStoreTable(long settleMillis, long millis, long rounds) {
     }
     try (ScratchDirectory scratch = new ScratchDirectory();
         EtcdServers etcd = EtcdServers.etcd(Place.in(scratch.path()), members)) {
-      EtcdClient.leader(etcd.endpoints()); // waits for a leader
+      EtcdClient.leader(etcd); // waits for a leader
       return throughput(etcd) + "\n" + jobs(etcd);
     }
   }

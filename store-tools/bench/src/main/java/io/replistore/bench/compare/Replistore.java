@@ -8,8 +8,11 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.InMemoryStore;
+import io.replistore.gateway.GatewayConfig;
+import io.replistore.gateway.GatewayTls;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.TlsConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -122,12 +125,26 @@ final class Replistore {
             store, List.copyOf(children.values()), children, MemberId.of("m" + leader)));
   }
 
-  /** The member of three with this index; other processes hold the others. */
-  static Client member(Place place, int index) {
+  /**
+   * The member of three with this index; other processes hold the others. Unless {@code gateway} is
+   * empty, the member serves clients at that address, and this waits until it is ready.
+   */
+  static Client member(Place place, int index, String gateway) {
     String[] members = place.members(3);
     RaftStoreConfig.Builder config =
         config(place.directory(), members[index], members).bindPort(place.ports().get(index));
-    return new ReplistoreClient(RaftStore.open(config.build()), List.of(), Map.of(), null);
+    Optional<TlsConfig> tls =
+        Optional.ofNullable(place.tls())
+            .map(files -> TlsConfig.pemFiles(files.identity(), files.identity(), files.ca()));
+    tls.ifPresent(config::tls);
+    ReplistoreClient member =
+        new ReplistoreClient(RaftStore.open(config.build()), List.of(), Map.of(), null);
+    if (!gateway.isEmpty()) {
+      GatewayConfig.Builder served = GatewayConfig.builder().listen(gateway);
+      tls.ifPresent(files -> served.tls(new GatewayTls(files::sslContext, true)));
+      member.serve(served.build());
+    }
+    return member;
   }
 
   private static Client ready(Client client) {

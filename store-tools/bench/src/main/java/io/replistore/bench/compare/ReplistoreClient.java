@@ -13,8 +13,11 @@ import io.replistore.api.kv.ReadConsistency;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.client.ClientTls;
 import io.replistore.client.RemoteStore;
 import io.replistore.client.RemoteStoreConfig;
+import io.replistore.gateway.EtcdGateway;
+import io.replistore.gateway.GatewayConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +40,7 @@ final class ReplistoreClient implements Client {
   private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
   private final String workerQueue = "bench-" + ProcessHandle.current().pid() + "-";
   private @Nullable QueueConsumer consumer;
+  private @Nullable EtcdGateway gateway;
 
   /**
    * Creates a client that closes {@code store}, and then the other members.
@@ -56,11 +60,20 @@ final class ReplistoreClient implements Client {
   }
 
   /** A {@link RemoteStore} for servers that are already running. */
-  static ReplistoreClient remote(List<String> endpoints) {
-    ReplicatedStore store =
-        RemoteStore.open(RemoteStoreConfig.builder().endpoints(endpoints).build());
+  static ReplistoreClient remote(List<String> endpoints, @Nullable Certificates tls) {
+    RemoteStoreConfig.Builder config = RemoteStoreConfig.builder().endpoints(endpoints);
+    if (tls != null) {
+      config.tls(ClientTls.pemFiles(tls.identity(), tls.identity(), tls.ca()));
+    }
+    ReplicatedStore store = RemoteStore.open(config.build());
     store.cluster().awaitReady(Duration.ofMinutes(1));
     return new ReplistoreClient(store, List.of(), Map.of(), null);
+  }
+
+  /** Opens a gateway that closes before the store, and waits until the member is ready. */
+  void serve(GatewayConfig config) {
+    gateway = EtcdGateway.open(store, config);
+    store.cluster().awaitReady(Duration.ofMinutes(1));
   }
 
   @Override
@@ -253,6 +266,9 @@ final class ReplistoreClient implements Client {
 
   @Override
   public void close() throws Exception {
+    if (gateway != null) {
+      gateway.close();
+    }
     store.close(); // while there is a quorum, which is faster
     for (AutoCloseable other : others) {
       other.close();

@@ -19,7 +19,7 @@ enum Target {
       "Replistore's gateway + jetcd", place -> new EtcdClient(EtcdServers.replistore(place, 3))),
   SHARED_JETCD("jetcd", place -> new EtcdClient(EtcdServers.shared(place))),
   SHARED_REMOTE_STORE(
-      "RemoteStore", place -> ReplistoreClient.remote(EtcdServers.shared(place).endpoints())),
+      "RemoteStore", place -> ReplistoreClient.remote(EtcdServers.shared(place).endpoints(), null)),
   ZOOKEEPER("ZooKeeper + Curator", place -> new ZooKeeperClient(new ZooKeeperServers(place)));
 
   private interface Opener {

@@ -23,6 +23,7 @@ import org.apache.curator.retry.RetryForever;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
  * ZooKeeper, through Curator. The last two digits of a key are the name of a node below the others,
@@ -45,9 +46,20 @@ final class ZooKeeperClient implements Client {
   }
 
   private static CuratorFramework connect(ZooKeeperServers servers) throws InterruptedException {
+    ZKClientConfig config = new ZKClientConfig();
+    Certificates tls = servers.tls();
+    if (tls != null) {
+      config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+      config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "ClientCnxnSocketNetty");
+      config.setProperty("zookeeper.ssl.keyStore.location", tls.identity().toString());
+      config.setProperty("zookeeper.ssl.trustStore.location", tls.ca().toString());
+    }
     CuratorFramework client =
-        CuratorFrameworkFactory.newClient(
-            String.join(",", servers.addresses()), new ExponentialBackoffRetry(10, 10, 1_000));
+        CuratorFrameworkFactory.builder()
+            .connectString(String.join(",", servers.addresses()))
+            .retryPolicy(new ExponentialBackoffRetry(10, 10, 1_000))
+            .zkClientConfig(config)
+            .build();
     client.start();
     client.blockUntilConnected();
     return client;

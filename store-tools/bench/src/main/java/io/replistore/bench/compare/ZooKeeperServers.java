@@ -8,19 +8,23 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
+import org.jspecify.annotations.Nullable;
 
 /** Three ZooKeeper servers on loopback. As a program, runs one of them until stdin closes. */
-final class ZooKeeperServers implements AutoCloseable {
+final class ZooKeeperServers implements Restartable {
   private static final int SIZE = 3;
   private static final String SETTINGS =
       """
@@ -31,9 +35,23 @@ final class ZooKeeperServers implements AutoCloseable {
       admin.enableServer=false
       4lw.commands.whitelist=srvr
       """;
+  private static final String TLS_SETTINGS =
+      """
+      secureClientPort=%1$d
+      serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
+      ssl.keyStore.location=%2$s
+      ssl.trustStore.location=%3$s
+      sslQuorum=true
+      ssl.quorum.keyStore.location=%2$s
+      ssl.quorum.trustStore.location=%3$s
+      """;
+  private static final long POLL_MILLIS = 50;
+  private static final int POLLS_MAX = 1_200;
+  private static final int STATUS_TIMEOUT_MILLIS = 3_000;
 
   private final Map<Integer, ChildProcess> servers = new LinkedHashMap<>();
   private final List<String> addresses = new ArrayList<>();
+  private Place place;
 
   /** Starts them with the settings that ZooKeeper's guide recommends. */
   ZooKeeperServers(Place place) throws IOException {
@@ -42,30 +60,47 @@ final class ZooKeeperServers implements AutoCloseable {
 
   /** {@code command} turns the arguments of {@link #main} into a command line. */
   ZooKeeperServers(Place place, UnaryOperator<List<String>> command) throws IOException {
+    this.place = place;
     for (int i = 0; i < SIZE; i++) {
-      add(place, i, ChildProcess.interactive(command.apply(List.of(configure(place, i)))));
+      add(i, ChildProcess.interactive(command.apply(List.of(configure(place, i)))));
     }
   }
 
   /** A server that another process owns. */
-  ZooKeeperServers(String running) {
+  ZooKeeperServers(Place place, String running) {
+    this.place = place;
     addresses.add(running);
   }
 
   /** Replaces the ensemble with one at {@code place}, in the same JVMs. */
   void moveTo(Place place) throws IOException {
+    this.place = place;
     List<ChildProcess> running = List.copyOf(servers.values());
     servers.clear();
     addresses.clear();
     for (int i = 0; i < SIZE; i++) {
       running.get(i).send(configure(place, i));
-      add(place, i, running.get(i));
+      add(i, running.get(i));
     }
   }
 
-  private void add(Place place, int index, ChildProcess server) {
-    servers.put(place.ports().get(index + 2 * SIZE), server);
-    addresses.add("127.0.0.1:" + place.routes().get(index + 2 * SIZE));
+  private void add(int index, ChildProcess server) {
+    servers.put(plaintextPort(index), server);
+    addresses.add("127.0.0.1:" + clientPort(index));
+  }
+
+  /** Probes use this port, so that they do not warm up TLS. */
+  private int plaintextPort(int index) {
+    return place.ports().get(index + 2 * SIZE);
+  }
+
+  @Override
+  public int clientPort(int index) {
+    return place.routes().get(index + (tls() == null ? 2 : 3) * SIZE);
+  }
+
+  @Nullable Certificates tls() {
+    return place.tls();
   }
 
   /** Returns the file with the settings of that server. */
@@ -74,6 +109,10 @@ final class ZooKeeperServers implements AutoCloseable {
     Files.writeString(directory.resolve("myid"), Integer.toString(index));
     String own =
         "dataDir=%s%nclientPort=%d%n".formatted(directory, place.ports().get(index + 2 * SIZE));
+    Certificates tls = place.tls();
+    if (tls != null) {
+      own += TLS_SETTINGS.formatted(place.ports().get(index + 3 * SIZE), tls.identity(), tls.ca());
+    }
     return Files.writeString(directory.resolve("zoo.cfg"), SETTINGS + ensemble(place, index) + own)
         .toString();
   }
@@ -128,25 +167,49 @@ final class ZooKeeperServers implements AutoCloseable {
     List.copyOf(servers.values()).get(leader()).kill();
   }
 
-  /** The index of the leader. */
-  int leader() throws IOException {
-    List<Integer> ports = List.copyOf(servers.keySet());
+  @Override
+  public void stop(int index) throws IOException, InterruptedException {
+    Objects.requireNonNull(servers.get(plaintextPort(index))).close();
+  }
+
+  @Override
+  public void start(int index) throws IOException {
+    int port = plaintextPort(index);
+    servers.put(port, Objects.requireNonNull(servers.get(port)).startAgain());
+  }
+
+  @Override
+  public void awaitReady(int index) throws IOException, InterruptedException {
+    for (int poll = 0; !status(index).contains("Mode: "); poll++) {
+      if (poll == POLLS_MAX) {
+        throw new IOException("ZooKeeper server " + index + " did not become ready");
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  @Override
+  public int leader() throws IOException {
     for (int i = 0; i < SIZE; i++) {
-      if (leads(ports.get(i))) {
+      if (status(i).contains("Mode: leader")) {
         return i;
       }
     }
     throw new IllegalStateException("the ensemble has no leader");
   }
 
-  private static boolean leads(int port) throws IOException {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+  private String status(int index) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), plaintextPort(index))) {
+      socket.setSoTimeout(STATUS_TIMEOUT_MILLIS);
       socket.getOutputStream().write("srvr".getBytes(US_ASCII));
-      return new String(socket.getInputStream().readAllBytes(), US_ASCII).contains("Mode: leader");
+      return new String(socket.getInputStream().readAllBytes(), US_ASCII);
+    } catch (SocketException | SocketTimeoutException e) {
+      return ""; // the server is still starting
     }
   }
 
-  List<ProcessHandle> processes() {
+  @Override
+  public List<ProcessHandle> processes() {
     return servers.values().stream().map(ChildProcess::handle).toList();
   }
 
