@@ -120,6 +120,8 @@ final class Image {
         List.of("-Xms" + HEAP_MIB + "m", "-Xmx" + HEAP_MIB + "m", "-XX:+AlwaysPreTouch"));
     // As in a small container. The optimizing JIT would not pay off between two deployments.
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    // By default, a full collection may leave some garbage in place.
+    command.add("-XX:MarkSweepDeadRatio=0");
     command.addAll(
         List.of("-cp", String.join(File.pathSeparator, classPath), OrderService.class.getName()));
     for (String store : List.of("keystore", "truststore")) {

@@ -11,6 +11,9 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** One instance of the service, which is started and stopped as Kubernetes does it with a pod. */
@@ -28,6 +31,8 @@ final class Instance {
   final int gatewayPort;
 
   private final Path log;
+  private final Path gcLog;
+  private final Map<Process, Long> cpuMillis = new ConcurrentHashMap<>();
   private final List<String> command;
   private volatile Process process;
   private volatile boolean isInService;
@@ -37,6 +42,8 @@ final class Instance {
     this.log = logs.resolve(name + ".log");
     this.gatewayPort = gatewayPort;
     this.command = new ArrayList<>(command);
+    this.gcLog = logs.resolve(name + ".gc");
+    this.command.add(1, "-Xlog:gc:file=" + gcLog + "::filecount=0");
     this.command.addAll(
         List.of(
             "--replistore.member=" + name, "--server.address=127.0.0.1", "--server.port=" + port));
@@ -58,6 +65,37 @@ final class Instance {
     return process.pid();
   }
 
+  boolean isMember() {
+    return gatewayPort != 0;
+  }
+
+  /** The CPU time of all processes that this instance has had. */
+  long cpuMillis() {
+    recordCpu();
+    return cpuMillis.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** The CPU time of a process cannot be read after its exit. */
+  private void recordCpu() {
+    Process current = process;
+    if (current != null && current.isAlive()) {
+      current
+          .info()
+          .totalCpuDuration()
+          .ifPresent(cpu -> cpuMillis.merge(current, cpu.toMillis(), Math::max));
+    }
+  }
+
+  /** Forces a full collection. Empty if the process has exited meanwhile. */
+  Optional<FullCollection> collectGarbage() throws IOException {
+    List<String> jcmd =
+        List.of(
+            Programs.ofJdk("jcmd"), "-J-XX:TieredStopAtLevel=1", Long.toString(pid()), "GC.run");
+    return Programs.start(log.resolveSibling("jcmd.txt"), jcmd).onExit().join().exitValue() == 0
+        ? FullCollection.lastIn(Files.readString(gcLog))
+        : Optional.empty();
+  }
+
   void start() {
     process = Programs.start(log, command);
   }
@@ -76,11 +114,18 @@ final class Instance {
     isInService = false;
     Timeline.sleep(PRE_STOP);
     process.destroy();
-    await(name + " exits").atMost(GRACE_PERIOD).until(() -> !process.isAlive());
+    await(name + " exits")
+        .atMost(GRACE_PERIOD)
+        .until(
+            () -> {
+              recordCpu();
+              return !process.isAlive();
+            });
     assertThat(process.exitValue()).as("exit code of %s", name).isEqualTo(TERMINATED);
   }
 
   void kill() {
+    recordCpu();
     if (process != null) {
       process.destroyForcibly().onExit().join();
     }

@@ -10,6 +10,7 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -64,6 +65,13 @@ final class Prometheus implements AutoCloseable {
   /** The values of an expression that has one series. */
   NavigableMap<Instant, Double> series(String expression, Instant since) {
     return points(query(expression, since).required(0));
+  }
+
+  /** The values of each series of an expression, which may have none. */
+  List<NavigableMap<Instant, Double>> allSeries(String expression, Instant since) {
+    List<NavigableMap<Instant, Double>> all = new ArrayList<>();
+    query(expression, since).forEach(series -> all.add(points(series)));
+    return all;
   }
 
   private static NavigableMap<Instant, Double> points(JsonNode series) {

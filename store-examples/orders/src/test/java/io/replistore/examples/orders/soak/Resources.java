@@ -6,10 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -27,15 +31,49 @@ final class Resources implements AutoCloseable {
 
   private final Fleet fleet;
   private final Duration diskWarmUp;
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+  private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(2);
   private final NavigableMap<Instant, Double> nativeMemory = new ConcurrentSkipListMap<>();
   private final NavigableMap<Instant, Double> threads = new ConcurrentSkipListMap<>();
   private final NavigableMap<Instant, Double> disk = new ConcurrentSkipListMap<>();
+  private final NavigableMap<Instant, Double> heap = new ConcurrentSkipListMap<>();
+  private final Map<Instance, Double> latestHeap = new HashMap<>();
+  private final List<FullCollection> collections = new CopyOnWriteArrayList<>();
+  private int turn;
 
   Resources(Fleet fleet, Retention retention) {
     this.fleet = fleet;
     this.diskWarmUp = Duration.ofMinutes(Math.max(WARM_UP.toMinutes(), retention.minutes()));
     Future<?> unused = clock.scheduleAtFixedRate(this::sample, 0, 10, TimeUnit.SECONDS);
+    Future<?> alsoUnused = clock.scheduleWithFixedDelay(this::sampleHeap, 5, 20, TimeUnit.SECONDS);
+  }
+
+  /** One instance at a time, because the collection pauses it. */
+  private void sampleHeap() {
+    List<Instance> running = fleet.inService();
+    Instance instance = running.get(turn++ % running.size());
+    latestHeap.keySet().retainAll(running);
+    try {
+      instance
+          .collectGarbage()
+          .ifPresent(
+              collection -> {
+                collections.add(collection);
+                latestHeap.put(instance, collection.heapMib());
+                heap.put(Instant.now(), Collections.max(latestHeap.values()));
+              });
+    } catch (IOException e) {
+      // A restart is replacing the GC log.
+    }
+  }
+
+  void reportCollections(Verdict verdict) {
+    long longest =
+        collections.stream()
+            .mapToLong(FullCollection::pauseMillis)
+            .max()
+            .orElseThrow(() -> new AssertionError("no collection could be forced; see jcmd.txt"));
+    verdict.report(
+        "forced collections: %d; longest pause %d ms".formatted(collections.size(), longest));
   }
 
   private void sample() {
@@ -63,12 +101,7 @@ final class Resources implements AutoCloseable {
         .collect(Collectors.groupingBy(call -> call.end().truncatedTo(ChronoUnit.MINUTES)))
         .forEach((end, calls) -> p99.put(end, (double) Traffic.quantile(calls, 0.99)));
     return List.of(
-        new Curve(
-            "old heap, MiB",
-            prometheus.series(
-                "max(jvm_memory_used_bytes{id='Tenured Gen'}) / " + MIB, timeline.start),
-            WARM_UP,
-            1.3),
+        new Curve("heap after collections, MiB", heap, WARM_UP, 1.3),
         new Curve("native memory, MiB", nativeMemory, WARM_UP, 1.3),
         new Curve("threads", threads, WARM_UP, 1.3),
         new Curve(

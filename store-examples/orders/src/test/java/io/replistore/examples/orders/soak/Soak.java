@@ -73,6 +73,7 @@ class Soak {
   private void run(Fleet fleet, Operator operator, Prometheus prometheus) throws IOException {
     Timeline timeline = new Timeline();
     ExpectedAlerts alerts = new ExpectedAlerts();
+    Cost cost = new Cost(fleet);
     try (Resources resources = new Resources(fleet, retention);
         Traffic traffic = new Traffic(fleet, timeline, Integer.getInteger("soak.rate", 15))) {
       new Schedule(length, fleet, new Incidents(fleet, operator, timeline, alerts), timeline)
@@ -85,6 +86,8 @@ class Soak {
       Ledger.read(fleet.ledger())
           .judge(traffic.accepted().keySet(), run, timeline::isInFault, verdict);
       traffic.judge(verdict);
+      cost.report(traffic.accepted().size(), prometheus, verdict);
+      resources.reportCollections(verdict);
       for (Instance instance : fleet.all()) {
         instance.judgeLog(timeline, verdict);
       }
