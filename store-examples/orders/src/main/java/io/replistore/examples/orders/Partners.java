@@ -22,15 +22,26 @@ import org.springframework.stereotype.Component;
 @Component
 class Partners {
   private final Path ledger;
+  private final String outageFile;
 
-  Partners(@Value("${orders.ledger:ledger.txt}") String ledger) {
+  Partners(
+      @Value("${orders.ledger:ledger.txt}") String ledger,
+      @Value("${orders.outage-file:}") String outageFile) {
     this.ledger = Path.of(ledger);
+    this.outageFile = outageFile;
   }
 
   /** Hangs for an amount of 0, so that you can practice freeing a lock. */
   void reserveStock(Order order) throws InterruptedException {
     if (order.amount() == 0) {
       Thread.sleep(Duration.ofHours(1).toMillis());
+    }
+  }
+
+  /** Fails while the file {@code orders.outage-file} exists, to simulate a broken instance. */
+  void charge(Order order) {
+    if (!outageFile.isEmpty() && Files.exists(Path.of(outageFile))) {
+      throw new IllegalStateException("cannot reach the payment provider for order " + order.id());
     }
   }
 

@@ -10,11 +10,13 @@ class Payments {
   private final ReplicatedStore store;
   private final OrderFlags flags;
   private final Shipments shipments;
+  private final Partners partners;
 
-  Payments(ReplicatedStore store, OrderFlags flags, Shipments shipments) {
+  Payments(ReplicatedStore store, OrderFlags flags, Shipments shipments, Partners partners) {
     this.store = store;
     this.flags = flags;
     this.shipments = shipments;
+    this.partners = partners;
   }
 
   void charge(Claim claim) {
@@ -23,6 +25,7 @@ class Payments {
       throw new IllegalStateException(
           "order " + order.id() + " is declined: its amount is above the flag amount-max");
     }
+    partners.charge(order);
     store
         .txn()
         .when(claim.guard())

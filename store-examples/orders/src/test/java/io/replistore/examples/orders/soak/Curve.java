@@ -39,7 +39,7 @@ record Curve(String name, NavigableMap<Instant, Double> points, Duration warmUp,
   }
 
   double max() {
-    return Collections.max(points.values());
+    return points.isEmpty() ? Double.NaN : Collections.max(points.values());
   }
 
   private double median(Instant from, Duration length) {

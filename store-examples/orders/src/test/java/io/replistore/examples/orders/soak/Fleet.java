@@ -18,7 +18,6 @@ import org.springframework.util.FileSystemUtils;
 
 /** Three members and two clients, and one more of each for scaling. Clients use one address. */
 final class Fleet implements AutoCloseable {
-  private static final long VOLUME_BYTES = 1L << 30;
   private static final int VOTERS = 3;
   private static final int CLIENTS = 2;
 
@@ -33,7 +32,8 @@ final class Fleet implements AutoCloseable {
     this.directory = directory;
   }
 
-  void provision(Image image, Duration backupInterval, Retention retention) throws IOException {
+  void provision(Image image, Duration backupInterval, Retention retention, Volume volume)
+      throws IOException {
     Files.createDirectory(backups());
     List<Integer> ports = LoopbackPorts.free(VOTERS + 1);
     String peers =
@@ -44,7 +44,7 @@ final class Fleet implements AutoCloseable {
       String name = "orders-" + i;
       volumes.add(
           LoopDisk.create(
-              directory.resolve(name + ".image"), directory.resolve(name), VOLUME_BYTES));
+              directory.resolve(name + ".image"), directory.resolve(name), volume.bytes()));
       int gateway = LoopbackPorts.free();
       List<String> command = command(image, Image.Mode.MEMBER);
       command.addAll(memberOptions(ports.get(i), gateway, dataOn(volumes.get(i))));
@@ -115,6 +115,10 @@ final class Fleet implements AutoCloseable {
     return anyOf(members).orElseThrow();
   }
 
+  Instance anyClient() {
+    return anyOf(clients).orElseThrow();
+  }
+
   private static Optional<Instance> anyOf(List<Instance> instances) {
     List<Instance> ready = instances.stream().filter(Instance::isInService).toList();
     return ready.isEmpty()
@@ -127,6 +131,14 @@ final class Fleet implements AutoCloseable {
         .filter(one -> one.name.equals(name))
         .findAny()
         .orElseThrow(() -> new AssertionError("no instance '" + name + "'"));
+  }
+
+  List<LogLine> log() throws IOException {
+    List<LogLine> log = new ArrayList<>();
+    for (Instance instance : all()) {
+      log.addAll(LogLine.parse(instance.name, instance.logLines()));
+    }
+    return log;
   }
 
   long diskBytesMax() {

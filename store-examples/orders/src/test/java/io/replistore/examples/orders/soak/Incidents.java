@@ -30,7 +30,8 @@ final class Incidents {
 
   void repairHarmfulFlag() {
     timeline.log("reverting the flag, and redriving the dead letters");
-    assertThat(operator.queue("deadLetters")).as("dead letters").isPositive();
+    // The last delivery of an item may wait for a worker that has not failed it yet.
+    Timeline.eventually("there is a dead letter", () -> operator.queue("deadLetters") > 0);
     operator.revertLastFlag();
     Timeline.sleep(Duration.ofSeconds(2)); // for the deliveries that have read the flag already
     operator.redriveAll();
@@ -51,6 +52,36 @@ final class Incidents {
     timeline.log(event);
     flagSet = Instant.now();
     operator.setFlag("amount-max", amountMax);
+  }
+
+  /** Not a fault, so no error is excused: the other instances must take over the payments. */
+  void sickenAMemberAndAClient(Verdict verdict) {
+    sicken(fleet.anyMember(), verdict);
+    sicken(fleet.anyClient(), verdict);
+  }
+
+  private void sicken(Instance sick, Verdict verdict) {
+    timeline.log("all payments fail on " + sick.name);
+    assertThat(operator.isBlocked(sick)).as("RECIPE_BLOCKED on healthy %s", sick.name).isFalse();
+    long deadBefore = operator.queue("deadLetters");
+    Instant since = Instant.now();
+    sick.setSick(true);
+    Timeline.eventually(sick.name + " shows RECIPE_BLOCKED", () -> operator.isBlocked(sick));
+    Duration unnoticed = Duration.between(since, Instant.now());
+    Timeline.sleep(Duration.ofSeconds(30)); // for several probes, which are up to 10 s apart
+    if (!operator.isBlocked(sick)) {
+      verdict.fail("a sick instance looked healthy", sick.name);
+    }
+    sick.setSick(false);
+    Timeline.eventually(sick.name + " clears RECIPE_BLOCKED", () -> !operator.isBlocked(sick));
+    long dead = operator.queue("deadLetters") - deadBefore;
+    String figure =
+        "sick %s: health showed it after %d ms; dead letters: %d"
+            .formatted(sick.name, unnoticed.toMillis(), dead);
+    verdict.report(figure);
+    if (dead > 0) {
+      verdict.fail("a good order became a dead letter", figure);
+    }
   }
 
   /** For longer than the session TTL. */

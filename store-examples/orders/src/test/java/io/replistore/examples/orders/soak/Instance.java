@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.LoopbackPorts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +33,7 @@ final class Instance {
 
   private final Path log;
   private final Path gcLog;
+  private final Path outageFile;
   private final Map<Process, Long> cpuMillis = new ConcurrentHashMap<>();
   private final List<String> command;
   private volatile Process process;
@@ -44,6 +46,8 @@ final class Instance {
     this.command = new ArrayList<>(command);
     this.gcLog = logs.resolve(name + ".gc");
     this.command.add(1, "-Xlog:gc:file=" + gcLog + "::filecount=0");
+    this.outageFile = logs.resolve(name + ".outage");
+    this.command.add("--orders.outage-file=" + outageFile);
     this.command.addAll(
         List.of(
             "--replistore.member=" + name, "--server.address=127.0.0.1", "--server.port=" + port));
@@ -138,6 +142,24 @@ final class Instance {
     Timeline.sleep(duration);
     signal("CONT");
     awaitReady();
+  }
+
+  /** The payment handler of a sick instance fails for every order. */
+  void setSick(boolean isSick) {
+    try {
+      if (isSick) {
+        Files.createFile(outageFile);
+      } else {
+        Files.delete(outageFile);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The lines of all its processes so far; none if it has never started. */
+  List<String> logLines() throws IOException {
+    return Files.exists(log) ? Files.readAllLines(log) : List.of();
   }
 
   private void signal(String signal) {

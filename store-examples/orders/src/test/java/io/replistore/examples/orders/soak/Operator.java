@@ -72,6 +72,15 @@ record Operator(Fleet fleet, Http gateways) {
         "/locks/release", Map.of("name", lock, "token", holder(lock).required("token").asLong()));
   }
 
+  /** Whether the instance's health shows the alarm of a worker that keeps failing. */
+  boolean isBlocked(Instance instance) {
+    return Http.VIEWER
+        .get(instance.url("/actuator/health/replistore"))
+        .requiredAt("/details/alarms")
+        .toString()
+        .contains("RECIPE_BLOCKED");
+  }
+
   Instance raftLeader() {
     return fleet.named(view("").required("leader").asString());
   }

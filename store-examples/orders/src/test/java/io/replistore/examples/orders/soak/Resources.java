@@ -6,12 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -22,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Samples what the instances use. Each curve has the highest value of any instance. */
+/** Samples what the instances use. */
 final class Resources implements AutoCloseable {
   private static final double MIB = 1 << 20;
 
@@ -38,7 +40,13 @@ final class Resources implements AutoCloseable {
   private final NavigableMap<Instant, Double> heap = new ConcurrentSkipListMap<>();
   private final Map<Instance, Double> latestHeap = new HashMap<>();
   private final List<FullCollection> collections = new CopyOnWriteArrayList<>();
+  private final Map<Instance, Usage> usages = new ConcurrentHashMap<>();
   private int turn;
+
+  private static final class Usage {
+    final NavigableMap<Instant, Double> heap = new ConcurrentSkipListMap<>();
+    final NavigableMap<Instant, Double> threads = new ConcurrentSkipListMap<>();
+  }
 
   Resources(Fleet fleet, Retention retention) {
     this.fleet = fleet;
@@ -58,6 +66,7 @@ final class Resources implements AutoCloseable {
           .ifPresent(
               collection -> {
                 collections.add(collection);
+                usageOf(instance).heap.put(Instant.now(), collection.heapMib());
                 latestHeap.put(instance, collection.heapMib());
                 heap.put(Instant.now(), Collections.max(latestHeap.values()));
               });
@@ -84,6 +93,7 @@ final class Resources implements AutoCloseable {
         String status = Files.readString(Path.of("/proc/" + instance.pid() + "/status"));
         nativeMemory.merge(now, field(status, "RssAnon") / 1024 - Image.HEAP_MIB, Math::max);
         threads.merge(now, field(status, "Threads"), Math::max);
+        usageOf(instance).threads.put(now, field(status, "Threads"));
       } catch (IOException e) {
         // It has just exited.
       }
@@ -95,6 +105,34 @@ final class Resources implements AutoCloseable {
     return field.find() ? Double.parseDouble(field.group(1)) : 0;
   }
 
+  private Usage usageOf(Instance instance) {
+    return usages.computeIfAbsent(instance, any -> new Usage());
+  }
+
+  NavigableMap<Instant, Double> diskMib() {
+    return disk;
+  }
+
+  /** The curves of each running instance, because the fleet's maximum hides a client's leak. */
+  List<Curve> curvesByInstance(Prometheus prometheus, Timeline timeline) {
+    List<Curve> curves = new ArrayList<>();
+    for (Instance instance : fleet.inService()) {
+      Usage usage = usageOf(instance);
+      String files = "max(process_files_open_files{instance='127.0.0.1:" + instance.port + "'})";
+      curves.add(
+          new Curve(instance.name + " heap after collections, MiB", usage.heap, WARM_UP, 1.3));
+      curves.add(new Curve(instance.name + " threads", usage.threads, WARM_UP, 1.3));
+      curves.add(
+          new Curve(
+              instance.name + " descriptors",
+              prometheus.series(files, timeline.start),
+              WARM_UP,
+              1.3));
+    }
+    return curves;
+  }
+
+  /** Each resource's curve has the highest value of any instance. */
   List<Curve> curves(Prometheus prometheus, Traffic traffic, Timeline timeline) {
     NavigableMap<Instant, Double> p99 = new TreeMap<>();
     traffic.callsWithoutFault().stream()

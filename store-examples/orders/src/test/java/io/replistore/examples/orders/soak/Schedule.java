@@ -14,30 +14,43 @@ final class Schedule {
   private final Fleet fleet;
   private final Timeline timeline;
   private final NavigableMap<Duration, Runnable> steps = new TreeMap<>();
+  private final Verdict verdict;
   private int deployments;
 
-  Schedule(Duration length, Fleet fleet, Incidents incidents, Timeline timeline) {
+  Schedule(
+      Duration length,
+      Mode mode,
+      Fleet fleet,
+      Incidents incidents,
+      Timeline timeline,
+      Verdict verdict) {
     this.fleet = fleet;
     this.timeline = timeline;
+    this.verdict = verdict;
     // By percent of an episode. The faults are close together, so that their alerts end in between.
     Map<Integer, Runnable> events =
-        Map.of(
-            3,
-            incidents::setHarmfulFlag,
-            8,
-            incidents::pauseRaftLeader,
-            17,
-            incidents::killSettlementLeader,
-            28,
-            incidents::repairHarmfulFlag,
-            40,
-            incidents::setInvalidFlag,
-            55,
-            incidents::repairInvalidFlag,
-            68,
-            logged("scaling up", fleet::scaleUp),
-            80,
-            logged("scaling down", fleet::scaleDown));
+        new TreeMap<>(
+            Map.of(
+                3,
+                incidents::setHarmfulFlag,
+                8,
+                incidents::pauseRaftLeader,
+                28,
+                incidents::repairHarmfulFlag,
+                40,
+                incidents::setInvalidFlag,
+                55,
+                incidents::repairInvalidFlag,
+                68,
+                logged("scaling up", fleet::scaleUp),
+                80,
+                logged("scaling down", fleet::scaleDown),
+                85,
+                () -> incidents.sickenAMemberAndAClient(verdict)));
+    if (mode == Mode.RESTARTS) {
+      events.put(17, incidents::killSettlementLeader);
+      addDeployments(length);
+    }
     long episodes = Math.max(1, length.dividedBy(EPISODE));
     Duration percent = length.dividedBy(100 * episodes);
     for (long start = 0; start < 100 * episodes; start += 100) {
@@ -45,12 +58,15 @@ final class Schedule {
         add(percent.multipliedBy(start + event.getKey()), event.getValue());
       }
     }
+    add(length, () -> timeline.log("ending the traffic"));
+  }
+
+  private void addDeployments(Duration length) {
     for (Duration at = Duration.ofSeconds(10);
         at.compareTo(length) < 0;
         at = at.plus(DEPLOYMENT_INTERVAL)) {
       add(at, this::deploy);
     }
-    add(length, () -> timeline.log("ending the traffic"));
   }
 
   private void add(Duration at, Runnable step) {
@@ -72,7 +88,7 @@ final class Schedule {
   }
 
   /** Steps never overlap, so a slow one delays the next. */
-  void run(Verdict verdict) {
+  void run() {
     steps.forEach(
         (at, step) -> {
           Timeline.sleep(Duration.between(Instant.now(), timeline.start.plus(at)));

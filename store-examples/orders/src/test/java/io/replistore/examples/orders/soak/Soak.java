@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,9 @@ class Soak {
   private final Duration backupInterval =
       Collections.max(List.of(Duration.ofMinutes(1), length.dividedBy(12)));
   private final Retention retention = Retention.configured();
+  private final Mode mode = Mode.configured();
+  private final Volume volume = Volume.configured();
+  private final int rate = Integer.getInteger("soak.rate", 15);
   private final Path directory = Path.of("target/soak").toAbsolutePath();
   private final Verdict verdict = new Verdict();
 
@@ -34,7 +38,7 @@ class Soak {
     Image image =
         new Image(directory.resolve("image"), Path.of(System.getProperty("soak.jar")), bug());
     try (Fleet fleet = new Fleet(directory)) {
-      fleet.provision(image, backupInterval, retention);
+      fleet.provision(image, backupInterval, retention, volume);
       try (Prometheus prometheus = new Prometheus(directory.resolve("prometheus"), fleet.all())) {
         Runtime.getRuntime()
             .addShutdownHook(
@@ -74,10 +78,18 @@ class Soak {
     Timeline timeline = new Timeline();
     ExpectedAlerts alerts = new ExpectedAlerts();
     Cost cost = new Cost(fleet);
+    Instant disaster = Instant.MAX;
+    verdict.report("mode: %s; %d orders/s".formatted(mode, rate));
     try (Resources resources = new Resources(fleet, retention);
-        Traffic traffic = new Traffic(fleet, timeline, Integer.getInteger("soak.rate", 15))) {
-      new Schedule(length, fleet, new Incidents(fleet, operator, timeline, alerts), timeline)
-          .run(verdict);
+        Traffic traffic = new Traffic(fleet, timeline, rate)) {
+      new Schedule(
+              length,
+              mode,
+              fleet,
+              new Incidents(fleet, operator, timeline, alerts),
+              timeline,
+              verdict)
+          .run();
       Timeline.Span run = new Timeline.Span(timeline.start, Instant.now());
       traffic.finish();
       Timeline.eventually("the queue is empty", () -> operator.queue("depth") == 0);
@@ -92,12 +104,21 @@ class Soak {
         instance.judgeLog(timeline, verdict);
       }
       alerts.judge(prometheus.alerts(timeline.start), verdict);
-      List<Curve> curves = resources.curves(prometheus, traffic, timeline);
+      long ordersInHistory = Math.min(traffic.accepted().size(), retention.minutes() * 60 * rate);
+      volume.judge(fleet.log(), resources.diskMib(), ordersInHistory, verdict);
+      List<Curve> curves = new ArrayList<>(resources.curves(prometheus, traffic, timeline));
+      if (mode == Mode.STEADY) {
+        curves.addAll(resources.curvesByInstance(prometheus, timeline));
+      }
       curves.forEach(curve -> curve.judge(run, verdict));
       Files.writeString(
           directory.resolve("plot.svg"), new Plot(run, timeline.faults()).draw(curves));
 
+      disaster = Instant.now();
       new Disaster(fleet, operator, timeline, backupInterval).run(traffic.accepted(), verdict);
+    } finally {
+      Instant end = disaster;
+      Warnings.report(fleet.log(), time -> timeline.isInFault(time) || time.isAfter(end), verdict);
     }
   }
 }
