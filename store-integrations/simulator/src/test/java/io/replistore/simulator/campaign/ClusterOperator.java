@@ -244,6 +244,18 @@ final class ClusterOperator {
     inTime(() -> retry(List.of(member), request));
   }
 
+  /**
+   * Waits until health reports a recipe as blocked by {@code cause}, and no longer after the
+   * release.
+   */
+  void releaseOnceBlocked(SimulatedMember member, String cause, Runnable release) {
+    Predicate<ReplicatedStore> isBlocked =
+        store -> store.cluster().localHealth().reason().contains(cause);
+    until(member, isBlocked);
+    release.run();
+    until(member, isBlocked.negate());
+  }
+
   void makeLeader(SimulatedMember voter) {
     on(voter, store -> store.cluster().transferLeadership(MemberId.of(voter.name())));
   }

@@ -216,16 +216,33 @@ final class Extremes {
     }
   }
 
+  void lowerQuota() {
+    operator.redeploy(config -> config.limits(StoreLimits.builder().quotaBytes(3 << 20).build()));
+  }
+
+  /** Adds keys until not even a small one fits. */
+  void fillWithKeys(SimulatedMember writer) {
+    int keys = 0;
+    for (int bytes = 256 << 10; bytes > 0; ) {
+      Bytes key = Bytes.utf8(PREFIX + keys++);
+      Bytes value = Bytes.of(new byte[bytes]);
+      if (!operator.attempt(writer, store -> store.kv().put(key, value))) {
+        bytes /= 4;
+        dice.sleepUpTo(500); // A compaction may free more.
+      }
+    }
+  }
+
   /** A topic fills the quota. Its expired messages still go, and a participant can still leave. */
   void fillQuota() {
-    operator.redeploy(config -> config.limits(StoreLimits.builder().quotaBytes(3 << 20).build()));
+    lowerQuota();
     SimulatedMember member = dice.pick(cluster.members());
     Topic<Bytes> topic =
         member.call(
             () -> member.store().coordination().topic("full", Codec.bytes(), o -> o.keepFor(TTL)));
+    AssignmentListener idle = partition -> {};
     Participation participation =
-        member.call(
-            () -> member.store().coordination().partitions("full", 2).join("", new IdleListener()));
+        member.call(() -> member.store().coordination().partitions("full", 2).join("", idle));
     operator.until(member, store -> participation.partitions().size() == 2);
     for (int bytes = 256 << 10; bytes > 0; bytes /= 16) {
       Bytes message = Bytes.of(new byte[bytes]);
@@ -258,17 +275,15 @@ final class Extremes {
     }
   }
 
-  private static final class IdleListener implements PartitionListener {
+  /** A listener that hands over at once. */
+  interface AssignmentListener extends PartitionListener {
     @Override
-    public void onAssigned(HeldPartition partition) {}
-
-    @Override
-    public CompletionStage<?> onRevoked(HeldPartition partition) {
+    default CompletionStage<?> onRevoked(HeldPartition partition) {
       return CompletableFuture.completedFuture(null);
     }
 
     @Override
-    public void onLost(HeldPartition partition, LossReason reason) {}
+    default void onLost(HeldPartition partition, LossReason reason) {}
   }
 
   /** A subscriber's member replaces its data. The subscriber gets each message once. */

@@ -1,5 +1,7 @@
 package io.replistore.simulator.campaign;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
@@ -246,6 +248,21 @@ final class MemberChanges {
     operator.inTime(stopped.get(0)::stop, stopped.get(1)::stop);
     stopped.forEach(cluster::retire);
     operator.on(pods.get(2), store -> store.kv().put("/scaled-down", ""));
+  }
+
+  /** The target drops from five voters to three while one is lost. Then another voter leaves. */
+  void removeSurplusVoters() {
+    List<SimulatedMember> added = List.of(deployment.add(), deployment.add());
+    operator.redeploy(config -> config.voters(5));
+    operator.inTime(() -> operator.awaitVoters(5));
+    cluster.retire(dice.pick(added));
+    operator.redeploy(config -> {});
+    operator.inTime(this::awaitSettled);
+
+    SimulatedMember leaving = dice.pick(operator.voters());
+    operator.on(leaving, store -> store.cluster().membership().leave(Duration.ofSeconds(30)));
+    cluster.retire(leaving);
+    assertThat(operator.voters()).containsExactlyInAnyOrderElementsOf(cluster.members());
   }
 
   boolean canGrowByPeers() {

@@ -303,7 +303,7 @@ class MixedCampaignTest {
         && cluster.members().size() == 3;
   }
 
-  private void finish(boolean mayLoseData) {
+  private void finish(boolean mayAddIncident) {
     ledger.stop();
     if (dice.oneIn(5)) {
       // The next write often repairs a member that is stuck, and so would hide that.
@@ -311,8 +311,13 @@ class MixedCampaignTest {
     }
     onEachInstance(ledger::verify);
     operator.inTime(changes::awaitSettled);
-    if (mayLoseData && dice.oneIn(12)) {
+    if (mayAddIncident && dice.oneIn(12)) {
       disasters.leaveLastCopyOnLearner();
+    } else if (mayAddIncident) {
+      for (RecipeIncident incident : RecipeIncident.draw(dice, plan)) {
+        incident.run(operator);
+        onEachInstance(ledger::verify);
+      }
     }
   }
 }

@@ -11,6 +11,7 @@ enum RareIncident {
   LOST_PROMOTION,
   DEMOTION,
   SCALE_DOWN,
+  SURPLUS_VOTERS,
   DELETED_DIRECTORY,
   MISPLACED_CLONE,
   DISPUTE,
@@ -21,7 +22,7 @@ enum RareIncident {
   BLOCKED_LISTENER,
   LONG_TAIL,
   SLOW_NETWORK,
-  FULL_QUOTA,
+  PARTITIONED_CONSUMER,
   REPAIR_UNDER_SUBSCRIPTION;
 
   static void runAny(ClusterOperator operator, MemberChanges changes) {
@@ -29,18 +30,19 @@ enum RareIncident {
     List<RareIncident> possible =
         Stream.of(values()).filter(one -> one.isPossible(plan.hasAutopilot())).toList();
     // Few seeds have an autopilot, so they prefer the incidents that need one.
-    boolean needsAutopilot = plan.hasAutopilot() && operator.dice.oneIn(2);
+    boolean needsAutopilot = plan.hasAutopilot() && !operator.dice.oneIn(6);
     operator
         .dice
-        .pick(needsAutopilot ? List.of(DEMOTION, SCALE_DOWN) : possible)
+        .pick(needsAutopilot ? List.of(DEMOTION, SCALE_DOWN, SURPLUS_VOTERS) : possible)
         .run(operator, changes);
   }
 
   /** The autopilot would replace a member that these incidents keep away for long. */
   boolean isPossible(boolean hasAutopilot) {
     return switch (this) {
-      case DEMOTION, SCALE_DOWN -> hasAutopilot;
-      case LOST_PROMOTION, DISPUTE, LONG_TAIL, LOST_TERM, PARTIAL_BATCH -> !hasAutopilot;
+      case DEMOTION, SCALE_DOWN, SURPLUS_VOTERS -> hasAutopilot;
+      case LOST_PROMOTION, DISPUTE, LONG_TAIL, LOST_TERM, PARTIAL_BATCH, PARTITIONED_CONSUMER ->
+          !hasAutopilot;
       default -> true;
     };
   }
@@ -53,6 +55,7 @@ enum RareIncident {
       case LOST_PROMOTION -> changes.losePromotedLearner();
       case DEMOTION -> changes.demoteVoter();
       case SCALE_DOWN -> changes.scaleDown();
+      case SURPLUS_VOTERS -> changes.removeSurplusVoters();
       case DELETED_DIRECTORY -> mishaps.deleteWhileRunning();
       case MISPLACED_CLONE -> mishaps.misplaceClone();
       case DISPUTE -> mishaps.replaceDisputedData();
@@ -62,8 +65,8 @@ enum RareIncident {
       case PARTIAL_BATCH -> extremes.crashInLargeBatch();
       case BLOCKED_LISTENER -> extremes.blockListener();
       case LONG_TAIL -> extremes.replaceLongTail();
+      case PARTITIONED_CONSUMER -> new ClaimIncidents(operator).partitionConsumer();
       case SLOW_NETWORK -> extremes.stallLeadersNetwork();
-      case FULL_QUOTA -> extremes.fillQuota();
       case REPAIR_UNDER_SUBSCRIPTION -> extremes.repairUnderSubscription();
     }
     extremes.cleanUp();

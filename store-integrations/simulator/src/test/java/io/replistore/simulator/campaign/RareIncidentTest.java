@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each {@link RareIncident} by itself, on three voters with default options. */
+/** Each {@link RareIncident} and {@link RecipeIncident} by itself, with default options. */
 @NeedsProcesses
 @Simulated(seeds = 1)
 class RareIncidentTest {
   @ParameterizedTest
   @EnumSource
   void incident_leavesAHealthyCluster(RareIncident incident) {
-    ClusterOperator operator = deploy(!incident.isPossible(false));
+    ClusterOperator operator = deploy(3, !incident.isPossible(false));
     operator.cluster.awaitHealthy();
     MemberChanges changes = new MemberChanges(operator);
 
@@ -28,22 +28,32 @@ class RareIncidentTest {
     operator.inTime(changes::awaitSettled);
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void recipeIncident_leavesAHealthyMember(RecipeIncident incident) {
+    ClusterOperator operator = deploy(1, false);
+
+    incident.run(operator);
+
+    operator.cluster.awaitHealthy();
+  }
+
   @Test
   void founderReturnsAfterADecisionToBootstrap_theOthersJoinIt() {
-    ClusterOperator operator = deploy(false);
+    ClusterOperator operator = deploy(3, false);
 
     new MemberChanges(operator).growAfterDecision();
 
     operator.cluster.awaitHealthy();
   }
 
-  private static ClusterOperator deploy(boolean hasAutopilot) {
+  private static ClusterOperator deploy(int voters, boolean hasAutopilot) {
     Simulation simulation = Simulation.current();
     simulation.checkInvariants();
     Optional<Duration> gracePeriod = Optional.of(Duration.ofSeconds(2)).filter(any -> hasAutopilot);
     Plan plan =
         new Plan(
-            3,
+            voters,
             false,
             1,
             gracePeriod,

@@ -1,0 +1,53 @@
+package io.replistore.simulator.campaign;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Situations of an application that the workloads practically never produce. They end a seed,
+ * because each restarts the members with options of its own.
+ */
+enum RecipeIncident {
+  REMOVED_JOB,
+  FATAL_TICK,
+  SUCCEEDED_TICK,
+  HUNG_RUN,
+  UNRECORDED_RUN,
+  HUNG_LEADER,
+  STALLED_LISTENER,
+  LOST_HISTORY,
+  FAILED_START,
+  FULL_QUOTA,
+  OVERSIZED_GROUP;
+
+  /** Seeds with a single voter run most of them, because those take the least CPU time. */
+  static List<RecipeIncident> draw(Dice dice, Plan plan) {
+    if (plan.voters() == 1) {
+      return Stream.of(values()).filter(any -> dice.oneIn(2)).toList();
+    }
+    return dice.some(EnumSet.complementOf(EnumSet.of(OVERSIZED_GROUP)), dice.oneIn(4) ? 1 : 0);
+  }
+
+  void run(ClusterOperator operator) {
+    operator.simulation.note("a recipe's incident begins: " + this);
+    JobIncidents jobs = new JobIncidents(operator);
+    HolderIncidents holders = new HolderIncidents(operator);
+    ConfigIncidents configs = new ConfigIncidents(operator);
+    Extremes extremes = new Extremes(operator);
+    switch (this) {
+      case REMOVED_JOB -> jobs.sweepRemovedJob();
+      case FATAL_TICK -> jobs.crashInEachAttempt();
+      case SUCCEEDED_TICK -> jobs.handOverAfterSuccess();
+      case HUNG_RUN -> jobs.hangRun();
+      case UNRECORDED_RUN -> jobs.finishInFullStore();
+      case HUNG_LEADER -> holders.hangLeader();
+      case STALLED_LISTENER -> holders.stallListener();
+      case LOST_HISTORY -> configs.changeUnobserved();
+      case FAILED_START -> configs.failStart();
+      case FULL_QUOTA -> extremes.fillQuota();
+      case OVERSIZED_GROUP -> holders.overflowView();
+    }
+    extremes.cleanUp();
+  }
+}
