@@ -54,4 +54,9 @@ public final class Internals {
   public static void onDamaged(SimulatedProcess process) {
     process.disk().drive().markDamaged();
   }
+
+  /** The number of messages that all processes have sent. */
+  public static long messages(Simulation simulation) {
+    return simulation.world().fabric().frames();
+  }
 }

@@ -270,7 +270,6 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     metrics.onApplied(entries);
     snapshots.count(entries + skipped, bytes);
     space.onApplied(bytes);
-    requests.onApplied();
   }
 
   @Override
@@ -378,9 +377,10 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   }
 
   /** Prepares a graceful shutdown, while this member still takes part in the cluster. */
-  void transferVote() {
+  void handOver() {
     if (!environment.gate().isEnded() && context.lifecycle().isActive()) {
       cluster.autopilot().transferVote();
+      transfers.handOver();
     }
   }
 
@@ -395,8 +395,9 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   }
 
   /**
-   * Prepares a leader's shutdown. Its Raft node will ask another member to start an election, which
-   * that member can only win once the leader lease promises have been released.
+   * Prepares the shutdown of a leader that has not handed over. Its Raft node will ask another
+   * member to start an election, which that member can only win once the leader lease promises have
+   * been released.
    */
   private void leave() {
     if (!environment.gate().isEnded()) {

@@ -461,7 +461,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       deadline.begin();
     }
     try {
-      deadline.runLimited(() -> assembly().transferVote());
+      deadline.runLimited(() -> assembly().handOver());
     } finally {
       threads.beginClosing();
       closer.run();

@@ -45,6 +45,7 @@ record NodeWiring(
     connections.connect(started);
     snapshots.counts().onStarted();
     requests.connect(started);
+    started.progress().whenApplied(requests::onApplied);
     // A snapshot covers the node's applied index, which the node updates after each batch.
     started.progress().whenApplied(snapshots::check);
     RejectedSnapshots.follow(started, snapshotReads, control.replication()::transfer);
@@ -75,6 +76,7 @@ record NodeWiring(
               base.disk(),
               base.environment().gate(),
               client,
+              client::sendNotice,
               loaded -> onLoaded(loaded, created, client),
               node.logListener()));
     } catch (CorruptionException | InternalErrorException e) {
@@ -115,6 +117,7 @@ record NodeWiring(
             listener::onFailure);
     created.guardHistory(history);
     created.guardSpace(space::admitsEntries);
+    created.refreshSnapshotsBy(snapshots::refresh);
     client.guardHistory(history);
     clusterId.onLoaded(
         loaded.bootstrapLog(created::currentTerm, base.disk().baseIndex()),

@@ -83,10 +83,9 @@ record PeerRoutes(
   /** A follower responds to its callers once it has applied their writes too. */
   private @Nullable CommitPoint commitFor(Sender follower) {
     if (follower.supports(Feature.COMMIT_IN_RESPONSES)) {
-      requests.announcer().announceIfIdle();
-      return requests.commitPoint();
+      return requests.commitForResponseTo(follower.name());
     }
-    requests.announcer().announceSoon();
+    requests.announceCommit();
     return null;
   }
 

@@ -82,6 +82,7 @@ final class Endpoint implements Connection {
     if (isEnded || (peer.unreadBytes > 0 && peer.unreadBytes + frame.length() > UNREAD_BYTES_MAX)) {
       return false;
     }
+    fabric.onFrame();
     byte[] bytes = frame.encode();
     if (fabric.resets(port.machine(), peer.port.machine())) {
       reset();

@@ -56,6 +56,8 @@ public final class Fabric implements Network {
   private final Set<String> poweredOff = new HashSet<>();
   private final List<Endpoint> endpoints = new ArrayList<>();
 
+  private long frames;
+
   Fabric(Scheduler scheduler, Random random) {
     this.scheduler = scheduler;
     this.random = random;
@@ -103,6 +105,15 @@ public final class Fabric implements Network {
   public void powerOn(String machine) {
     poweredOff.remove(machine);
     List.copyOf(endpoints).forEach(endpoint -> endpoint.resume(false));
+  }
+
+  /** The number of frames that all machines have sent. */
+  public long frames() {
+    return frames;
+  }
+
+  void onFrame() {
+    frames++;
   }
 
   long now() {

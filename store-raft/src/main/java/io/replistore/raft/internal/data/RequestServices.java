@@ -30,6 +30,7 @@ import io.replistore.raft.internal.data.leader.LeaseLeader;
 import io.replistore.raft.internal.data.propose.RaftProposer;
 import io.replistore.raft.internal.data.read.CommitAnnouncer;
 import io.replistore.raft.internal.data.read.RaftReadBarrier;
+import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.GuardedNode;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.JRaftPort;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,7 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
   private final Optional<VoteGuard> guard;
   private final LeadershipTransfer transfer;
   private final CommitAnnouncer announcer;
+  private final Supplier<AppliedEntry> lastApplied;
 
   /**
    * Requests wait until a node is connected.
@@ -116,7 +119,8 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
             ? Optional.of(new VoteGuard(timing.ticker(), config.electionTimeout()))
             : Optional.empty();
     transfer = new LeadershipTransfer(context, readLease, guard);
-    announcer = new CommitAnnouncer(leadership, port, members, timing.ticker(), completer);
+    announcer = new CommitAnnouncer(leadership, port, members, timing.ticker());
+    lastApplied = () -> AppliedEntry.of(state.store().meta());
   }
 
   public RaftProposer proposer() {
@@ -139,12 +143,23 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
     return transfer;
   }
 
-  public @Nullable CommitPoint commitPoint() {
-    return port.commitPoint();
+  /** What the response to a forwarded write reports as committed; null without a node. */
+  public @Nullable CommitPoint commitForResponseTo(String member) {
+    CommitPoint commit = port.commitPoint();
+    if (commit != null) {
+      announcer.onResponse(member, commit);
+    }
+    return commit;
   }
 
-  public CommitAnnouncer announcer() {
-    return announcer;
+  /** For a waiting follower whose release reads no commit index in responses. */
+  public void announceCommit() {
+    announcer.announce(lastApplied());
+  }
+
+  private CommitPoint lastApplied() {
+    AppliedEntry entry = lastApplied.get();
+    return new CommitPoint(entry.index(), entry.term());
   }
 
   @Override
@@ -195,7 +210,7 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
   /** Entries were applied. Apply thread only. */
   public void onApplied() {
     if (!members.isAlone()) {
-      announcer.onApplied();
+      announcer.onApplied(lastApplied());
     }
   }
 

@@ -6,6 +6,7 @@ import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.RpcCodec;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,13 @@ public interface PeerCalls {
     public static Target at(MemberId id, String address) {
       return new Target(id, address, false);
     }
+  }
+
+  /** Opens the missing connections to {@code members}, ahead of any request. */
+  default void keepConnected(List<MemberId> members) {}
+
+  default boolean isConnected(MemberId member) {
+    return false;
   }
 
   /** Whether large requests to {@code member} are still on their way. */

@@ -32,12 +32,10 @@ public interface RaftPort {
   void confirmLeader(long term, ReadListener listener);
 
   /**
-   * Sends the commit index to {@code others} if this member is the leader.
-   *
-   * @return the members that do not learn the full commit index, because they have not acknowledged
-   *     the newest entries yet
+   * Notifies {@code member} that {@code entry}, which this member has appended as the leader, is
+   * committed.
    */
-  List<MemberId> announceCommit(List<MemberId> others);
+  void announceCommit(MemberId member, CommitPoint entry);
 
   /** Lets this follower apply what {@code commit} covers, as far as it has received it. */
   void commit(CommitPoint commit);

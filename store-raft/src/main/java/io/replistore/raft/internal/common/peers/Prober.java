@@ -114,6 +114,10 @@ public final class Prober {
                 keepsAll ? peers.names() : Set.copyOf(members.contacts()),
                 announcementNanos,
                 context.ticker().nanos()));
+    // Any voter may lead next, and a TLS handshake would then prolong the failover.
+    context
+        .calls()
+        .keepConnected(members.voters().stream().filter(id -> !id.equals(members.self())).toList());
     return pollAll(regularTargets(), timeout);
   }
 

@@ -1,31 +1,23 @@
 package io.replistore.raft.internal.data.read;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.RaftPort;
+import io.replistore.raft.internal.common.wire.CommitPoint;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Makes the leader notify its followers promptly that an entry is committed. Normally they only
  * learn this with the next entry or heartbeat. After the last write of a burst, that can take a
- * third of the election timeout, which delays watchers and reads on followers. So they get an early
- * heartbeat, and those that had not acknowledged the entry by then get further ones.
+ * third of the election timeout, which delays watchers and reads on followers. So each follower
+ * that lacks the commit index gets one notice.
  */
 public final class CommitAnnouncer {
-  /** After this long without new entries the first announcement is made. */
-  static final Duration FIRST = Duration.ofMillis(2);
-
-  /** The delay before lagging followers are notified again; doubles each time. */
-  static final Duration REPEAT_PAUSE = Duration.ofMillis(1);
-
-  /** A follower that lags for longer learns the commit index from a regular heartbeat. */
-  static final Duration REPEAT_PAUSE_MAX = Duration.ofMillis(8);
+  /** A stream of writes counts as ended after this long without an entry. */
+  static final Duration PAUSE = Duration.ofMillis(2);
 
   /**
    * An entry that is applied this long after the previous one is not expected to have a successor.
@@ -36,98 +28,76 @@ public final class CommitAnnouncer {
   private final RaftPort port;
   private final Members members;
   private final Ticker ticker;
-  private final Executor completer;
   private final AtomicBoolean isScheduled = new AtomicBoolean();
-  private final AtomicBoolean isAnnounced = new AtomicBoolean(true);
-  private volatile long proposedAtApply;
-  private volatile long appliedNanos;
-  private volatile boolean wasIdle;
-  private volatile Announcement early = new Announcement(-1, List.of());
+  private volatile Applied last;
+  private volatile Response lastResponse = new Response("", 0);
 
-  /** Only used on the thread of the ticker. */
-  private Ticker.Timer repeat = () -> {};
+  /** An applied entry, with the number of proposals and the time at which it was applied. */
+  private record Applied(CommitPoint entry, long proposals, long nanos) {}
 
-  /** A commit index that all members except those {@code behind} have been sent. */
-  private record Announcement(long index, List<MemberId> behind) {}
+  private record Response(String member, long committedIndex) {}
 
-  /** {@code completer} notifies callers of applied entries, then proposes queued commands. */
-  public CommitAnnouncer(
-      LeaderTracker leadership, RaftPort port, Members members, Ticker ticker, Executor completer) {
+  public CommitAnnouncer(LeaderTracker leadership, RaftPort port, Members members, Ticker ticker) {
     this.leadership = leadership;
     this.port = port;
     this.members = members;
     this.ticker = ticker;
-    this.completer = completer;
-    appliedNanos = ticker.nanos() - IDLE.toNanos();
-  }
-
-  /** Entries were applied. Apply thread only. */
-  public void onApplied() {
-    if (leadership.view().isLeading()) {
-      proposedAtApply = port.proposedCount();
-      long now = ticker.nanos();
-      wasIdle = now - appliedNanos >= IDLE.toNanos();
-      appliedNanos = now;
-      isAnnounced.set(false);
-      if (isScheduled.compareAndSet(false, true)) {
-        scheduleFirst();
-      }
-    }
+    last = new Applied(new CommitPoint(0, 0), 0, ticker.nanos() - IDLE.toNanos());
   }
 
   /**
-   * Announces the last applied entry because a caller on a follower is waiting for it; only once,
-   * however many wait. If another entry follows immediately, it carries the commit index instead.
+   * The response to a forwarded write carries {@code commit}, so {@code member} needs no notice.
    */
-  public void announceSoon() {
-    if (!isAnnounced.getAndSet(true)) {
-      Tasks.executeOrRun(completer, this::announceEarly);
+  public void onResponse(String member, CommitPoint commit) {
+    lastResponse = new Response(member, commit.index());
+  }
+
+  /** All entries up to {@code entry} were applied, and quick responses sent. Apply thread only. */
+  public void onApplied(CommitPoint entry) {
+    Applied before = last;
+    if (!isLeaderOf(entry) || entry.index() == before.entry().index()) {
+      return;
     }
-  }
-
-  private void announceEarly() {
-    if (isQuiet()) {
-      early = new Announcement(port.committedIndex(), port.announceCommit(members.others()));
-    }
-  }
-
-  /**
-   * Like {@link #announceSoon}, for a write whose sender learns the commit index from the response.
-   * During a stream of writes, the other members learn it from the next entry.
-   */
-  public void announceIfIdle() {
-    if (wasIdle) {
-      announceSoon();
-    }
-  }
-
-  private void scheduleFirst() {
-    long before = proposedAtApply;
-    ticker.schedule(FIRST, () -> first(before));
-  }
-
-  private void first(long proposedBefore) {
-    repeat.cancel();
-    if (proposedAtApply != proposedBefore) {
-      scheduleFirst(); // from this thread, so that apply need not wake it
+    Applied now = new Applied(entry, port.proposedCount(), ticker.nanos());
+    last = now;
+    if (now.nanos() - before.nanos() >= IDLE.toNanos()) {
+      announce(entry);
     } else {
-      isScheduled.set(false);
-      Announcement sent = early;
-      announceUntilAcknowledged(
-          sent.index() == port.committedIndex() ? sent.behind() : members.others(), REPEAT_PAUSE);
+      awaitPause(now);
     }
   }
 
-  private void announceUntilAcknowledged(List<MemberId> others, Duration pause) {
-    List<MemberId> behind = isQuiet() ? port.announceCommit(others) : List.of();
-    if (!behind.isEmpty() && pause.compareTo(REPEAT_PAUSE_MAX) <= 0) {
-      repeat =
-          ticker.schedule(pause, () -> announceUntilAcknowledged(behind, pause.multipliedBy(2)));
+  private void awaitPause(Applied applied) {
+    if (isScheduled.compareAndSet(false, true)) {
+      ticker.schedule(PAUSE, () -> afterPause(applied));
     }
   }
 
   /** A newer proposal carries the commit index, and is announced itself when it is applied. */
-  private boolean isQuiet() {
-    return port.proposedCount() == proposedAtApply && leadership.view().isLeading();
+  private void afterPause(Applied awaited) {
+    isScheduled.set(false);
+    Applied now = last;
+    if (now.entry().index() != awaited.entry().index()) {
+      awaitPause(now); // from this thread, so that apply need not wake it
+    } else if (port.proposedCount() == now.proposals()) {
+      announce(now.entry());
+    }
+  }
+
+  /** Announces a committed entry at once. Any thread. */
+  public void announce(CommitPoint entry) {
+    if (isLeaderOf(entry)) {
+      Response response = lastResponse;
+      for (MemberId other : members.others()) {
+        if (response.committedIndex() < entry.index() || !response.member().equals(other.name())) {
+          port.announceCommit(other, entry);
+        }
+      }
+    }
+  }
+
+  private boolean isLeaderOf(CommitPoint entry) {
+    LeaderTracker.View view = leadership.view();
+    return view.isLeading() && view.term() == entry.term();
   }
 }

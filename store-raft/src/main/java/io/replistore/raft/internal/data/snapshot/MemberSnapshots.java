@@ -110,6 +110,12 @@ public final class MemberSnapshots {
     policy.startEarly(isUrgent);
   }
 
+  /** Starts a snapshot for an empty member, unless the last one is recent. Never blocks. */
+  public CompletableFuture<Void> refresh() {
+    policy.refresh();
+    return policy.whenFinished();
+  }
+
   /** Completes when the snapshot in progress, if any, has ended with any result. */
   public CompletableFuture<Void> whenFinished() {
     return policy.whenFinished();

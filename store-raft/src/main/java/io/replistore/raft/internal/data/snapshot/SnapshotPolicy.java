@@ -18,6 +18,13 @@ final class SnapshotPolicy {
   /** A log of this multiple of {@code bytesMax} is truncated even if a member still needs it. */
   static final int HELD_BACK_MAX = 4;
 
+  /**
+   * An empty member executes at most about this much of the log; more costs more than a snapshot.
+   */
+  private static final long REPLAY_ENTRIES_MAX = 1_000;
+
+  private static final long REPLAY_BYTES_MAX = 1 << 20;
+
   private final long entriesMax;
 
   @GuardedBy("this")
@@ -85,7 +92,16 @@ final class SnapshotPolicy {
    * directly: jraft blocks until the apply thread's queue has space.
    */
   void check() {
-    if (tryBegin() && !Tasks.isTaken(executor, this::begin)) {
+    startIfAbove(Long.MAX_VALUE, Long.MAX_VALUE);
+  }
+
+  /** Like {@link #check}, but a snapshot is due as soon as it saves an empty member some work. */
+  void refresh() {
+    startIfAbove(REPLAY_ENTRIES_MAX, REPLAY_BYTES_MAX);
+  }
+
+  private void startIfAbove(long entriesLimit, long bytesLimit) {
+    if (tryBegin(entriesLimit, bytesLimit) && !Tasks.isTaken(executor, this::begin)) {
       // No thread is available. The next check finds the snapshot still due.
       onFinished();
     }
@@ -102,8 +118,9 @@ final class SnapshotPolicy {
     }
   }
 
-  private synchronized boolean tryBegin() {
-    boolean isDue = entries >= entriesMax || bytes >= bytesMax;
+  private synchronized boolean tryBegin(long entriesLimit, long bytesLimit) {
+    boolean isDue =
+        entries >= Math.min(entriesLimit, entriesMax) || bytes >= Math.min(bytesLimit, bytesMax);
     if (!isDue
         || !finished.isDone()
         || (bytes / HELD_BACK_MAX < bytesMax && isLogNeeded.getAsBoolean())) {

@@ -50,6 +50,7 @@ public final class GuardedNode extends NodeImpl {
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
   private volatile LongPredicate hasSpace = bytes -> true;
+  private volatile Supplier<Future<?>> snapshotRefresh = super::refreshSnapshot;
 
   /**
    * The node does nothing until {@link JRaftNode#start} initializes it.
@@ -158,6 +159,16 @@ public final class GuardedNode extends NodeImpl {
     hasSpace = fits;
   }
 
+  /** {@code refresh} starts a snapshot if the last one is outdated, without blocking. */
+  public void refreshSnapshotsBy(Supplier<Future<?>> refresh) {
+    snapshotRefresh = refresh;
+  }
+
+  @Override
+  protected Future<?> refreshSnapshot() {
+    return snapshotRefresh.get();
+  }
+
   Optional<HistoryGuard> history() {
     return history;
   }
@@ -196,6 +207,10 @@ public final class GuardedNode extends NodeImpl {
         received.onAccepted(request);
       }
       return rejection;
+    }
+    if (isHeartbeat(request) && request.getCommittedIndex() == request.getPrevLogIndex()) {
+      // A commit notice can overtake its entry, if another thread was still sending that.
+      received.expect(new CommitPoint(request.getCommittedIndex(), request.getTerm()));
     }
     // Only heartbeat responses confirm the leader for a read. Responses to entries come later and
     // do not count.

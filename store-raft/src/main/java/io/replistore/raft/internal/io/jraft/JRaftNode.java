@@ -21,6 +21,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedExcept
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RaftServerService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcClient;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.impl.AbstractClientService;
@@ -33,6 +34,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,6 +52,7 @@ public final class JRaftNode implements AutoCloseable {
   private final List<ExecutorService> appendExecutors;
   private final Heartbeats heartbeats;
   private final RaftTimers timers;
+  private final BiConsumer<MemberId, AppendEntriesRequest> notices;
   private volatile @Nullable NodeProgress progress;
 
   /** Whether the shutdown has worked off all queued writes and truncations of the log. */
@@ -61,6 +64,7 @@ public final class JRaftNode implements AutoCloseable {
    * @param disk stores its log, term, vote and snapshots
    * @param gate pauses its timers and state machine calls
    * @param client sends requests to other members
+   * @param notices sends requests that need no response
    * @param onLoaded called when the node has loaded its log and snapshot, before it participates in
    *     Raft
    * @param logListener notified of log events, on any thread
@@ -69,19 +73,21 @@ public final class JRaftNode implements AutoCloseable {
       MemberDisk disk,
       PauseGate gate,
       RpcClient client,
+      BiConsumer<MemberId, AppendEntriesRequest> notices,
       Consumer<NodeProgress> onLoaded,
       MemberDisk.LogListener logListener) {}
 
-  private JRaftNode(GuardedNode node, Members members, PauseGate gate) {
+  private JRaftNode(GuardedNode node, Members members, Environment around) {
     this.node = node;
     this.inbox = new NodeInbox(node);
     this.members = members;
+    this.notices = around.notices;
     String prefix = "replistore-" + members.self() + "-";
     // Each member's responses stay on one of them, so a stalled replicator cannot occupy both.
     appendExecutors =
         List.of(DaemonThreads.pool(prefix + "append", 1), DaemonThreads.pool(prefix + "append", 1));
     heartbeats = new Heartbeats(node, members);
-    timers = new RaftTimers(prefix, gate, heartbeats);
+    timers = new RaftTimers(prefix, around.gate, heartbeats);
   }
 
   /**
@@ -101,7 +107,7 @@ public final class JRaftNode implements AutoCloseable {
     RaftStoreConfig config = context.config();
     Members members = context.members();
     node.setVoter(members.isVoter());
-    JRaftNode started = new JRaftNode(node, members, around.gate);
+    JRaftNode started = new JRaftNode(node, members, around);
     boolean isReady = false;
     try {
       SharedExecutor.of(members.cluster()).add(node.failures());
@@ -191,7 +197,12 @@ public final class JRaftNode implements AutoCloseable {
    * returns whether it started.
    */
   public boolean transfer() {
-    return members.voters().stream()
+    return transferToAnyOf(members.voters());
+  }
+
+  /** Like {@link #transfer}, but only to one of {@code voters}. */
+  public boolean transferToAnyOf(List<MemberId> voters) {
+    return voters.stream()
         .filter(id -> !id.equals(members.self()) && isResponding(id))
         .sorted(Comparator.comparingLong(this::entriesMissingAt))
         .anyMatch(this::transferLeadershipTo);
@@ -203,7 +214,7 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /** Whether the node considers itself the leader. The state machine learns of changes later. */
-  boolean isLeading() {
+  public boolean isLeading() {
     return node.isLeader(false);
   }
 
@@ -240,9 +251,26 @@ public final class JRaftNode implements AutoCloseable {
     return PeerIds.of(members, id);
   }
 
-  /** See {@link NodeProgress#announceCommit}. */
-  boolean announceCommit(MemberId to) {
-    return progress().announceCommit(peerId(to));
+  /**
+   * Sends a heartbeat that names {@code entry} as the previous one. jraft's own heartbeats name the
+   * last acknowledged entry, so a follower that is still syncing could not commit. The notice
+   * follows the entry on its connection, and a follower that lacks the entry ignores the notice.
+   */
+  void announceCommit(MemberId to, CommitPoint entry) {
+    PeerId peer = peerId(to);
+    if (progress().hasMatched(peer)) {
+      notices.accept(
+          to,
+          AppendEntriesRequest.newBuilder()
+              .setGroupId(members.cluster())
+              .setServerId(node.getServerId().toString())
+              .setPeerId(peer.toString())
+              .setTerm(entry.term())
+              .setPrevLogTerm(entry.term())
+              .setPrevLogIndex(entry.index())
+              .setCommittedIndex(entry.index())
+              .build());
+    }
   }
 
   CommitPoint commitPoint() {

@@ -9,7 +9,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -78,11 +77,11 @@ public final class JRaftPort implements RaftPort {
   }
 
   @Override
-  public List<MemberId> announceCommit(List<MemberId> others) {
+  public void announceCommit(MemberId member, CommitPoint entry) {
     JRaftNode target = node;
-    return target == null
-        ? List.of()
-        : others.stream().filter(id -> !target.announceCommit(id)).toList();
+    if (target != null) {
+      target.announceCommit(member, entry);
+    }
   }
 
   /** What this member knows to be committed; null if it has no node. */

@@ -49,6 +49,9 @@ public record JRaftReplication(
     JRaftNode running = node.get();
     ThreadId replicator =
         running == null ? null : running.node().replicatorGroup().getReplicator(running.peerId(id));
+    if (replicator != null && Replicator.of(replicator).awaitsSnapshot()) {
+      return true;
+    }
     // A replicator can stay in this state forever after it has closed the snapshot: responses to
     // earlier requests make it close the snapshot, and it then ignores the transfer's response.
     return replicator != null

@@ -3,7 +3,6 @@ package io.replistore.raft.internal.io.jraft;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
-import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.FSMCallerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.IteratorImpl;
@@ -12,8 +11,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.BallotBoxOptions;
-import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
-import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
@@ -227,26 +224,10 @@ public record NodeProgress(
         && Utils.monotonicMs() - Replicator.getLastRpcSendTimestamp(replicator) <= silenceMillisMax;
   }
 
-  /**
-   * Sends the commit index to the follower {@code peer} in an extra heartbeat. Returns whether it
-   * learns the full commit index, which is capped at the entries that it has acknowledged. Never
-   * waits for a thread that is sending it entries, because those carry the commit index too.
-   */
-  boolean announceCommit(PeerId peer) {
+  /** Whether the follower {@code peer} has confirmed that its log continues with this leader's. */
+  boolean hasMatched(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
-    if (replicator == null || replicator.isLocked()) {
-      return false;
-    }
-    boolean hasAll = Replicator.getNextIndexUnsafe(replicator) > committedIndex();
-    replicators.sendHeartbeat(
-        peer,
-        new RpcResponseClosureAdapter<AppendEntriesResponse>() {
-          @Override
-          public void run(Status status) {
-            // Without a closure it would count as a regular one, and start a timer of its own.
-          }
-        });
-    return hasAll;
+    return replicator != null && Replicator.of(replicator).hasSucceeded();
   }
 
   /**

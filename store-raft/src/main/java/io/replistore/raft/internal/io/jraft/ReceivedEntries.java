@@ -43,8 +43,13 @@ final class ReceivedEntries {
 
   /** The leader has reported {@code commit} in a response. */
   void commit(CommitPoint commit) {
-    reported.updateAndGet(known -> known.index() > commit.index() ? known : commit);
+    expect(commit);
     advanceTo(commit);
+  }
+
+  /** Commits the entries up to {@code commit} that arrive from now on. */
+  void expect(CommitPoint commit) {
+    reported.updateAndGet(known -> known.index() > commit.index() ? known : commit);
   }
 
   private void advanceTo(CommitPoint commit) {

@@ -34,10 +34,12 @@ public final class PeerService {
   /**
    * What a handler knows besides the request.
    *
+   * @param name the sender's member name
    * @param header null if the sender runs 0.1.0
    * @param target the member that the sender has addressed
    */
-  public record Sender(@Nullable MessageHeader header, MemberId target, Duration timeout) {
+  public record Sender(
+      String name, @Nullable MessageHeader header, MemberId target, Duration timeout) {
     public boolean supports(Feature feature) {
       return header != null && header.version().supports(feature);
     }
@@ -81,12 +83,13 @@ public final class PeerService {
    *
    * @param header null if the sender runs 0.1.0
    */
-  CompletableFuture<byte[]> respond(byte[] request, @Nullable MessageHeader header) {
-    return begin(request, header)
+  CompletableFuture<byte[]> respond(byte[] request, String sender, @Nullable MessageHeader header) {
+    return begin(request, sender, header)
         .handle((done, error) -> RpcCodec.encode(done != null ? done : failure(error)));
   }
 
-  private CompletableFuture<RpcCodec.Response> begin(byte[] bytes, @Nullable MessageHeader header) {
+  private CompletableFuture<RpcCodec.Response> begin(
+      byte[] bytes, String sender, @Nullable MessageHeader header) {
     try {
       RpcCodec.Request request = RpcCodec.decodeRequest(bytes);
       boolean isForUs =
@@ -100,7 +103,8 @@ public final class PeerService {
         throw HessianReader.malformed("call");
       }
       Duration timeout = Duration.ofMillis(Math.max(1, request.timeoutMillis()));
-      return route.run(request.payload().bytes(), new Sender(header, request.target(), timeout));
+      return route.run(
+          request.payload().bytes(), new Sender(sender, header, request.target(), timeout));
     } catch (MalformedMessageException e) {
       return CompletableFuture.failedFuture(RpcCodec.Response.Failed.unreadable(e));
     } catch (StoreException | IllegalStateException e) {

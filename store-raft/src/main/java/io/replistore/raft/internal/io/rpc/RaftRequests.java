@@ -189,7 +189,9 @@ public final class RaftRequests implements RequestHandler {
         return;
       }
       CompletableFuture<Void> unused =
-          service.respond(body, null).thenAccept(response -> reply.respond(type, response));
+          service
+              .respond(body, reply.requester(), null)
+              .thenAccept(response -> reply.respond(type, response));
       return;
     }
     MessageHeader requester;
@@ -206,7 +208,7 @@ public final class RaftRequests implements RequestHandler {
     }
     CompletableFuture<Void> unused =
         service
-            .respond(MessageHeader.rest(body), requester)
+            .respond(MessageHeader.rest(body), reply.requester(), requester)
             .thenAccept(response -> reply.respond(type, peers.own().before(response)));
     peers.onRequest(requester);
   }

@@ -209,6 +209,14 @@ public final class RaftRpcClient implements RpcClient {
     }
   }
 
+  /** Sends {@code heartbeat} if {@code to} is connected, and wants no response. */
+  public void sendNotice(MemberId to, RpcRequests.AppendEntriesRequest heartbeat) {
+    if (!closed && !members.isolation().isOn()) {
+      peers.sendNotice(
+          to.name(), MessageType.APPEND, ClusterIdTag.encode(heartbeat, clusterId.own().id()));
+    }
+  }
+
   private void logSending(Endpoint to, RpcRequests.InstallSnapshotRequest offer) {
     log.info(
         "sending snapshot store={} member={} other={} index={}",

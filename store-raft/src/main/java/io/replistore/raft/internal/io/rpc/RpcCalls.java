@@ -19,6 +19,7 @@ import io.replistore.raft.internal.io.transport.call.Peers;
 import java.io.IOException;
 import java.lang.annotation.Target;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -95,6 +96,21 @@ public record RpcCalls(
               ? () -> response.complete(Optional.empty())
               : () -> response.completeExceptionally(failure));
     }
+  }
+
+  @Override
+  public void keepConnected(List<MemberId> others) {
+    Peers connected = connections.get();
+    if (connected != null) {
+      connected.keepConnected(
+          members.isolation().isOn() ? List.of() : others.stream().map(MemberId::name).toList());
+    }
+  }
+
+  @Override
+  public boolean isConnected(MemberId member) {
+    Peers connected = connections.get();
+    return connected != null && connected.isConnected(member.name());
   }
 
   @Override

@@ -18,6 +18,9 @@ public record Frame(Kind kind, int type, long id, byte[] body) {
   /** The length of a frame without its body. */
   public static final int HEAD_BYTES = 12;
 
+  /** The ID of a request that needs no response. Releases up to 0.5.0 respond nevertheless. */
+  public static final long NOTICE_ID = 0;
+
   private static final byte VERSION = 1;
   private static final byte[] NO_BODY = new byte[0];
   private static final Kind[] KINDS = Kind.values();

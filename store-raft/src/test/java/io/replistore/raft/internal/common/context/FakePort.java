@@ -42,13 +42,9 @@ public final class FakePort implements RaftPort {
   /** The members that were sent the commit index. */
   public final List<MemberId> reported = new ArrayList<>();
 
-  /** The members that have not acknowledged the newest entry. */
-  public final List<MemberId> behind = new ArrayList<>();
-
   @Override
-  public List<MemberId> announceCommit(List<MemberId> others) {
-    reported.addAll(others);
-    return others.stream().filter(behind::contains).toList();
+  public void announceCommit(MemberId member, CommitPoint entry) {
+    reported.add(member);
   }
 
   /** What responses to forwarded writes have reported as committed. */

@@ -11,11 +11,11 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.FakePort;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.wire.CommitPoint;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class CommitAnnouncerTest {
@@ -27,9 +27,8 @@ class CommitAnnouncerTest {
   private final LeaderTracker leadership = new LeaderTracker(A);
   private final FakePort port = new FakePort();
   private final Members members = new Members("test", A, Map.of(A, "a:1"));
-  private final Queue<Runnable> completer = new ArrayDeque<>();
-  private final CommitAnnouncer announcer =
-      new CommitAnnouncer(leadership, port, members, ticker, completer::add);
+
+  private final CommitAnnouncer announcer = new CommitAnnouncer(leadership, port, members, ticker);
 
   CommitAnnouncerTest() {
     List<MemberEntry> all =
@@ -41,116 +40,67 @@ class CommitAnnouncerTest {
         new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(all))));
   }
 
-  /** Runs the thread that notifies callers. */
-  private void complete() {
-    for (Runnable next = completer.poll(); next != null; next = completer.poll()) {
-      next.run();
-    }
+  @BeforeEach
+  void lead() {
+    leadership.lead(1);
   }
 
   private void proposeAndApply() {
     port.proposeSomething();
-    port.committed++;
-    announcer.onApplied();
+    announcer.onApplied(new CommitPoint(++port.committed, 1));
   }
 
   @Test
-  void onApplied_nothingFollows_isAnnouncedAfterADelay() {
-    leadership.lead(1);
+  void singleWrite_isAnnouncedAtOnceAndOnlyOnce() {
     proposeAndApply();
-    assertThat(port.reported).isEmpty();
-
-    ticker.advance(CommitAnnouncer.FIRST);
-    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER);
-  }
-
-  @Test
-  void onApplied_followerHasNotAcknowledged_isRepeatedUntilItHas() {
-    leadership.lead(1);
-    port.behind.add(LEARNER);
-    proposeAndApply();
-
-    ticker.advance(CommitAnnouncer.FIRST.plus(CommitAnnouncer.REPEAT_PAUSE));
-    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, LEARNER);
-
-    port.behind.clear();
-    ticker.advance(Duration.ofSeconds(1));
-    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, LEARNER, LEARNER);
-  }
-
-  @Test
-  void onApplied_followerNeverAcknowledges_isLeftToTheHeartbeats() {
-    leadership.lead(1);
-    port.behind.add(LEARNER);
-    proposeAndApply();
-
-    ticker.advance(Duration.ofSeconds(1));
-    assertThat(port.reported).filteredOn(LEARNER::equals).hasSize(5);
-  }
-
-  @Test
-  void announceSoon_severalWaitForOneEntry_isAnnouncedOnce() {
-    leadership.lead(1);
-    proposeAndApply();
-    announcer.announceSoon();
-    announcer.announceSoon();
-    complete();
     assertThat(port.reported).containsExactly(FOLLOWER, LEARNER);
 
-    proposeAndApply();
-    announcer.announceSoon();
-    complete();
-    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, FOLLOWER, LEARNER);
+    ticker.advance(Duration.ofSeconds(1));
+    assertThat(port.reported).hasSize(2);
   }
 
   @Test
-  void announceIfIdle_streamOfWrites_announcesOnlyTheFirstAndTheLast() {
-    leadership.lead(1);
+  void forwardedWrite_isNotAnnouncedToItsSender_butTheNextWriteIs() {
+    announcer.onResponse(FOLLOWER.name(), new CommitPoint(1, 1));
+    proposeAndApply();
+    assertThat(port.reported).containsExactly(LEARNER);
+
+    ticker.advance(CommitAnnouncer.IDLE);
+    proposeAndApply();
+    assertThat(port.reported).containsExactly(LEARNER, FOLLOWER, LEARNER);
+  }
+
+  @Test
+  void streamOfWrites_announcesOnlyTheFirstAndTheLast() {
     for (int i = 0; i < 20; i++) {
       proposeAndApply();
-      announcer.announceIfIdle();
-      complete();
-      ticker.advance(CommitAnnouncer.FIRST.dividedBy(3));
+      ticker.advance(CommitAnnouncer.PAUSE.dividedBy(3));
     }
     assertThat(port.reported).containsExactly(FOLLOWER, LEARNER);
 
-    ticker.advance(CommitAnnouncer.FIRST.multipliedBy(2));
-
+    ticker.advance(CommitAnnouncer.PAUSE.multipliedBy(2));
     assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, FOLLOWER, LEARNER);
   }
 
   @Test
-  void announceIfIdle_singleWrite_isRepeatedOnlyForMembersThatWereBehind() {
-    leadership.lead(1);
-    port.behind.add(LEARNER);
+  void anotherEntryFollows_isLeftToThatEntry() {
     proposeAndApply();
-    announcer.announceIfIdle();
-    complete();
+    port.reported.clear();
 
-    port.behind.clear();
-    ticker.advance(Duration.ofSeconds(1));
-
-    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, LEARNER);
-  }
-
-  @Test
-  void announceSoon_anotherEntryFollows_isLeftToThatEntry() {
-    leadership.lead(1);
     proposeAndApply();
-    announcer.announceSoon();
     port.proposeSomething();
-    complete();
+    ticker.advance(Duration.ofSeconds(1));
 
     assertThat(port.reported).isEmpty();
   }
 
+  /** A notice of another term would make followers take this member for that term's leader. */
   @Test
-  void announceSoon_noLongerLeader_sendsNothing() {
-    leadership.lead(1);
-    proposeAndApply();
+  void notTheLeaderOfTheEntrysTerm_sendsNothing() {
+    announcer.announce(new CommitPoint(1, 2));
     leadership.stopLeading();
-    announcer.announceSoon();
-    complete();
+    proposeAndApply();
+    ticker.advance(Duration.ofSeconds(1));
 
     assertThat(port.reported).isEmpty();
   }

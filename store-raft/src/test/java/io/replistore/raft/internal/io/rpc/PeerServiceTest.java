@@ -79,7 +79,7 @@ class PeerServiceTest {
   }
 
   private RpcCodec.Response query(byte[] bytes) {
-    return RpcCodec.decodeResponse(service.respond(bytes, null).join());
+    return RpcCodec.decodeResponse(service.respond(bytes, "b", null).join());
   }
 
   private RpcCodec.Response query(PeerCall<?, ?> kind, byte[] payload) {

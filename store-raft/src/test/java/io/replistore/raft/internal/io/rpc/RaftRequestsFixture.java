@@ -71,6 +71,11 @@ abstract class RaftRequestsFixture {
     byte[] lastBody = new byte[0];
 
     @Override
+    public String requester() {
+      return "b";
+    }
+
+    @Override
     public void respond(int type, byte[] body) {
       lastBody = body;
       replies.add("response " + type);

@@ -7,6 +7,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.value.Outcome;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
@@ -15,11 +16,18 @@ import io.replistore.raft.internal.data.RequestServices;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 
 /** Transfers leadership to a voter that the application has chosen. */
 public record LeaderTransfers(
     MemberContext context, LocalState state, RequestServices requests, MemberNode node) {
+  /** Closing continues after this long, and the other members then elect a leader by themselves. */
+  private static final Duration HAND_OVER_MAX = Duration.ofSeconds(1);
+
+  private static final Duration HAND_OVER_POLL = Duration.ofMillis(10);
+
   /** Asks the leader, which may be this member; completes when the transfer has started. */
   public CompletableFuture<Outcome> request(MemberId target, Duration timeout) {
     return requests
@@ -56,6 +64,39 @@ public record LeaderTransfers(
               return acknowledgement();
             },
             context.timing().retries()::soon);
+  }
+
+  /**
+   * Transfers the leadership of a member that is about to close, and waits for the successor's
+   * first commit. Until then this member votes and acknowledges entries, so the successor need not
+   * wait for the slowest of the remaining voters.
+   */
+  public void handOver() {
+    JRaftNode running = node.get();
+    if (running == null || !running.isLeading() || !hasQuorumWithoutSelf()) {
+      return;
+    }
+    requests.transfer().prepareAndWait();
+    if (running.transferToAnyOf(connectedVoters())) {
+      long lastOwnIndex = running.progress().lastIndex();
+      Deadline deadline = context.timing().deadline(HAND_OVER_MAX);
+      while (running.progress().committedIndex() <= lastOwnIndex
+          && !running.isLeading()
+          && hasQuorumWithoutSelf()
+          && !deadline.isOver()
+          && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(HAND_OVER_POLL.toNanos());
+      }
+    }
+  }
+
+  /** False while the whole cluster shuts down, which a hand-over would only delay. */
+  private boolean hasQuorumWithoutSelf() {
+    return connectedVoters().size() > context.members().voters().size() / 2;
+  }
+
+  private List<MemberId> connectedVoters() {
+    return context.members().voters().stream().filter(context.calls()::isConnected).toList();
   }
 
   /** Releases this member from its promise to the leader of {@code term}. */

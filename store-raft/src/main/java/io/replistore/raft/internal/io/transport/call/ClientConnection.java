@@ -100,6 +100,17 @@ final class ClientConnection implements ConnectionListener {
     pending.put(frame.id(), call);
   }
 
+  /** Sends a request that needs no response, if the connection is open and has space. */
+  synchronized void sendNotice(Frame frame) {
+    if (connection != null && endReason == null) {
+      connection.send(frame);
+    }
+  }
+
+  synchronized boolean isOpen() {
+    return connection != null && endReason == null;
+  }
+
   /** The bytes that a new request may have to wait for, in any buffer on the way. */
   synchronized long backlogBytes() {
     return requestedBytes - arrivedBytes;

@@ -69,6 +69,15 @@ final class PeerLink {
     connection().call(frame, call);
   }
 
+  /** Opens a connection ahead of the first call, unless the backoff forbids that. */
+  void connect() {
+    try {
+      connection();
+    } catch (CallFailedException e) {
+      // The next call reports the reason.
+    }
+  }
+
   /** The current connection, or a new one. */
   private synchronized ClientConnection connection() throws CallFailedException {
     ClientConnection running = current;

@@ -10,6 +10,7 @@ import io.replistore.raft.internal.io.transport.NetworkPort;
 import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.raft.internal.io.transport.call.CallFailedException.Reason;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sends calls to other members and serves theirs. Only opening and closing block. */
 public final class Peers implements AutoCloseable {
@@ -48,6 +50,7 @@ public final class Peers implements AutoCloseable {
   private final AtomicLong ids = new AtomicLong();
   private final Sweep sweep;
   private final Sweep idleSweep;
+  private volatile List<String> kept = List.of();
   private volatile boolean closed;
 
   private Peers(
@@ -87,8 +90,11 @@ public final class Peers implements AutoCloseable {
     PeerLink link = links.get(from);
     if (link != null) {
       link.onSignOfLife();
+      if (kept.contains(from)) {
+        link.connect();
+      }
     }
-    return new ServerConnection(handler, failures, local.isNameTaken());
+    return new ServerConnection(from, handler, failures, local.isNameTaken());
   }
 
   /**
@@ -104,6 +110,32 @@ public final class Peers implements AutoCloseable {
     call(link(member), type, body, timeout, listener);
   }
 
+  /** Like {@link #call}, for a request that needs no response and may be lost. */
+  public void sendNotice(String member, int type, byte[] body) {
+    ClientConnection running = connectionTo(member);
+    if (running != null) {
+      running.sendNotice(new Frame(Frame.Kind.REQUEST, type, Frame.NOTICE_ID, body));
+    }
+  }
+
+  /** Connects to {@code members} now, and whenever one of them connects to this member. */
+  public void keepConnected(List<String> members) {
+    kept = members;
+    if (!closed) {
+      members.forEach(member -> link(member).connect());
+    }
+  }
+
+  public boolean isConnected(String member) {
+    ClientConnection running = connectionTo(member);
+    return running != null && running.isOpen();
+  }
+
+  private @Nullable ClientConnection connectionTo(String member) {
+    PeerLink link = links.get(member);
+    return link == null ? null : link.current();
+  }
+
   /** Whether a request to {@code member} may have to wait for large ones that were sent before. */
   public boolean hasBacklog(String member) {
     return backlogBytes(member) >= BACKLOG_BYTES_MIN;
@@ -111,8 +143,7 @@ public final class Peers implements AutoCloseable {
 
   /** The size of the requests to {@code member} that are not known to have arrived. */
   public long backlogBytes(String member) {
-    PeerLink link = links.get(member);
-    ClientConnection running = link == null ? null : link.current();
+    ClientConnection running = connectionTo(member);
     return running == null ? 0 : running.backlogBytes();
   }
 

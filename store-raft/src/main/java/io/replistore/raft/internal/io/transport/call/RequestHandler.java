@@ -31,6 +31,9 @@ public interface RequestHandler {
    * closed.
    */
   interface Reply {
+    /** The name that the requester has stated in its handshake. */
+    String requester();
+
     void respond(int type, byte[] body);
 
     /** Rejects the request unread, for {@code reason}. */

@@ -19,6 +19,7 @@ final class ServerConnection implements ConnectionListener {
   private static final int REQUESTS_MAX = 1_024;
   private static final long REQUEST_BYTES_MAX = 32L << 20;
 
+  private final String member;
   private final RequestHandler handler;
   private final FailureLog failures;
   private final BooleanSupplier isNameTaken;
@@ -34,7 +35,9 @@ final class ServerConnection implements ConnectionListener {
   @GuardedBy("this")
   private boolean paused;
 
-  ServerConnection(RequestHandler handler, FailureLog failures, BooleanSupplier isNameTaken) {
+  ServerConnection(
+      String member, RequestHandler handler, FailureLog failures, BooleanSupplier isNameTaken) {
+    this.member = member;
     this.isNameTaken = isNameTaken;
     this.handler = handler;
     this.failures = failures;
@@ -163,6 +166,11 @@ final class ServerConnection implements ConnectionListener {
     }
 
     @Override
+    public String requester() {
+      return member;
+    }
+
+    @Override
     public void respond(int type, byte[] body) {
       reply(new Frame(Frame.Kind.RESPONSE, type, id, body));
     }
@@ -173,7 +181,7 @@ final class ServerConnection implements ConnectionListener {
     }
 
     private void reply(Frame frame) {
-      if (replied.compareAndSet(false, true)) {
+      if (id != Frame.NOTICE_ID && replied.compareAndSet(false, true)) {
         send(frame);
       }
     }
