@@ -40,5 +40,11 @@ public final class ExtensionNames {
   /** Replies with the limit at which a request was rejected. */
   public static final String LIMIT = "limit";
 
+  /**
+   * Replies that the gateway is about to stop, so that the client moves while the gateway still
+   * serves.
+   */
+  public static final String STOPPING = "stopping";
+
   private ExtensionNames() {}
 }

@@ -1,6 +1,7 @@
 package io.replistore.gateway.port;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
@@ -16,6 +17,7 @@ import io.replistore.gateway.service.CurrentTerm;
 import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.LeaderAbsence;
 import io.replistore.gateway.service.LeaseLists;
+import io.replistore.gateway.service.StopNotice;
 import io.replistore.gateway.service.flow.DelayedExecutor;
 import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.service.members.MemberMetadata;
@@ -52,6 +54,8 @@ public final class GatewayCore implements AutoCloseable {
   final CallLimiter limiter;
   final SendBudget budget;
 
+  private final Cluster cluster;
+
   /** What to close, in this order. */
   private final Deque<Subscription> parts = new ArrayDeque<>();
 
@@ -59,6 +63,7 @@ public final class GatewayCore implements AutoCloseable {
       ReplicatedStore store, GatewayConfig config, Supplier<List<String>> clientUrls) {
     own(threads::close);
     try {
+      cluster = store.cluster();
       GatewayMemory memory = GatewayMemory.of(store, config.limits());
       limits = memory.limits();
       context = openContext(store, config, limits, clientUrls);
@@ -130,7 +135,14 @@ public final class GatewayCore implements AutoCloseable {
     parts.push(part);
   }
 
-  /** Begins a graceful stop; see {@link CallLimiter#close}. */
+  /** Begins a graceful stop, during which the gateway still serves; see {@link StopNotice}. */
+  public void awaitClientsMoving() {
+    if (cluster.isReady() && cluster.members().size() > 1) {
+      limiter.stopNotice().announceAndWait();
+    }
+  }
+
+  /** Continues a graceful stop; see {@link CallLimiter#close}. */
   public void endStreams() {
     limiter.close();
   }

@@ -206,6 +206,7 @@ public final class GatewayServer implements AutoCloseable {
 
   @Override
   public void close() {
+    core.awaitClientsMoving();
     server.shutdown();
     core.endStreams();
     boolean isInterrupted = false;

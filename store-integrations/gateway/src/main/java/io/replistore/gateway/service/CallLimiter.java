@@ -47,6 +47,7 @@ public final class CallLimiter implements AutoCloseable {
   private final AtomicInteger streams = new AtomicInteger();
   private final AtomicInteger waiters = new AtomicInteger();
   private final Set<ResponseQueue<?>> open = ConcurrentHashMap.newKeySet();
+  private final StopNotice stopNotice = new StopNotice();
   private volatile boolean closed;
 
   /**
@@ -66,6 +67,10 @@ public final class CallLimiter implements AutoCloseable {
     this.authorizer = authorizer;
   }
 
+  public StopNotice stopNotice() {
+    return stopNotice;
+  }
+
   /**
    * Executes a call. Cancel the returned future if the client disconnects.
    *
@@ -75,6 +80,7 @@ public final class CallLimiter implements AutoCloseable {
   public <Q extends Message, A extends Message> CompletableFuture<A> respond(
       Call.Single<Q, A> call, Q request, Caller caller, Predicate<Throwable> isRecovered) {
     CallCounts.Running running = counts.begin(call);
+    stopNotice.onCall(caller);
     boolean hasCodes = !WITHOUT_CODES.contains(call.method().getServiceName());
     CompletableFuture<A> response =
         respondLike(
@@ -114,11 +120,25 @@ public final class CallLimiter implements AutoCloseable {
     }
     // Once it has the response, the client may send its next request, which needs the slot.
     return Outcomes.after(
-        authorizer.pass(request, caller, action),
+        afterElection(caller, () -> authorizer.pass(request, caller, action)),
         (result, failure) -> {
           place.close();
           onOver.accept(failure);
         });
+  }
+
+  /** A rejection during a hand-over would make the client back off and look for another gateway. */
+  private <A> CompletableFuture<A> afterElection(
+      Caller caller, Supplier<CompletableFuture<A>> call) {
+    return lacksLeader(caller)
+        ? CancellableFuture.always(
+            absence.afterElection(),
+            ended -> lacksLeader(caller) ? CompletableFuture.failedFuture(noLeader()) : call.get())
+        : call.get();
+  }
+
+  private static boolean lacksLeader(Caller caller) {
+    return caller.needsLeader() && caller.store().cluster().leader().isEmpty();
   }
 
   public <Q extends Message, A extends Message> Call.Requests<Q> open(
@@ -186,7 +206,7 @@ public final class CallLimiter implements AutoCloseable {
   }
 
   private Subscription enter(Caller caller, AtomicInteger open, Supplier<Subscription> reserve) {
-    if (caller.needsLeader() && caller.store().cluster().leader().isEmpty()) {
+    if (lacksLeader(caller) && !absence.isBrief()) {
       throw noLeader();
     }
     count(open, callsMax);

@@ -65,6 +65,7 @@ public final class SimulatedGateway implements AutoCloseable {
   /** Stops gracefully. */
   @Override
   public void close() {
+    core.awaitClientsMoving();
     isStopping = true;
     sockets.forEach(socket -> socket.send(Packet.GO_AWAY.frame(0)));
     core.endStreams();

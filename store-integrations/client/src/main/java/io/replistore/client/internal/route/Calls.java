@@ -250,7 +250,7 @@ public final class Calls {
               attempts.method(call.method()),
               call.request(),
               headers,
-              call.onReplies().andThen(endpoint::renewTicket));
+              call.onReplies().andThen(replies -> endpoint.onReplies(connection, replies)));
       endpoint
           .link()
           .track(call, /* isRepeatable= */ !call.kind().isWrite() || attempts.hasId(), attempt);
@@ -277,7 +277,7 @@ public final class Calls {
     }
 
     private void onFailure(Endpoint endpoint, Connection over, CallFailure failure, String token) {
-      endpoint.renewTicket(failure.replies());
+      endpoint.onReplies(over, failure.replies());
       if (attempts.onFailure(failure)) {
         retryLater(failure);
         return;

@@ -1,6 +1,7 @@
 package io.replistore.client.internal.route;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.client.internal.transport.Address;
 import io.replistore.client.internal.transport.CallFailure;
@@ -55,7 +56,7 @@ public final class Endpoint {
     UNREACHABLE
   }
 
-  private record Probe(ResponseHeader header, @Nullable Ticket ticket) {}
+  private record Probe(ResponseHeader header, @Nullable Ticket ticket, boolean isStopping) {}
 
   /** Is notified of results. */
   interface Observer {
@@ -86,6 +87,9 @@ public final class Endpoint {
 
   /** It has served, but no probe has checked its next connection yet. */
   private boolean isReconnecting;
+
+  /** The gateway at the other end of the connection still serves, but has announced its stop. */
+  private boolean isStopping;
 
   private State state = State.UNREACHABLE;
   private @Nullable Throwable failure;
@@ -135,6 +139,9 @@ public final class Endpoint {
 
   /** Describes why it should not be used. The libraries' texts for TLS mismatches get a remedy. */
   public String problem() {
+    if (isStopping && failure == null) {
+      return "the gateway is stopping";
+    }
     String text =
         failure != null
             ? String.valueOf(failure.getMessage())
@@ -165,8 +172,14 @@ public final class Endpoint {
     return ticket;
   }
 
-  /** Only a probe may change the history, because the router must agree to that. */
-  void renewTicket(Map<String, String> replies) {
+  /** Reads a gateway's replies to a call. */
+  void onReplies(Connection over, Map<String, String> replies) {
+    if (replies.containsKey(ExtensionNames.STOPPING) && uses(over) && !isStopping) {
+      isStopping = true;
+      redialer.start();
+      observer.onChanged(this);
+    }
+    // Only a probe may change the history, because the router must agree to that.
     Ticket newer = Ticket.in(replies);
     if (newer != null && ticket != null && newer.history() == ticket.history()) {
       ticket = newer;
@@ -193,7 +206,11 @@ public final class Endpoint {
 
   /** Whether any endpoint that responds is to be preferred. */
   boolean isSuspect() {
-    return misses > 0 || timeouts >= 2 || isReconnecting;
+    return misses > 0 || timeouts >= 2 || isReconnecting || isStopping;
+  }
+
+  boolean isStopping() {
+    return isStopping;
   }
 
   /** A request that needed the leader got a response. */
@@ -261,7 +278,7 @@ public final class Endpoint {
               }
               probing = null;
               if (error == null) {
-                redialer.stop();
+                redialer.runIf(isStopping);
                 observer.onChanged(this);
               } else {
                 onProbeFailed(Futures.cause(error), known == null, hasServed.getAsBoolean());
@@ -306,7 +323,7 @@ public final class Endpoint {
     if (wasServing) {
       probing = null;
       reconnection = transport.loop().schedule(PROBE_TIMEOUT, giveUp);
-      redialer.start();
+      redialer.startAfter(PROBE_TIMEOUT.dividedBy(2));
       observer.onChanged(this);
     } else {
       giveUp.run();
@@ -379,7 +396,12 @@ public final class Endpoint {
                 adaptTimeout(transport.loop().nanos() - sentNanos);
               }
             })
-        .thenApply(response -> new Probe(response.getHeader(), Ticket.in(replies)));
+        .thenApply(
+            response ->
+                new Probe(
+                    response.getHeader(),
+                    Ticket.in(replies),
+                    replies.containsKey(ExtensionNames.STOPPING)));
   }
 
   private void adaptTimeout(long latencyNanos) {
@@ -396,6 +418,7 @@ public final class Endpoint {
     failure = null;
     isReconnecting = false;
     reconnection.cancel();
+    isStopping |= probe.isStopping();
     last = probe.header();
     ticket = probe.ticket();
     cluster = new ClusterIdentity(last.getClusterId(), ticket == null ? 0 : ticket.history());
@@ -443,6 +466,7 @@ public final class Endpoint {
       draining.add(link);
       link.drain(isSuspect);
       link = null;
+      isStopping = false;
       isReconnecting = state == State.SERVING;
     }
   }
@@ -472,7 +496,11 @@ public final class Endpoint {
     @Override
     public CompletableFuture<Boolean> serves(Connection candidate) {
       return send(candidate, false, CONNECT_TIMEOUT)
-          .handle((probe, error) -> error == null || CallFailure.rejectionOf(error).needsLogin());
+          .handle(
+              (probe, error) ->
+                  error == null
+                      ? !probe.isStopping()
+                      : CallFailure.rejectionOf(error).needsLogin());
     }
 
     @Override

@@ -40,8 +40,24 @@ final class Redialer {
 
   /** Does nothing if it is running. */
   void start() {
+    startAfter(Duration.ZERO);
+  }
+
+  /**
+   * The same, while the endpoint's own reconnection gets {@code headStart}: a second handshake
+   * would slow the first.
+   */
+  void startAfter(Duration headStart) {
     if (timer == null) {
-      timer = loop.schedule(backoff.next(), this::dial);
+      timer = loop.schedule(headStart.plus(backoff.next()), this::dial);
+    }
+  }
+
+  void runIf(boolean isNeeded) {
+    if (isNeeded) {
+      start();
+    } else {
+      stop();
     }
   }
 

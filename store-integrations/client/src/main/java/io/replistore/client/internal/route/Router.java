@@ -216,7 +216,8 @@ public final class Router implements Endpoint.Observer {
     if (position.clusterId() == 0 && !mayAdoptFirst(cluster)) {
       return false;
     }
-    if (isSearching() || !position.cluster().mayBe(cluster)) {
+    boolean isBetter = endpoint.isStopping() ? current() == null : isSearching();
+    if (isBetter || !position.cluster().mayBe(cluster)) {
       choose(endpoint);
     }
     if (!endpoint.equals(chosen)) {

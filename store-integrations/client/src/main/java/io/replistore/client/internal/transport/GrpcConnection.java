@@ -80,9 +80,7 @@ final class GrpcConnection implements Connection {
         new ClientCall.Listener<>() {
           @Override
           public void onHeaders(Metadata received) {
-            if (!headers.extensions().isEmpty()) {
-              listener.onReplies(ExtensionMetadata.read(received));
-            }
+            listener.onReplies(ExtensionMetadata.read(received));
           }
 
           @Override

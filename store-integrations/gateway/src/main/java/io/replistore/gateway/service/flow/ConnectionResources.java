@@ -1,5 +1,6 @@
 package io.replistore.gateway.service.flow;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -11,13 +12,15 @@ import java.util.function.Supplier;
  * @param backlog memory for what has arrived of the waiting requests
  * @param watches memory for what may stay for ever: watches, streams and lock waiters
  * @param streams the number of its streams and lock waiters
+ * @param isOwnClient whether its probes have identified it as a {@code RemoteStore}
  */
 public record ConnectionResources(
     ClientMemory.Account requests,
     UploadQueue.Lane uploads,
     ClientMemory.Account backlog,
     ClientMemory.Account watches,
-    AtomicInteger streams) {
+    AtomicInteger streams,
+    AtomicBoolean isOwnClient) {
   /** Returns a factory of connections that share budgets of these sizes. */
   public static Supplier<ConnectionResources> sharing(long pendingBytesMax, long watchBytesMax) {
     String remedy =
@@ -36,6 +39,7 @@ public record ConnectionResources(
             uploads.lane(),
             requests.backlog(),
             watches.account(),
-            new AtomicInteger());
+            new AtomicInteger(),
+            new AtomicBoolean());
   }
 }
