@@ -41,8 +41,8 @@ public final class ExtensionNames {
   public static final String LIMIT = "limit";
 
   /**
-   * Replies that the gateway is about to stop, so that the client moves while the gateway still
-   * serves.
+   * In a probe, asks for this reply to all calls of its connection once the gateway is about to
+   * stop.
    */
   public static final String STOPPING = "stopping";
 

@@ -130,15 +130,16 @@ public final class CallLimiter implements AutoCloseable {
   /** A rejection during a hand-over would make the client back off and look for another gateway. */
   private <A> CompletableFuture<A> afterElection(
       Caller caller, Supplier<CompletableFuture<A>> call) {
-    return lacksLeader(caller)
-        ? CancellableFuture.always(
-            absence.afterElection(),
-            ended -> lacksLeader(caller) ? CompletableFuture.failedFuture(noLeader()) : call.get())
-        : call.get();
-  }
-
-  private static boolean lacksLeader(Caller caller) {
-    return caller.needsLeader() && caller.store().cluster().leader().isEmpty();
+    if (!caller.needsLeader() || !absence.isOn()) {
+      return call.get();
+    }
+    CompletableFuture<Boolean> elected = new CompletableFuture<>();
+    CancellableFuture<A> response =
+        CancellableFuture.of(elected)
+            .then(hasLeader -> hasLeader ? call.get() : CompletableFuture.failedFuture(noLeader()));
+    response.cancelWith(elected); // A call that its client has given up must not start later.
+    absence.afterElection(() -> elected.complete(!absence.isOn()));
+    return response;
   }
 
   public <Q extends Message, A extends Message> Call.Requests<Q> open(
@@ -206,7 +207,7 @@ public final class CallLimiter implements AutoCloseable {
   }
 
   private Subscription enter(Caller caller, AtomicInteger open, Supplier<Subscription> reserve) {
-    if (lacksLeader(caller) && !absence.isBrief()) {
+    if (caller.needsLeader() && absence.isLasting()) {
       throw noLeader();
     }
     count(open, callsMax);

@@ -5,10 +5,11 @@ import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Subscription;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -35,11 +36,11 @@ public final class LeaderAbsence implements AutoCloseable {
   @GuardedBy("this")
   private @Nullable Future<?> due;
 
-  @GuardedBy("this")
-  private OptionalLong beganNanos = OptionalLong.empty();
+  private volatile OptionalLong beganNanos = OptionalLong.empty();
 
+  /** The calls that wait for an election, in the order of their arrival. */
   @GuardedBy("this")
-  private CompletableFuture<Boolean> election = CompletableFuture.completedFuture(true);
+  private final List<Runnable> held = new ArrayList<>();
 
   /** Watches {@code cluster}; an election may take {@code timeout}. */
   public LeaderAbsence(Cluster cluster, ScheduledExecutorService timer, Duration timeout) {
@@ -57,42 +58,55 @@ public final class LeaderAbsence implements AutoCloseable {
     return () -> listeners.remove(own);
   }
 
-  /** Whether the leader has only just gone, possibly before the listener was called. */
-  synchronized boolean isBrief() {
-    return beganNanos.isEmpty() || System.nanoTime() - beganNanos.getAsLong() < BRIEF.toNanos();
+  /** Asks the cluster, because the application's listeners can delay the listener of this class. */
+  boolean isOn() {
+    boolean isAbsent = cluster.leader().isEmpty();
+    observe(isAbsent);
+    return isAbsent;
   }
 
-  /** Completes when there is a leader, or when its absence is no longer brief. */
-  synchronized CompletableFuture<Boolean> afterElection() {
-    if (election.isDone()) {
-      election = new CompletableFuture<>();
-      poll(election, beganNanos.orElseGet(System::nanoTime) + BRIEF.toNanos());
+  private void observe(boolean isAbsent) {
+    if (isAbsent != beganNanos.isPresent()) {
+      beganNanos = isAbsent ? OptionalLong.of(System.nanoTime()) : OptionalLong.empty();
     }
-    return election;
   }
 
-  /**
-   * The listener is not enough: the application's listeners can delay it, and it skips an aborted
-   * transfer.
-   */
-  private void poll(CompletableFuture<Boolean> ended, long endNanos) {
-    try {
-      if (cluster.leader().isPresent() || System.nanoTime() - endNanos >= 0) {
-        ended.complete(true);
-      } else {
-        Future<?> unused =
-            timer.schedule(() -> poll(ended, endNanos), POLL.toNanos(), TimeUnit.NANOSECONDS);
+  /** Whether there has been no leader for longer than a hand-over takes. */
+  boolean isLasting() {
+    return isOn() && System.nanoTime() - beganNanos.orElseGet(System::nanoTime) >= BRIEF.toNanos();
+  }
+
+  /** Runs {@code call}, which must not throw, when there is a leader or the absence is lasting. */
+  void afterElection(Runnable call) {
+    synchronized (this) {
+      held.add(call);
+      if (held.size() > 1) {
+        return;
       }
-    } catch (RuntimeException closing) {
-      ended.complete(true);
     }
+    poll();
+  }
+
+  private void poll() {
+    try {
+      if (isOn() && !isLasting()) {
+        Future<?> unused = timer.schedule(this::poll, POLL.toNanos(), TimeUnit.NANOSECONDS);
+        return;
+      }
+    } catch (RejectedExecutionException e) {
+      // The gateway is being closed, so the calls end now.
+    }
+    takeHeld().forEach(Runnable::run);
+  }
+
+  private synchronized List<Runnable> takeHeld() {
+    List<Runnable> calls = List.copyOf(held);
+    held.clear();
+    return calls;
   }
 
   private synchronized void onLeader(Optional<MemberId> leader) {
-    beganNanos =
-        leader.isPresent()
-            ? OptionalLong.empty()
-            : OptionalLong.of(beganNanos.orElseGet(System::nanoTime));
+    observe(leader.isEmpty());
     if (leader.isEmpty() && due != null && !due.isDone()) {
       // Another term without a leader: failed elections must not extend the deadline.
       return;

@@ -21,13 +21,15 @@ public final class StopNotice {
 
   /** Adds the notice to the response, if the gateway is stopping. */
   void onCall(Caller caller) {
-    AtomicBoolean readsNotice = caller.connection().isOwnClient();
-    if (readsNotice.get() || caller.extensions().get(ExtensionNames.TICKET) != null) {
+    AtomicBoolean readsNotice = caller.connection().readsStopNotice();
+    boolean isProbe = caller.extensions().get(ExtensionNames.STOPPING) != null;
+    if (isProbe) {
       readsNotice.set(true);
+    } else if (readsNotice.get()) {
       quietAtNanos = System.nanoTime() + QUIET.toNanos();
-      if (isStopping) {
-        caller.extensions().reply(ExtensionNames.STOPPING, "1");
-      }
+    }
+    if (isStopping && readsNotice.get()) {
+      caller.extensions().reply(ExtensionNames.STOPPING, "1");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.gateway.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,12 +30,16 @@ class LeaderAbsenceTest {
   private final List<String> ended = new ArrayList<>();
   private final LeaderAbsence absence = new LeaderAbsence(cluster(), timer, Duration.ofDays(1));
   private long term;
+  private volatile Optional<MemberId> knownLeader = Optional.empty();
 
   private Cluster cluster() {
     return Proxies.of(
         Cluster.class,
         store.cluster(),
         (method, args) -> {
+          if (method.getName().equals("leader")) {
+            return knownLeader;
+          }
           listeners.add((LeadershipListener) args[0]);
           return (Subscription) listeners::clear;
         });
@@ -69,5 +76,24 @@ class LeaderAbsenceTest {
     nextTerm(Optional.empty());
     first.run();
     assertThat(ended).containsExactly("stream");
+  }
+
+  @Test
+  void afterElection_leaderIsElected_runsTheCallsInTheirOrder() {
+    List<Integer> calls = new CopyOnWriteArrayList<>();
+    List.of(1, 2, 3).forEach(call -> absence.afterElection(() -> calls.add(call)));
+
+    knownLeader = Optional.of(MemberId.of("a"));
+
+    await().until(() -> calls.equals(List.of(1, 2, 3)));
+  }
+
+  @Test
+  void afterElection_listenerIsNeverCalled_absenceStillBecomesLasting() {
+    CompletableFuture<Boolean> wasLasting = new CompletableFuture<>();
+
+    absence.afterElection(() -> wasLasting.complete(absence.isLasting()));
+
+    assertThat(wasLasting.join()).isTrue();
   }
 }

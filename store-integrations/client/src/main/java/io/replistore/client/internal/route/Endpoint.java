@@ -48,6 +48,9 @@ public final class Endpoint {
   /** Receiving this much during a probe explains its delay. Small responses prove no leader. */
   private static final int DOWNLOAD_BYTES_MIN = 4 << 10;
 
+  private static final Map<String, String> PROBE_EXTENSIONS =
+      Map.of(ExtensionNames.TICKET, "1", ExtensionNames.STOPPING, "1");
+
   /** What its last probes have shown. The names are those of {@code LocalHealth}. */
   public enum State {
     SERVING,
@@ -388,7 +391,7 @@ public final class Endpoint {
     return over.call(
             KVGrpc.getTxnMethod(),
             Requests.txn(TxnRequest.when(), !isLinearizable),
-            new Connection.Headers(true, login.token(), timeout, Ticket.REQUEST),
+            new Connection.Headers(true, login.token(), timeout, PROBE_EXTENSIONS),
             replies::putAll)
         .whenComplete(
             (response, error) -> {

@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 record Ticket(long history, String text) {
   private static final int HISTORY_DIGITS = 16;
 
-  /** The extension that asks for one. */
-  static final Map<String, String> REQUEST = Map.of(ExtensionNames.TICKET, "1");
-
   static @Nullable Ticket in(Map<String, String> replies) {
     String text = replies.get(ExtensionNames.TICKET);
     return text == null

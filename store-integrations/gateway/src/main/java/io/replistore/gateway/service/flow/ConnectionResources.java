@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * @param backlog memory for what has arrived of the waiting requests
  * @param watches memory for what may stay for ever: watches, streams and lock waiters
  * @param streams the number of its streams and lock waiters
- * @param isOwnClient whether its probes have identified it as a {@code RemoteStore}
+ * @param readsStopNotice whether its probes have asked to be notified before the gateway stops
  */
 public record ConnectionResources(
     ClientMemory.Account requests,
@@ -20,7 +20,7 @@ public record ConnectionResources(
     ClientMemory.Account backlog,
     ClientMemory.Account watches,
     AtomicInteger streams,
-    AtomicBoolean isOwnClient) {
+    AtomicBoolean readsStopNotice) {
   /** Returns a factory of connections that share budgets of these sizes. */
   public static Supplier<ConnectionResources> sharing(long pendingBytesMax, long watchBytesMax) {
     String remedy =

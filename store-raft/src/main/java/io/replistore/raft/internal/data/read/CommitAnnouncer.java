@@ -8,6 +8,7 @@ import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Makes the leader notify its followers promptly that an entry is committed. Normally they only
@@ -29,6 +30,7 @@ public final class CommitAnnouncer {
   private final Members members;
   private final Ticker ticker;
   private final AtomicBoolean isScheduled = new AtomicBoolean();
+  private final AtomicLong announcedIndex = new AtomicLong();
   private volatile Applied last;
   private volatile Response lastResponse = new Response("", 0);
 
@@ -84,9 +86,9 @@ public final class CommitAnnouncer {
     }
   }
 
-  /** Announces a committed entry at once. Any thread. */
+  /** Announces a committed entry now, unless it was just announced. Any thread. */
   public void announce(CommitPoint entry) {
-    if (isLeaderOf(entry)) {
+    if (isLeaderOf(entry) && announcedIndex.getAndSet(entry.index()) != entry.index()) {
       Response response = lastResponse;
       for (MemberId other : members.others()) {
         if (response.committedIndex() < entry.index() || !response.member().equals(other.name())) {

@@ -112,7 +112,11 @@ public final class MemberSnapshots {
 
   /** Starts a snapshot for an empty member, unless the last one is recent. Never blocks. */
   public CompletableFuture<Void> refresh() {
-    policy.refresh();
+    JRaftNode running = node.get();
+    // A voter that is just restarting would have to copy the whole store.
+    if (running != null && !running.isLogNeededByAnyVoter()) {
+      policy.refresh();
+    }
     return policy.whenFinished();
   }
 

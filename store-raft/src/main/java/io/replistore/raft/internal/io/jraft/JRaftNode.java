@@ -303,6 +303,11 @@ public final class JRaftNode implements AutoCloseable {
         .anyMatch(id -> progress().isLogNeededBy(peerId(id)) && isResponding(id));
   }
 
+  /** Like {@link #isLogNeeded}, for the voters, whether or not they respond. */
+  public boolean isLogNeededByAnyVoter() {
+    return members.voters().stream().anyMatch(id -> progress().isLogNeededBy(peerId(id)));
+  }
+
   /** Whether {@code peer} responds to this leader, and needs a snapshot to catch up. */
   public boolean isSendingSnapshotTo(PeerId peer) {
     return isResponding(PeerIds.memberAt(peer)) && progress().needsSnapshot(peer);

@@ -55,6 +55,7 @@ class CommitAnnouncerTest {
     proposeAndApply();
     assertThat(port.reported).containsExactly(FOLLOWER, LEARNER);
 
+    announcer.announce(new CommitPoint(1, 1));
     ticker.advance(Duration.ofSeconds(1));
     assertThat(port.reported).hasSize(2);
   }

@@ -15,6 +15,7 @@ import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.data.RequestServices;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberNode;
+import io.replistore.raft.internal.io.jraft.NodeProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -76,11 +77,12 @@ public record LeaderTransfers(
     if (running == null || !running.isLeading() || !hasQuorumWithoutSelf()) {
       return;
     }
+    long term = running.node().currentTerm();
     requests.transfer().prepareAndWait();
     if (running.transferToAnyOf(connectedVoters())) {
-      long lastOwnIndex = running.progress().lastIndex();
+      NodeProgress progress = running.progress();
       Deadline deadline = context.timing().deadline(HAND_OVER_MAX);
-      while (running.progress().committedIndex() <= lastOwnIndex
+      while (progress.termOf(progress.committedIndex()) <= term
           && !running.isLeading()
           && hasQuorumWithoutSelf()
           && !deadline.isOver()
