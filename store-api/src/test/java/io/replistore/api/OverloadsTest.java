@@ -80,14 +80,11 @@ class OverloadsTest {
     KeyValueStore kv = recording(KeyValueStore.class, PutOptions.DEFAULT);
     AsyncKeyValueStore async = recording(AsyncKeyValueStore.class, PutOptions.DEFAULT);
 
-    kv.touch(KEY);
-    kv.touch(KEY.utf8());
-    async.touch(KEY).join();
-    async.touch(KEY.utf8()).join();
+    kv.touch(KEY.utf8(), o -> o);
+    async.touch(KEY.utf8(), o -> o).join();
 
-    assertThat(calls).hasSize(4).containsOnly(List.of("touch", KEY));
-    assertThat(List.of(Op.touch(KEY), Op.touch(KEY.utf8())))
-        .containsOnly(new Op.Put(KEY, null, PutOptions.DEFAULT));
+    assertThat(calls).hasSize(2).containsOnly(List.of("touch", KEY));
+    assertThat(Op.touch(KEY.utf8(), o -> o)).isEqualTo(new Op.Put(KEY, null, PutOptions.DEFAULT));
   }
 
   @Test

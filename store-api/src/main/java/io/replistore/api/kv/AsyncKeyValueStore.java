@@ -24,23 +24,12 @@ public interface AsyncKeyValueStore {
   CompletableFuture<PutResult> put(Bytes key, Bytes value, UnaryOperator<PutOptions> options);
 
   /**
-   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
-   * #touch(Bytes, UnaryOperator)}.
+   * Touches a key that is given as text; see {@link #touch(Bytes, UnaryOperator)}.
    *
    * @since 0.6.0
    */
-  default CompletableFuture<PutResult> touch(String key) {
-    return touch(Bytes.utf8(key));
-  }
-
-  /**
-   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
-   * #touch(Bytes, UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
-  default CompletableFuture<PutResult> touch(Bytes key) {
-    return touch(key, o -> o);
+  default CompletableFuture<PutResult> touch(String key, UnaryOperator<PutOptions> options) {
+    return touch(Bytes.utf8(key), options);
   }
 
   /**

@@ -111,23 +111,12 @@ public sealed interface Op {
   }
 
   /**
-   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
-   * #touch(Bytes, UnaryOperator)}.
+   * Touches a key that is given as text; see {@link #touch(Bytes, UnaryOperator)}.
    *
    * @since 0.6.0
    */
-  static Op touch(String key) {
-    return touch(Bytes.utf8(key));
-  }
-
-  /**
-   * Puts a key again with its current value, and detaches the key from any lease or TTL; see {@link
-   * #touch(Bytes, UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
-  static Op touch(Bytes key) {
-    return touch(key, o -> o);
+  static Op touch(String key, UnaryOperator<PutOptions> options) {
+    return touch(Bytes.utf8(key), options);
   }
 
   /**
