@@ -89,6 +89,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   private final ClusterParts cluster;
 
   private volatile @Nullable MemberConnections connections;
+  private volatile Runnable stopLogging = () -> {};
 
   /**
    * On failure, closes everything that was already opened.
@@ -287,12 +288,13 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     control.health().addListener(snapshots::check);
     space.start();
     control.startMember();
-    closer.add(
+    stopLogging =
         new MemberObserver(context, state, control.health(), snapshots.counts())
             .begin(
                 LoggerFactory.getLogger(RaftMember.class),
                 base.threads().calls(),
-                environment.gate()::isEnded));
+                environment.gate()::isEnded);
+    closer.add(stopLogging);
     control.start();
     StoreException failure = context.lifecycle().availability().reportedFailure();
     if (failure != null) {
@@ -380,6 +382,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   void handOver() {
     if (!environment.gate().isEnded() && context.lifecycle().isActive()) {
       cluster.autopilot().transferVote();
+      stopLogging.run(); // The remaining members log the election.
       transfers.handOver();
     }
   }
