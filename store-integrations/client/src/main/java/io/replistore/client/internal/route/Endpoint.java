@@ -492,6 +492,11 @@ public final class Endpoint {
     }
 
     @Override
+    public boolean isUrgent() {
+      return !isStopping || state != State.SERVING;
+    }
+
+    @Override
     public CompletableFuture<Connection> connect() {
       return Endpoint.this.connect();
     }

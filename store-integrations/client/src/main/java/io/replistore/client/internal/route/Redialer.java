@@ -20,6 +20,12 @@ final class Redialer {
   interface Owner {
     boolean isWanted();
 
+    /**
+     * False while the old connection still serves: overlapping handshakes would only slow each
+     * other.
+     */
+    boolean isUrgent();
+
     CompletableFuture<Connection> connect();
 
     CompletableFuture<Boolean> serves(Connection candidate);
@@ -64,7 +70,9 @@ final class Redialer {
   private void dial() {
     if (owner.isWanted()) {
       timer = loop.schedule(backoff.next(), this::dial);
-      CompletableFuture<?> unused = owner.connect().thenAccept(this::test);
+      if (owner.isUrgent() || candidates.isEmpty()) {
+        CompletableFuture<?> unused = owner.connect().thenAccept(this::test);
+      }
     } else {
       stop();
     }

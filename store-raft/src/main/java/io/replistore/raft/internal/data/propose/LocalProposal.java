@@ -50,6 +50,7 @@ final class LocalProposal extends PendingProposal {
   // Only changed between attempts, which are made one after the other.
   private volatile RequestId requestId;
   private volatile byte[] bytes;
+  private volatile long attemptedTerm;
   private final Backoff backoff = Retries.backoff();
 
   /**
@@ -99,6 +100,10 @@ final class LocalProposal extends PendingProposal {
     if (leader == null || (!view.isLeading() && !leadership.isFollowing())) {
       proposer.retries().when(leadership.changeFrom(view), this::attempt);
       return;
+    }
+    if (view.term() != attemptedTerm) {
+      attemptedTerm = view.term();
+      backoff.reset(); // A new leader rejects writes only until its first commit.
     }
     Attempt next = new Attempt(leader);
     if (!current.compareAndSet(waiting, next)) {
