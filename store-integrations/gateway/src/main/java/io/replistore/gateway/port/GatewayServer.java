@@ -154,6 +154,7 @@ public final class GatewayServer implements AutoCloseable {
 
   private NettyServerBuilder builder(List<ListenEndpoint> listeners, GatewayLimits limits) {
     GrpcLog.suppressClosedStreams();
+    GrpcWarmUp.runOnce(core.threads.named("warm-up"));
     NettyServerBuilder builder = NettyServerBuilder.forAddress(listeners.get(0).address());
     listeners.stream().skip(1).map(ListenEndpoint::address).forEach(builder::addListenAddress);
     return builder

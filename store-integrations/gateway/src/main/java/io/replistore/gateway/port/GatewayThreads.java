@@ -86,7 +86,7 @@ final class GatewayThreads implements AutoCloseable {
    * Shared threads: they inherit no thread-locals, such as a request's user, but use the context
    * class loader of the thread that opens the gateway.
    */
-  private ThreadFactory named(String name) {
+  ThreadFactory named(String name) {
     AtomicInteger number = new AtomicInteger();
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     return task -> {
