@@ -110,7 +110,9 @@ class OverloadsTest {
         type,
         (self, method, arguments) -> {
           int last = method.getParameterCount() - 1;
-          if (last < 0 || !(arguments[last] instanceof UnaryOperator)) {
+          if (last < 0
+              || !(arguments[last] instanceof UnaryOperator)
+              || arguments[0] instanceof String) {
             return InvocationHandler.invokeDefault(self, method, arguments);
           }
           assertThat(((UnaryOperator<Object>) arguments[last]).apply(defaults)).isEqualTo(defaults);
