@@ -61,8 +61,8 @@
     <rocksdb.version>9.11.2</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>
     <!-- Inside both kernels, relocated. protoc has the version of its library. -->
-    <netty.version>4.2.21.Final</netty.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- Inside store-raft-kernel only, relocated. -->
     <hessian.version>3.5.6</hessian.version>
     <!-- For store-simulator, and build/compatibility. -->
@@ -89,7 +89,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
-    <jackson.version>2.22.3</jackson.version>
+    <jackson.version>2.22.4</jackson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <lincheck.version>3.7</lincheck.version>
     <!-- Pins Lincheck's transitive dependencies; AssertJ needs this Byte Buddy. -->

@@ -18,9 +18,9 @@
   <properties>
     <shaded>io.replistore.gateway.shaded</shaded>
 
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <common-protos.version>2.85.0</common-protos.version>
-    <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
+    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
 
