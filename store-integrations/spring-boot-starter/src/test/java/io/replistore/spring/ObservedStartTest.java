@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -103,6 +104,22 @@ class ObservedStartTest extends StoredPropertiesFixture {
       awaitApplied(context);
       assertThat(store.status().alarms()).isEmpty();
       assertThat(context.getEnvironment().getProperty("other")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void historyWasErased_valueFailsTheStart_nextStartUsesTheValuesOfTheErasure() {
+    store.kv().put("/app/report/title", "old-secret");
+    start().close();
+    Revision rotated = store.kv().put("/app/report/title", "new-secret").revision();
+    store.coordination().admin().eraseHistory("/app/", rotated);
+    assertThat(history("/")).noneMatch(entry -> entry.value().utf8().contains("old-secret"));
+    store.kv().put("/app/report/zone", "CEST");
+    failToStart();
+
+    try (var context = start()) {
+      assertThat(context.getBean(Report.class).title()).isEqualTo("new-secret");
+      assertThat(store.status().alarms()).contains(Alarm.CONFIG_REJECTED);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.config;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
@@ -146,7 +147,8 @@ record ConfigEditor(
     Optional.ofNullable(now.entries().get(keys.prefix())).ifPresent(kept::add);
     List<Op> ops = new ValidVersions(scope.store().async(), keys).deletions(kept, now);
     ops.add(Op.delete(keys.head(Fields.Layout.BINARY)));
-    ops.add(Op.delete(keys.afterHeads()));
+    ops.add(Op.delete(keys.diffs()));
+    ops.addAll(replaceStarted(records, now));
     if (!keys.overlapValues()) {
       // Without a head, a view that is behind would record the old values again.
       HistoryHead.Version current =
@@ -158,6 +160,21 @@ record ConfigEditor(
       ops.add(Op.put(keys.head(Fields.Layout.TEXT), head.encode(Fields.Layout.TEXT)));
     }
     return ops;
+  }
+
+  /**
+   * The versions that have started may hold the secret too. The current values take their place if
+   * they fit, so that an application still has a version to return to after a later typo.
+   */
+  private List<Op> replaceStarted(List<KeyValue> records, StoredValues now) {
+    List<Bytes> started =
+        records.stream().map(KeyValue::key).filter(keys.allStarted()::contains).toList();
+    Bytes current = new KeptVersion(now.revision(), Bytes.empty(), now.content()).encode();
+    long bytesMax = Math.min(limits().valueBytesMax(), limits().requestBytesMax() / 2);
+    return (long) current.length() * started.size() <= bytesMax
+            && started.size() <= limits().txnOpsMax() / 2
+        ? started.stream().<Op>map(key -> Op.put(key, current)).toList()
+        : List.of(Op.delete(keys.allStarted()));
   }
 
   private ConfigHistory withCurrentValues(List<KeyValue> records) {

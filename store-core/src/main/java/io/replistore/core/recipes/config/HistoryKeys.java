@@ -15,7 +15,6 @@ import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -122,16 +121,15 @@ record HistoryKeys(Bytes prefix) {
     return KeyRange.closedOpen(all().start(), valid().directory());
   }
 
-  /** {@link #allButValid}, without the heads. */
-  KeyRange afterHeads() {
-    return KeyRange.closedOpen(Objects.requireNonNull(heads().endExclusive()), valid().directory());
-  }
-
   /**
    * Where releases up to 0.5.0 keep the valid versions. Most clients may read and write these keys.
    */
   KeyRange unprotected() {
     return RecipeKind.CONFIG.keys(name()).all();
+  }
+
+  KeyRange allStarted() {
+    return KeyRange.prefix(started(""));
   }
 
   Bytes started(String application) {
