@@ -48,7 +48,7 @@ public interface Admin {
   /**
    * Returns the problems that need attention in this store and the namespaces inside it, warnings
    * first. The members' health is not included. A client checks only the namespaces in which it has
-   * used recipes.
+   * used recipes, and lists the others as {@link Problem.Kind#UNCHECKED}.
    *
    * <p>The cost is bounded: the call checks 1,000 recipes per list and 100 namespaces, and cuts the
    * check short after 3 s. A limit that is reached, or a read that fails, is listed as {@link

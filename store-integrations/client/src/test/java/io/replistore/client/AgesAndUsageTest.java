@@ -2,11 +2,13 @@ package io.replistore.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
@@ -49,6 +51,16 @@ class AgesAndUsageTest {
       assertThat(client.coordination().admin().usage(prefix).parts())
           .isNotEmpty()
           .isEqualTo(last.coordination().admin().usage(prefix).parts());
+    }
+  }
+
+  @Test
+  void problems_namespaceThatOnlyOthersUse_areListedAsUnchecked() {
+    try (Server server = Server.gateway(InMemoryStore.create(), o -> o);
+        ReplicatedStore client = server.client()) {
+      assertThat(client.coordination().admin().problems())
+          .extracting(Problem::kind, Problem::severity)
+          .containsExactly(tuple(Problem.Kind.UNCHECKED, Problem.Severity.INFO));
     }
   }
 

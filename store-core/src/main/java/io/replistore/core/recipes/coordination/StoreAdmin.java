@@ -83,10 +83,10 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
 
   /** Returns whether all namespaces were found. */
   private boolean search(ProblemCheck check, Set<Bytes> namespaces) {
-    if (store.status().role() == Role.CLIENT) {
-      return false; // For each read, the server would count all keys of the range.
-    }
-    boolean isComplete = new NamespaceSearch(scope, namespaces::add).run(check::hasTime);
+    // For each read of a client, the server would count all keys of the range.
+    boolean isComplete =
+        store.status().role() != Role.CLIENT
+            && new NamespaceSearch(scope, namespaces::add).run(check::hasTime);
     if (!isComplete) {
       check.truncated(
           "keys",
