@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Timer;
 
 /** A loop on the test's thread, with a clock that only the test advances. */
-final class SimulatedLoop implements Loop {
+public final class SimulatedLoop implements Loop {
   private final ManualTicker clock = new ManualTicker();
   private final List<Throwable> failures = new ArrayList<>();
 
@@ -42,7 +42,7 @@ final class SimulatedLoop implements Loop {
         });
   }
 
-  void advance(Duration duration) {
+  public void advance(Duration duration) {
     clock.advance(duration);
     assertThat(failures).isEmpty();
   }

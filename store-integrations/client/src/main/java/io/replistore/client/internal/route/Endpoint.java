@@ -326,7 +326,7 @@ public final class Endpoint {
     if (wasServing) {
       probing = null;
       reconnection = transport.loop().schedule(PROBE_TIMEOUT, giveUp);
-      redialer.startAfter(PROBE_TIMEOUT.dividedBy(2));
+      redialer.restartAfter(PROBE_TIMEOUT.dividedBy(2));
       observer.onChanged(this);
     } else {
       giveUp.run();

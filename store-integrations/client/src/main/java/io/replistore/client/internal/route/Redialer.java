@@ -46,17 +46,21 @@ final class Redialer {
 
   /** Does nothing if it is running. */
   void start() {
-    startAfter(Duration.ZERO);
+    if (timer == null) {
+      restartAfter(Duration.ZERO);
+    }
   }
 
   /**
-   * The same, while the endpoint's own reconnection gets {@code headStart}: a second handshake
-   * would slow the first.
+   * Starts with the shortest backoff, and keeps the attempts that are running. The endpoint's own
+   * reconnection gets {@code headStart}, because a second handshake would slow the first.
    */
-  void startAfter(Duration headStart) {
-    if (timer == null) {
-      timer = loop.schedule(headStart.plus(backoff.next()), this::dial);
+  void restartAfter(Duration headStart) {
+    if (timer != null) {
+      timer.cancel();
     }
+    backoff.reset();
+    timer = loop.schedule(headStart.plus(backoff.next()), this::dial);
   }
 
   void runIf(boolean isNeeded) {
