@@ -15,6 +15,7 @@ import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Pins the counts whose product is the cost of an operation at ordinary rates. */
@@ -119,16 +120,41 @@ class OperationCostTest {
       for (int i = 0; i < overwrites; i++) {
         leader.store().kv().put("k", value);
       }
-      SimulatedMember learner = cluster.join("after-" + overwrites, config -> config);
-      var unused =
-          follower
-              .cluster()
-              .membership()
-              .addLearner(MemberId.of(learner.name()), learner.address());
-      learner.store().cluster().awaitReady(Duration.ofSeconds(30));
+      ReplicatedStore learner = addLearner("after-" + overwrites);
 
-      assertThat(learner.store().kv().get("k").utf8()).isEqualTo(value);
-      assertThat(learner.store().monitoring().puts()).isZero();
+      assertThat(learner.kv().get("k").utf8()).isEqualTo(value);
+      assertThat(learner.monitoring().puts()).isZero();
     }
+  }
+
+  @Test
+  void addLearner_voterIsDownSinceBeforeTheElection_keepsTheLogThatItNeeds(Simulation started) {
+    start(started);
+    String value = "v".repeat(50_000);
+    SimulatedMember away = cluster.member(follower.cluster().self().name());
+    Runnable overwrite =
+        () -> IntStream.range(0, 30).forEach(i -> leader.store().kv().put("k", value));
+    away.stop();
+    SimulatedMember next =
+        cluster.members().stream().filter(m -> m != leader && m != away).findAny().orElseThrow();
+    overwrite.run();
+    follower = leader.store();
+    addLearner("first"); // makes the leader take a snapshot
+    overwrite.run();
+    leader.store().cluster().transferLeadership(MemberId.of(next.name()));
+    leader.store().cluster().transferLeadership(MemberId.of(leader.name()));
+
+    addLearner("second");
+    away.restart();
+    cluster.awaitHealthy();
+
+    assertThat(away.store().monitoring().puts()).isEqualTo(60);
+  }
+
+  private ReplicatedStore addLearner(String name) {
+    SimulatedMember learner = cluster.join(name, config -> config);
+    var unused = follower.cluster().membership().addLearner(MemberId.of(name), learner.address());
+    learner.store().cluster().awaitReady(Duration.ofSeconds(30));
+    return learner.store();
   }
 }

@@ -303,9 +303,15 @@ public final class JRaftNode implements AutoCloseable {
         .anyMatch(id -> progress().isLogNeededBy(peerId(id)) && isResponding(id));
   }
 
-  /** Like {@link #isLogNeeded}, for the voters, whether or not they respond. */
+  /**
+   * Like {@link #isLogNeeded}, for the voters, whether or not they respond. A voter that has not
+   * responded to this leader yet may need any entry.
+   */
   public boolean isLogNeededByAnyVoter() {
-    return members.voters().stream().anyMatch(id -> progress().isLogNeededBy(peerId(id)));
+    return members.voters().stream()
+        .filter(id -> !id.equals(members.self()))
+        .map(this::peerId)
+        .anyMatch(peer -> progress().isLogNeededBy(peer) || !progress().hasMatched(peer));
   }
 
   /** Whether {@code peer} responds to this leader, and needs a snapshot to catch up. */
