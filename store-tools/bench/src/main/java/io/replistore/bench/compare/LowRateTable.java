@@ -14,13 +14,15 @@ import java.util.stream.IntStream;
 /**
  * The CPU time and latency of puts by one caller on a follower, at 50 requests/s.
  *
- * @param warmUpMillis how long each system first gets back-to-back puts
+ * @param warmUpPuts how many back-to-back puts each system gets first. A fixed time would leave the
+ *     slower system with less compiled code
  * @param millis the length of each turn
  */
-record LowRateTable(long warmUpMillis, long turns, long millis) {
+record LowRateTable(long warmUpPuts, long turns, long millis) {
   static final String NAME = "LOW_RATE";
 
   private static final int PER_SECOND = 50;
+  private static final long WARM_UP_STEP_MILLIS = 200;
 
   /** Measures with each of the {@code tls} settings, and returns the tables in Markdown. */
   String measure(List<Kind> kinds, List<Boolean> tls, DelayedLink link) throws Exception {
@@ -31,7 +33,7 @@ record LowRateTable(long warmUpMillis, long turns, long millis) {
         for (Kind kind : kinds) {
           Deployment deployment = new Deployment(kind, Scenario.DEPLOYMENT, link, hasTls);
           running.put(kind, deployment);
-          put(deployment.follower(), Integer.MAX_VALUE, warmUpMillis);
+          warmUp(deployment.follower());
           cost(deployment); // warms up the code that only a low rate runs
         }
         String prefix = hasTls ? "TLS, " : "plaintext, ";
@@ -47,6 +49,12 @@ record LowRateTable(long warmUpMillis, long turns, long millis) {
       }
     }
     return results.markdown("%.2f");
+  }
+
+  private void warmUp(ChildProcess caller) throws Exception {
+    for (long done = 0; done < warmUpPuts; done += successfulCalls(caller).size()) {
+      put(caller, Integer.MAX_VALUE, WARM_UP_STEP_MILLIS);
+    }
   }
 
   private Map<String, Double> cost(Deployment deployment) throws Exception {
