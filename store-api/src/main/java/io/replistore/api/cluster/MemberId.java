@@ -1,7 +1,6 @@
 package io.replistore.api.cluster;
 
 import io.replistore.api.error.InvalidConfigException;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param name 1 to 64 letters, digits, dots, underscores and hyphens
  */
 public record MemberId(String name) implements Comparable<MemberId> {
-  private static final Pattern LEGAL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
-
   /**
    * Validates the name.
    *
@@ -23,10 +20,21 @@ public record MemberId(String name) implements Comparable<MemberId> {
    *     underscores and hyphens
    */
   public MemberId {
-    if (!LEGAL.matcher(name).matches()) {
+    if (!isLegal(name)) {
       throw new InvalidConfigException(
           "member name", name, "must be 1 to 64 letters, digits, dots, underscores or hyphens");
     }
+  }
+
+  /** Avoids a regular expression, because every message between members carries a name. */
+  private static boolean isLegal(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      char c = name.charAt(i);
+      if (c >= 128 || !(Character.isLetterOrDigit(c) || c == '.' || c == '_' || c == '-')) {
+        return false;
+      }
+    }
+    return !name.isEmpty() && name.length() <= 64;
   }
 
   /**

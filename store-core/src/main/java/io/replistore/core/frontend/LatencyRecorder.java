@@ -122,7 +122,9 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
 
   @Override
   public void onLogStep(LogStep step, long nanos) {
-    listeners.forEach(listener -> listener.onLogStep(step, nanos));
+    for (TimingListener listener : listeners) {
+      listener.onLogStep(step, nanos);
+    }
   }
 
   @Override

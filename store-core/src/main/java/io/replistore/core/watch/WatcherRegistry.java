@@ -222,6 +222,9 @@ final class WatcherRegistry {
    */
   void moveHead(long revision) {
     head = revision;
+    if (parked.isEmpty() && toQuery.isEmpty()) {
+      return;
+    }
     for (HubWatcher watcher : parked.takeStartingBy(revision + 1)) {
       if (watcher.next() > revision) {
         sync(watcher);
@@ -347,6 +350,10 @@ final class WatcherRegistry {
    */
   private static final class ParkedWatchers {
     private final TreeMap<Long, Set<HubWatcher>> byStart = new TreeMap<>();
+
+    boolean isEmpty() {
+      return byStart.isEmpty();
+    }
 
     void add(HubWatcher watcher, long start) {
       byStart.computeIfAbsent(start, key -> new LinkedHashSet<>()).add(watcher);

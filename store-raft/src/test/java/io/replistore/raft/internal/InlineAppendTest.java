@@ -14,12 +14,14 @@ import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.jraft.InlineAppend;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
+import io.replistore.raft.shaded.lang.ParkingWait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +86,18 @@ class InlineAppendTest {
     assertThat(node.node().applyQueue().getBufferSize()).isEqualTo(1_024);
     assertThat(node.node().logManager().disruptor().getBufferSize()).isEqualTo(16_384);
     assertThat(node.node().fsmCaller().disruptor().getBufferSize()).isEqualTo(16_384);
+  }
+
+  @Test
+  void logAndApplyThreads_areIdle_parkWithoutAMonitor() {
+    for (String name : List.of("JRaft-LogManager-Disruptor", "JRaft-FSMCaller-Disruptor")) {
+      await()
+          .until(
+              () ->
+                  Thread.getAllStackTraces().keySet().stream()
+                      .filter(thread -> thread.getName().startsWith(name))
+                      .anyMatch(thread -> LockSupport.getBlocker(thread) instanceof ParkingWait));
+    }
   }
 
   @Test

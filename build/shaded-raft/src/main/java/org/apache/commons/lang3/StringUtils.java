@@ -62,6 +62,11 @@ public final class StringUtils {
 
   /** All parts of {@code text}; none if it is empty. The separator is a comma or a colon. */
   public static String[] splitPreserveAllTokens(String text, char separator) {
-    return isEmpty(text) ? new String[0] : text.split(String.valueOf(separator), -1);
+    // jraft splits the leader's host:port for every append, so that case avoids String.split.
+    int first = text.indexOf(separator);
+    if (first >= 0 && first == text.lastIndexOf(separator)) {
+      return new String[] {text.substring(0, first), text.substring(first + 1)};
+    }
+    return text.isEmpty() ? new String[0] : text.split(String.valueOf(separator), -1);
   }
 }

@@ -7,6 +7,7 @@ import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
 import io.replistore.raft.RaftStoreConfig;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -234,10 +235,14 @@ public final class Members {
 
   /** The names of all other members, in order. */
   public List<MemberId> others() {
-    return current().members().stream()
-        .map(MemberEntry::id)
-        .filter(id -> !id.equals(self))
-        .toList();
+    // Called for every write, so avoid a stream.
+    List<MemberId> others = new ArrayList<>();
+    for (MemberEntry member : current().members()) {
+      if (!member.id().equals(self)) {
+        others.add(member.id());
+      }
+    }
+    return others;
   }
 
   /**

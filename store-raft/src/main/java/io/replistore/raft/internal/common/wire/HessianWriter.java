@@ -22,12 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class HessianWriter {
   private final Buffer buffer;
-  private final Hessian2Output out;
   private boolean isOver;
 
   HessianWriter(int expectedBytes) {
     buffer = Buffer.take(expectedBytes);
-    out = buffer.out;
   }
 
   /**
@@ -64,19 +62,39 @@ final class HessianWriter {
   }
 
   HessianWriter putInt(int value) {
-    return write(() -> out.writeInt(value));
+    try {
+      out().writeInt(value);
+      return this;
+    } catch (IOException e) {
+      throw failure(e);
+    }
   }
 
   HessianWriter putLong(long value) {
-    return write(() -> out.writeLong(value));
+    try {
+      out().writeLong(value);
+      return this;
+    } catch (IOException e) {
+      throw failure(e);
+    }
   }
 
   HessianWriter putBoolean(boolean value) {
-    return write(() -> out.writeBoolean(value));
+    try {
+      out().writeBoolean(value);
+      return this;
+    } catch (IOException e) {
+      throw failure(e);
+    }
   }
 
   HessianWriter putString(String value) {
-    return write(() -> out.writeString(value));
+    try {
+      out().writeString(value);
+      return this;
+    } catch (IOException e) {
+      throw failure(e);
+    }
   }
 
   HessianWriter putDuration(Duration value) {
@@ -87,11 +105,13 @@ final class HessianWriter {
    * Writes the length, then the bytes, so that a reader can validate the size before it allocates.
    */
   HessianWriter putBytes(byte[] value) {
-    return write(
-        () -> {
-          out.writeInt(value.length);
-          out.writeBytes(value);
-        });
+    try {
+      out().writeInt(value.length);
+      out().writeBytes(value);
+      return this;
+    } catch (IOException e) {
+      throw failure(e);
+    }
   }
 
   HessianWriter putBytes(Bytes value) {
@@ -127,27 +147,26 @@ final class HessianWriter {
   }
 
   byte[] toByteArray() {
-    write(out::flush);
+    try {
+      out().flush();
+    } catch (IOException e) {
+      throw failure(e);
+    }
     byte[] written = buffer.toByteArray();
     isOver = true;
     buffer.release();
     return written;
   }
 
-  private HessianWriter write(Write action) {
+  private Hessian2Output out() {
     if (isOver) {
       throw new IllegalStateException("toByteArray() was already called");
     }
-    try {
-      action.run();
-      return this;
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
-    }
+    return buffer.out;
   }
 
-  @FunctionalInterface
-  private interface Write {
-    void run() throws IOException;
+  /** Each method catches by itself, because a lambda per value is slow until C2 has compiled it. */
+  private static UncheckedIOException failure(IOException cause) {
+    return new UncheckedIOException("writing to memory failed", cause);
   }
 }

@@ -84,15 +84,16 @@ final class LogQueue {
 
   private void propose(List<Waiting> batch, Batcher.InFlightBatch inFlight) {
     long term = batch.get(0).term;
-    EntryTime time =
-        timeOfEntry(term, batch.stream().anyMatch(one -> one.listener.setsDeadlines()));
+    List<byte[]> commands = new ArrayList<>(batch.size());
+    int callers = 0;
+    boolean setsDeadlines = false;
+    for (Waiting waiting : batch) {
+      commands.add(waiting.command);
+      callers += waiting.listener.isForCaller() ? 1 : 0;
+      setsDeadlines |= waiting.listener.setsDeadlines();
+    }
+    EntryTime time = timeOfEntry(term, setsDeadlines);
     try {
-      List<byte[]> commands = new ArrayList<>(batch.size());
-      int callers = 0;
-      for (Waiting one : batch) {
-        commands.add(one.command);
-        callers += one.listener.isForCaller() ? 1 : 0;
-      }
       byte[] entry = CommandCodec.join(commands, time.nanos());
       port.propose(entry, term, new Entry(batch, callers, inFlight, time));
     } finally {

@@ -186,7 +186,7 @@ public final class SpaceGuard {
       long term = context.leadership().view().term();
       return unreported.admits(term, bytes, measured.space().freeBytes(), exchange::askLeader);
     }
-    hasRejectedEntries = isLogTooLong();
+    hasRejectedEntries = measured.isLimited() && isLogTooLong();
     return !hasRejectedEntries;
   }
 

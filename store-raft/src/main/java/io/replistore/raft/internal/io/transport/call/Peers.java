@@ -10,6 +10,7 @@ import io.replistore.raft.internal.io.transport.NetworkPort;
 import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.raft.internal.io.transport.call.CallFailedException.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -237,17 +238,29 @@ public final class Peers implements AutoCloseable {
   }
 
   private boolean hasPending() {
-    return allLinks()
-        .map(PeerLink::current)
-        .anyMatch(running -> running != null && running.hasPending());
+    for (PeerLink link : allLinks()) {
+      ClientConnection running = link.current();
+      if (running != null && running.hasPending()) {
+        return true;
+      }
+    }
+    return false;
   }
 
-  private Stream<PeerLink> allLinks() {
-    return Stream.of(links, bypasses, linksByAddress).flatMap(some -> some.values().stream());
+  private List<PeerLink> allLinks() {
+    List<PeerLink> all = new ArrayList<>(links.values());
+    all.addAll(bypasses.values());
+    all.addAll(linksByAddress.values());
+    return all;
   }
 
   private void forEach(Consumer<ClientConnection> action) {
-    allLinks().map(PeerLink::current).filter(Objects::nonNull).forEach(action);
+    for (PeerLink link : allLinks()) {
+      ClientConnection running = link.current();
+      if (running != null) {
+        action.accept(running);
+      }
+    }
   }
 
   /** Closes all connections; pending calls fail. */

@@ -12,21 +12,25 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that sends through a small buffer of its thread. To send from the heap, the JDK
- * would copy each frame as a whole into direct memory, and keep that memory.
+ * A connection that sends and receives through a small buffer of its thread. To send from the heap,
+ * the JDK would copy each frame as a whole into direct memory, and keep that memory.
  */
 final class MemberChannel extends NioSocketChannel {
-  private static final int SEND_BYTES = 64 << 10;
+  private static final int TRANSFER_BYTES = 64 << 10;
   private static final int PARTS_MAX = 1_024;
 
   /** Only event loops use it, and they end with their member. */
-  private static final ThreadLocal<ByteBuffer> SENDING =
-      ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(SEND_BYTES));
+  private static final ThreadLocal<ByteBuffer> TRANSFER =
+      ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(TRANSFER_BYTES));
 
   private final ByteCounts counts;
   private final AtomicLong movedBytes = new AtomicLong();
+
+  /** The buffer of this channel's event loop, which is faster to find here. */
+  private @Nullable ByteBuffer transfer;
 
   /** Whether the last write filled the socket buffer. Only used on the event loop. */
   private boolean isFull;
@@ -82,16 +86,19 @@ final class MemberChannel extends NioSocketChannel {
   /**
    * Writes what the socket takes without blocking. Any thread, while Netty has nothing to write.
    */
-  int writeNow(ByteBuffer bytes) throws IOException {
-    int written = javaChannel().write(bytes);
-    counts.onSent(written);
-    return written;
+  void writeNow(ByteBuffer bytes) throws IOException {
+    counts.onSent(javaChannel().write(bytes));
   }
 
   @Override
   protected int doReadBytes(ByteBuf into) throws Exception {
-    int read = super.doReadBytes(into);
+    ByteBuffer receiving = transfer().clear().limit(Math.min(into.writableBytes(), TRANSFER_BYTES));
+    int read = javaChannel().read(receiving);
     int received = Math.max(0, read);
+    receiving.get(0, into.array(), into.arrayOffset() + into.writerIndex(), received);
+    into.writerIndex(into.writerIndex() + received);
+    // Netty reads again only if this read has filled the buffer.
+    unsafe().recvBufAllocHandle().attemptedBytesRead(receiving.limit());
     movedBytes.addAndGet(received);
     counts.onReceived(received);
     return read;
@@ -100,7 +107,7 @@ final class MemberChannel extends NioSocketChannel {
   @Override
   protected void doWrite(ChannelOutboundBuffer waiting) throws IOException {
     try {
-      write(waiting, SENDING.get());
+      write(waiting, transfer());
     } catch (OutOfMemoryError e) {
       // Netty would silently close only one direction. The handlers receive this error before the
       // close event.
@@ -109,13 +116,20 @@ final class MemberChannel extends NioSocketChannel {
     }
   }
 
+  private ByteBuffer transfer() {
+    if (transfer == null) {
+      transfer = TRANSFER.get();
+    }
+    return transfer;
+  }
+
   private void write(ChannelOutboundBuffer waiting, ByteBuffer sending) throws IOException {
     for (int rounds = config().getWriteSpinCount(); rounds > 0; rounds--) {
       if (waiting.isEmpty()) {
         clearOpWrite();
         return;
       }
-      ByteBuffer[] parts = waiting.nioBuffers(PARTS_MAX, SEND_BYTES);
+      ByteBuffer[] parts = waiting.nioBuffers(PARTS_MAX, TRANSFER_BYTES);
       int count = waiting.nioBufferCount();
       copy(parts, count, sending.clear());
       int written = javaChannel().write(sending.flip());

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import io.replistore.raft.shaded.netty.buffer.ByteBuf;
+import io.replistore.raft.shaded.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.replistore.raft.shaded.netty.channel.Channel;
 import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
 import io.replistore.raft.shaded.netty.channel.ChannelOption;
@@ -16,6 +17,9 @@ final class Pipelines {
 
   static void configure(Channel channel) {
     channel.config().setAllocator(HeapAllocator.INSTANCE);
+    // Netty's buffer would shrink to the size of a heartbeat, and a short entry then need two
+    // reads.
+    channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(1024, 2048, 65_536));
     channel.config().setOption(ChannelOption.TCP_NODELAY, true);
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
   }

@@ -57,25 +57,25 @@ final class TcpConnection implements Connection {
     if (!channel.isActive() || length > limits.frameBytesMax() || !take(length)) {
       return false;
     }
-    byte[] head =
-        ByteBuffer.allocate(Integer.BYTES + Frame.HEAD_BYTES)
-            .putInt(length)
-            .put(frame.head())
-            .array();
-    ByteBuf bytes = Unpooled.wrappedBuffer(head, frame.body());
-    if (direct != null && isIdle && length <= SHORT_BYTES_MAX) {
-      writeDirectly(direct.clear().put(head).put(frame.body()).flip(), bytes, length);
+    // Copying a short body costs less than a composite buffer.
+    boolean isShort = length <= SHORT_BYTES_MAX;
+    ByteBuffer start = ByteBuffer.allocate(Integer.BYTES + (isShort ? length : Frame.HEAD_BYTES));
+    start.putInt(length).put(frame.head());
+    if (!isShort) {
+      write(Unpooled.wrappedBuffer(start.array(), frame.body()), length);
+    } else if (direct != null && isIdle) {
+      writeDirectly(direct.clear().put(start.put(frame.body()).array()).flip(), length);
     } else {
-      write(bytes, length);
+      write(Unpooled.wrappedBuffer(start.put(frame.body()).array()), length);
     }
     return true;
   }
 
-  private void writeDirectly(ByteBuffer frame, ByteBuf same, int length) {
+  private void writeDirectly(ByteBuffer frame, int length) {
     try {
-      int written = ((MemberChannel) channel).writeNow(frame);
+      ((MemberChannel) channel).writeNow(frame);
       if (frame.hasRemaining()) {
-        write(same.skipBytes(written), length);
+        write(HeapAllocator.INSTANCE.heapBuffer(frame.remaining()).writeBytes(frame), length);
       } else {
         unsent.addAndGet(-length);
       }
