@@ -225,7 +225,9 @@ final class AdminCommands {
             .view("values", bytes("prefix", prefix) + parameter("revision", revision))
             .getAsJsonObject();
     output.table(values, "values", "name value");
-    output.note("To change this configuration, pass --seen " + text(values, "revision"));
+    if (revision == null) { // A preview does not show the current values that --seen stands for.
+      output.note("To change this configuration, pass --seen " + text(values, "revision"));
+    }
   }
 
   @Command(description = "Lists the versions of a configuration, newest first.")

@@ -201,7 +201,10 @@ class CtlAdminTest {
     assertThat(run(0, "problems")).contains("CONFIG_REJECTED");
     assertThat(run(0, "configurations")).contains("/flags/").doesNotContain("fast");
     assertThat(run(0, "history /flags/ --reveal")).contains("member", "200");
-    assertThat(run(0, "values /flags/ --reveal " + good)).contains("rate  200", seen());
+    assertThat(run(0, "values /flags/")).contains(seen());
+    assertThat(run(0, "values /flags/ --reveal " + good))
+        .contains("rate  200")
+        .doesNotContain("--seen");
 
     run(1, "revert /flags/ " + good + stale);
     assertThat(run(1, "revert /flags/ " + good)).contains("--seen");
