@@ -125,10 +125,11 @@ final class HandlerCall implements LossListener, NeverBlocks {
   private void fail(String error, String logged, @Nullable Throwable cause) {
     release(error, cause, true);
     log.warn(
-        "queue '{}': delivery {} of the item added at revision {} failed: {}",
+        "queue '{}': delivery {} of the item added at revision {} {}: {}",
         storage.printableName(),
         claim.deliveries(),
         claim.added().value(),
+        isClosing ? "was interrupted, and does not count" : "failed",
         logged,
         cause == null ? null : LoggedFailure.of(cause));
   }
