@@ -104,7 +104,7 @@ final class Endpoint implements Connection {
 
   private void transmit(int bytes, Runnable arrival) {
     if (!peer.isEnded) {
-      long transit = fabric.transitNanos(port.machine(), peer.port.machine(), bytes);
+      long transit = fabric.transitNanos(port.machine(), peer.port.machine());
       peer.inbox.add(new Segment(fabric.now() + transit, bytes, arrival));
       peer.unreadBytes += bytes;
       peer.port.schedule(transit, peer::deliver);

@@ -137,11 +137,13 @@ public final class Fabric implements Network {
     return link(from, to).loss > 0;
   }
 
-  /** How long a frame takes, at 1 GB/s and with retransmissions. */
-  long transitNanos(String from, String to, int bytes) {
+  /**
+   * How long a frame takes, with retransmissions. Its size does not count, because the files of a
+   * RocksDB snapshot differ by a few bytes between runs.
+   */
+  long transitNanos(String from, String to) {
     Link link = link(from, to);
-    // Rounded, because the files of a RocksDB snapshot differ by a few bytes between runs.
-    long nanos = (bytes & ~0xFFFF) + random.nextLong(link.latencyNanosMin, link.latencyNanosMax);
+    long nanos = random.nextLong(link.latencyNanosMin, link.latencyNanosMax);
     for (int lost = 0; lost < 8 && link.loss > 0 && random.nextDouble() < link.loss; lost++) {
       nanos += RETRANSMISSION_NANOS << lost;
     }

@@ -111,7 +111,7 @@ abstract class RecipeWorkload {
             JobWorkload::new,
             EphemeralWorkload::new,
             NumberWorkload::new,
-            TopicWorkload::new);
+            own -> new TopicWorkload(own, plan.tuning()));
     List<Function<Simulation, RecipeWorkload>> rare =
         List.of(
             ViewWorkload::new, BarrierWorkload::new, InspectionWorkload::new, ScanWorkload::new);

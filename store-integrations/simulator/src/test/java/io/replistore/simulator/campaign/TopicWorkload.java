@@ -27,7 +27,7 @@ import java.util.TreeMap;
 
 /** Every subscriber receives every message once and in order, unless it is notified of a gap. */
 final class TopicWorkload extends RecipeWorkload {
-  private final int messagesMax = oneIn(2) ? 3 : 10_000;
+  private final int messagesMax;
   private final List<Outcome> outcomes = new ArrayList<>();
 
   /** By revision: what was acknowledged to a publisher or delivered to any subscriber. */
@@ -36,8 +36,10 @@ final class TopicWorkload extends RecipeWorkload {
   private final List<Subscriber> subscribers = new ArrayList<>();
   private final Map<ReplicatedStore, Subscriber> latest = new IdentityHashMap<>();
 
-  TopicWorkload(Simulation simulation) {
+  TopicWorkload(Simulation simulation, Tuning tuning) {
     super(simulation);
+    // The messages of a long incident would fill a tiny quota.
+    messagesMax = oneIn(2) || tuning.hasTinyQuota() ? 3 : 10_000;
   }
 
   private final class Subscriber implements TopicListener<Long> {
