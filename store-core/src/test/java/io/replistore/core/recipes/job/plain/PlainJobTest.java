@@ -93,6 +93,27 @@ class PlainJobTest {
   }
 
   @Test
+  void dismiss_theFailureHasLeftTheRecord_aLaterSweepDeletesTheDismissal() {
+    // Each pair of failed runs is a series, which displaces the oldest one.
+    Schedule hourly = Schedule.of(time -> time.truncatedTo(ChronoUnit.HOURS).plusSeconds(3_600));
+    JobHandler flaky = run -> (runs.size() % 3 < 2 ? failing("a") : noting("a")).run(run);
+    instance().schedule("settle", hourly, flaky);
+    minutes(61);
+    assertThat(admin.dismiss(summary().id(), Instant.MIN, Instant.MAX)).isTrue();
+    assertThat(dismissals()).isOne();
+
+    clock.advance(Duration.ofDays(2));
+
+    assertThat(dismissals()).isZero();
+  }
+
+  private long dismissals() {
+    return store.kv().stream(KeyRange.prefix("/coordination/job/"))
+        .filter(entry -> entry.keyUtf8().contains("/dismiss"))
+        .count();
+  }
+
+  @Test
   void advance_runsEachTickOnceBeforeItReturns() {
     instance().schedule("settle", NIGHTLY, noting("a"));
     instance().schedule("settle", NIGHTLY, noting("b"));
