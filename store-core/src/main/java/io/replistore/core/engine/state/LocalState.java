@@ -394,9 +394,12 @@ public final class LocalState implements AutoCloseable {
 
   /** Throws if the reader of {@code copy} must stop because its data is going away. */
   public void checkReadable(StateCopy copy) {
+    // A close or a repair stops serving before it recalls the copy. Reading in the opposite order
+    // ensures that neither is mistaken for a snapshot.
+    boolean isRecalled = copy.isRecalled().getAsBoolean();
     serving.check();
     serving.checkReadable(copy.meta().revision());
-    if (copy.isRecalled().getAsBoolean()) {
+    if (isRecalled) {
       throw new UnavailableException(
           "the read was aborted because this member installed a snapshot from the leader; retry");
     }

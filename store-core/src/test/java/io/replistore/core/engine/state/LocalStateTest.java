@@ -11,6 +11,7 @@ import io.replistore.api.kv.PutOptions;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.command.Command;
 import io.replistore.core.engine.TestState;
+import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.core.time.ManualTicker;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +63,23 @@ class LocalStateTest {
     state = open();
     assertThat(state.machine().appliedIndex()).isEqualTo(1);
     state.abandon();
+  }
+
+  @Test
+  void checkReadable_storeClosesDuringTheCheck_reportsTheClose() {
+    try (LocalState state = open();
+        StateCopy copy = state.store().copy()) {
+      BooleanSupplier recalledByClose =
+          () -> {
+            state.endServing();
+            return true;
+          };
+      StateCopy racing =
+          new StateCopy(copy.meta(), copy.members(), copy.snapshot(), recalledByClose, () -> {});
+
+      assertThatThrownBy(() -> state.checkReadable(racing))
+          .isInstanceOf(StoreClosedException.class);
+    }
   }
 
   @Test
