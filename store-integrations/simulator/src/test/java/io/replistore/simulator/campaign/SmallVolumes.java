@@ -56,10 +56,19 @@ final class SmallVolumes {
   }
 
   void any() {
-    switch (dice.below(voters.size() >= 3 ? 6 : 3)) {
+    // Frequent snapshots truncate the log of a late voter, which is a documented limit.
+    boolean keepsLog = !operator.deployment.plan.tuning().takesSnapshotsOften();
+    switch (dice.below(voters.size() >= 3 ? 7 : 3)) {
       case 0, 1 -> fillWithData();
       case 2, 3 -> overwriteDuringTransfers();
       case 4 -> returnAfterDowntime();
+      case 5 -> {
+        if (keepsLog) {
+          restartFullClusterInTurn();
+        } else {
+          squeezeOneVoter();
+        }
+      }
       default -> squeezeOneVoter();
     }
     cluster.members().forEach(member -> Internals.resizeDisk(member, sufficientSize(dice), 0));
@@ -90,6 +99,21 @@ final class SmallVolumes {
         member -> member.equals(smallest) ? SMALL : voters.contains(member) ? others : AMPLE);
     List<SimulatedMember> learners = operator.othersThan(voters);
     SimulatedMember writer = dice.pick(learners.isEmpty() ? voters : learners);
+    fill(writer);
+    if (others == AMPLE && voters.size() >= 3 && !operator.deployment.plan.hasAutopilot()) {
+      fallBehindWhileFull(smallest);
+    } else {
+      if (dice.oneIn(2)) {
+        operator.shutDown(cluster.members());
+      }
+      cluster.awaitHealthy();
+    }
+    operator.inTime(() -> operator.retry(SmallVolumes::deleteAndCompact));
+    operator.inTime(() -> operator.onEach(store -> store.kv().put(Bytes.utf8(PREFIX), value)));
+    requireNoFullDisk();
+  }
+
+  private void fill(SimulatedMember writer) {
     simulation.note(writer + " adds keys until the volumes are full");
     int stored = 0;
     for (int rejected = 0; rejected < 10; ) {
@@ -101,16 +125,16 @@ final class SmallVolumes {
       requireNoFullDisk();
     }
     assertThat((long) stored * VALUE_BYTES).as("the accepted data").isGreaterThan(SMALL / 3);
-    if (others == AMPLE && voters.size() >= 3 && !operator.deployment.plan.hasAutopilot()) {
-      fallBehindWhileFull(smallest);
-    } else {
-      if (dice.oneIn(2)) {
-        operator.shutDown(cluster.members());
-      }
-      cluster.awaitHealthy();
-    }
-    operator.inTime(() -> operator.retry(SmallVolumes::deleteAndCompact));
-    operator.inTime(() -> operator.onEach(store -> store.kv().put(Bytes.utf8(PREFIX), value)));
+  }
+
+  /** No snapshot fits beside the data, so the others must keep the log for a voter that is late. */
+  void restartFullClusterInTurn() {
+    moveToVolumes(member -> SMALL);
+    fill(dice.pick(voters));
+    operator.shutDown(cluster.members());
+    operator.othersThan(List.of(dice.pick(voters))).forEach(SimulatedMember::restart);
+    simulation.sleep(Duration.ofSeconds(dice.oneOf(2, 10, 30)));
+    cluster.awaitHealthy();
     requireNoFullDisk();
   }
 
@@ -154,6 +178,25 @@ final class SmallVolumes {
     small.restart();
     operator.inTime(() -> operator.retry(List.of(small), store -> store.kv().get(PREFIX)));
     simulation.network().heal();
+    requireNoFullDisk();
+  }
+
+  /**
+   * No snapshot fits beside the member's data, so it replays a backlog that does not fit either.
+   */
+  void returnHalfFull() {
+    SimulatedMember small = dice.pick(voters);
+    moveToVolumes(member -> member.equals(small) ? SMALL : AMPLE);
+    for (int i = 0; i < SMALL / 2 / VALUE_BYTES; i++) {
+      Bytes key = Bytes.utf8(PREFIX + i);
+      operator.inTime(() -> operator.retry(List.of(small), store -> store.kv().put(key, value)));
+      dice.sleepUpTo(40);
+    }
+    List<SimulatedMember> others = operator.othersThan(List.of(small));
+    operator.shutDown(List.of(small));
+    overwrite(others);
+    small.restart();
+    simulation.sleep(Duration.ofSeconds(10));
     requireNoFullDisk();
   }
 

@@ -23,9 +23,19 @@ class SmallVolumesTest {
     start(simulation).fillWithData();
   }
 
+  @Simulated(seeds = 2)
+  void fullCluster_oneVoterRestartsLate_catchesUpFromTheLog(Simulation simulation) {
+    start(simulation).restartFullClusterInTurn();
+  }
+
   @Simulated(seeds = 4)
   void smallMember_afterDowntime_returns(Simulation simulation) {
     start(simulation).returnAfterDowntime();
+  }
+
+  @Simulated(seeds = 3)
+  void halfFullMember_replaysALongBacklog_doesNotFillItsVolume(Simulation simulation) {
+    start(simulation).returnHalfFull();
   }
 
   @Simulated(seeds = 2)

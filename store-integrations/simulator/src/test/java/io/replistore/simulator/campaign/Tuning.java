@@ -93,6 +93,11 @@ record Tuning(
     return corruptionCheckMillis > 0 && corruptionCheckMillis < 10_000;
   }
 
+  boolean takesSnapshotsOften() {
+    return snapshotEntries < DEFAULTS.snapshotEntries
+        || snapshotLogBytes < DEFAULTS.snapshotLogBytes;
+  }
+
   boolean hasTinyQuota() {
     return limits.quotaBytes() < StoreLimits.DEFAULT.quotaBytes();
   }

@@ -53,6 +53,22 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return Math.max(MIB / 4, freeBytes / 32);
   }
 
+  /**
+   * The entries after which a follower waits for the next measurement. A leader sends a backlog
+   * faster than the follower applies it, and only applied entries cause a measurement.
+   */
+  long unmeasuredBytesMax() {
+    return 4 * intervalBytes();
+  }
+
+  /**
+   * What an early snapshot must be able to free. A snapshot also truncates the log, which strands
+   * an absent member whose volume cannot hold a second copy of the state.
+   */
+  long snapshotGainMin() {
+    return 4 * intervalBytes();
+  }
+
   /** The reserve to create; 0 while the volume is far from full. */
   long reserveBytes() {
     return isTight() ? Math.min(capacity() / 16, 128 * MIB) : 0;
@@ -64,6 +80,16 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
    */
   long headroomBytes() {
     return Math.min(capacity() / 16 * 3, 192 * MIB);
+  }
+
+  /** Whether a full member has enough free space again to hold the reserve and to accept puts. */
+  boolean fitsReserve() {
+    return freeBytes >= headroomBytes() / 3 * 4;
+  }
+
+  /** This volume after files of {@code bytes} that are not part of the state have been deleted. */
+  Space without(long bytes) {
+    return new Space(freeBytes + bytes, usedBytes - bytes, stateBytes, volumeBytes);
   }
 
   /** Whether it is time to reclaim space. */

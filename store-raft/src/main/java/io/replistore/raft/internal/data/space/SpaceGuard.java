@@ -16,6 +16,7 @@ import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Decides from the volumes of all members which writes are admitted, how much history is retained,
@@ -31,6 +32,7 @@ public final class SpaceGuard {
   private final LocalState state;
   private final MemberDisk disk;
   private final MemberSnapshots snapshots;
+  private final Runnable measure;
   private final SpaceExchange exchange;
   private final DiskQuota quota = new DiskQuota();
   private final UnreportedLog unreported = new UnreportedLog();
@@ -38,6 +40,9 @@ public final class SpaceGuard {
   private volatile Measured own = new Measured(Space.unknown(0), SpaceReport.Level.AMPLE, false);
   private volatile long stateBytesMax = Space.UNLIMITED;
   private volatile boolean hasRejectedEntries;
+
+  /** The size of the entries that were accepted since the last measurement. */
+  private final AtomicLong unmeasuredBytes = new AtomicLong();
 
   /** The attempts to free space that have left this member full. */
   private final AtomicInteger attempts = new AtomicInteger();
@@ -51,8 +56,14 @@ public final class SpaceGuard {
     }
   }
 
-  public SpaceGuard(
-      MemberContext context, LocalState state, MemberDisk disk, MemberSnapshots snapshots) {
+  /** {@code measure} requests a measurement without waiting for it. */
+  SpaceGuard(
+      MemberContext context,
+      LocalState state,
+      MemberDisk disk,
+      MemberSnapshots snapshots,
+      Runnable measure) {
+    this.measure = measure;
     this.context = context;
     this.state = state;
     this.disk = disk;
@@ -67,6 +78,7 @@ public final class SpaceGuard {
       attempts.set(0);
     }
     own = new Measured(space, lacksSpace ? SpaceReport.Level.LIMITED : level, mayBeBrief);
+    unmeasuredBytes.set(0);
   }
 
   void onReclaimed(boolean isStillFull) {
@@ -177,9 +189,24 @@ public final class SpaceGuard {
         : exchange.cluster().reportOf(context.leadership().view().leader());
   }
 
-  /** Whether to accept the leader's entries. If not, this member asks the leader for a snapshot. */
+  /**
+   * Whether to accept the leader's entries now. If the whole log does not fit, this member asks the
+   * leader for a snapshot.
+   */
   public boolean admitsEntries(long bytes) {
     Measured measured = own;
+    if (measured.isLimited() && unmeasuredBytes.get() >= measured.space().unmeasuredBytesMax()) {
+      measure.run();
+      return false;
+    }
+    boolean isAdmitted = admitsLog(measured, bytes);
+    if (isAdmitted) {
+      unmeasuredBytes.addAndGet(bytes);
+    }
+    return isAdmitted;
+  }
+
+  private boolean admitsLog(Measured measured, long bytes) {
     if (leader(measured).isPresent()) {
       unreported.onReported();
     } else if (measured.isLimited()) {

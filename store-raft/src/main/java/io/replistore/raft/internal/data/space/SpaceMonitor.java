@@ -84,7 +84,7 @@ public final class SpaceMonitor implements AutoCloseable {
     this.compaction = compaction;
     this.executor = executor;
     reserve = new SpaceReserve(context.config().dataDirectory());
-    guard = new SpaceGuard(context, state, disk, snapshots);
+    guard = new SpaceGuard(context, state, disk, snapshots, this::checkSoon);
     warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
     checking = state.duties().get(DutyKind.SPACE_CHECK);
     reclaiming = state.duties().get(DutyKind.SPACE_RECLAIM);
@@ -104,8 +104,12 @@ public final class SpaceMonitor implements AutoCloseable {
     appliedBytes += bytes;
     if (appliedBytes >= last.intervalBytes()) {
       appliedBytes = 0;
-      Tasks.isTaken(executor, this::check);
+      checkSoon();
     }
+  }
+
+  private void checkSoon() {
+    Tasks.isTaken(executor, this::check);
   }
 
   /** Measures before the Raft node starts, because entries can arrive before the first check. */
@@ -229,9 +233,7 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private boolean canHoldReserve(Space space) {
     boolean isMissing = reserve.isReleased() || (reserve.bytes() == 0 && space.reserveBytes() > 0);
-    return isMissing
-        && space.freeBytes() >= space.headroomBytes() / 3 * 4
-        && (!reserve.isReleased() || canDeleteAll(space));
+    return isMissing && space.fitsReserve() && (!reserve.isReleased() || canDeleteAll(space));
   }
 
   /**
@@ -278,7 +280,7 @@ public final class SpaceMonitor implements AutoCloseable {
       isReclaiming.set(false);
       if (hasWaiters) {
         // Writes that wait cause no checks, and the next periodic one may be seconds away.
-        context.ticker().schedule(RECHECK_DELAY, () -> Tasks.isTaken(executor, this::check));
+        context.ticker().schedule(RECHECK_DELAY, this::checkSoon);
       }
     }
   }

@@ -109,7 +109,7 @@ public final class SpaceReclaimer {
     return space.isTight()
         && (isUnpinned
             || unmerged.stream().anyMatch(table -> canMerge(table, size, space))
-            || (space.isLow() && disk.obsoleteBytes() > 4 * space.intervalBytes())
+            || (space.isLow() && disk.obsoleteBytes() > space.snapshotGainMin())
             || space.freeBytes() < freeBytesMax / 5 * 4
             || Math.max(obsolete, deleted) > Math.max(size.liveBytes() / 4, space.intervalBytes()));
   }
@@ -119,7 +119,7 @@ public final class SpaceReclaimer {
     run(measure, false);
   }
 
-  private void run(Supplier<Space> measure, boolean isUrgent) {
+  private void run(Supplier<Space> measure, boolean isForMember) {
     StoreSize size = state.store().meta().size();
     long compacted = state.store().meta().compactRevision();
     if (compacted > mergedRevision) {
@@ -128,7 +128,10 @@ public final class SpaceReclaimer {
       merge(size, measure);
       mergedRevision = wasPinned || !unmerged.isEmpty() ? 0 : compacted;
     }
-    replaceSnapshot(isUrgent || measure.get().isLow());
+    Space space = measure.get();
+    if (isForMember || isSnapshotUseful(space)) {
+      replaceSnapshot(isForMember || space.isLow());
+    }
     sizeAtLastRun = size;
     freeBytesMax = measure.get().freeBytes();
   }
@@ -141,7 +144,9 @@ public final class SpaceReclaimer {
     unmerged.clear();
     state.store().flush();
     for (Table table : Table.values()) {
-      if (!canMerge(table, removed, measure.get()) && disk.obsoleteBytes() > 0) {
+      Space before = measure.get();
+      if (!canMerge(table, removed, before)
+          && canMerge(table, removed, before.without(disk.obsoleteBytes()))) {
         replaceSnapshot(true);
       }
       Space space = measure.get();
@@ -176,6 +181,14 @@ public final class SpaceReclaimer {
   private long mergedBytes(Table table, StoreSize removed) {
     long retained = state.store().meta().size().withCompacted(removed.compactedBytes()).liveBytes();
     return Math.min(retained + state.store().pinnedBytes(), disk.tableBytes(table));
+  }
+
+  private boolean isSnapshotUseful(Space space) {
+    long obsolete = disk.obsoleteBytes();
+    long missing = space.snapshotGainMin() - obsolete;
+    return missing < 0
+        || (!space.fitsReserve() && space.without(obsolete).fitsReserve())
+        || disk.logEntriesExceed(missing);
   }
 
   private void replaceSnapshot(boolean isUrgent) {

@@ -264,6 +264,11 @@ public final class DirectoryDisk implements MemberDisk {
     return files.obsoleteBytes();
   }
 
+  @Override
+  public boolean logEntriesExceed(long bytes) {
+    return Optional.ofNullable(log).filter(opened -> opened.entriesExceed(bytes)).isPresent();
+  }
+
   /**
    * A merge may rewrite its whole table, while the snapshot keeps the old files. Revisions need
    * merges least.

@@ -73,6 +73,10 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     Optional.ofNullable(storage).ifPresent(opened -> opened.limitFiles(bytes));
   }
 
+  boolean entriesExceed(long bytes) {
+    return Optional.ofNullable(storage).filter(opened -> opened.entriesExceed(bytes)).isPresent();
+  }
+
   SnapshotAdmission admission() {
     return admission;
   }

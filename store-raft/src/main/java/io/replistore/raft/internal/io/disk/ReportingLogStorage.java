@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
@@ -166,6 +168,33 @@ class ReportingLogStorage extends RocksDBLogStorage {
     try {
       RocksDB database = db();
       return database == null ? Optional.empty() : findMissingOf(database);
+    } finally {
+      readLock().unlock();
+    }
+  }
+
+  /** See {@link MemberDisk#logEntriesExceed}. */
+  boolean entriesExceed(long bytes) {
+    readLock().lock();
+    try {
+      RocksDB database = db();
+      if (database == null) {
+        return false;
+      }
+      try (ReadOptions all = new ReadOptions().setTotalOrderSeek(true);
+          RocksIterator entries = database.newIterator(defaultHandle(), all)) {
+        long left = bytes;
+        entries.seek(getKeyBytes(getFirstLogIndex()));
+        for (; entries.isValid() && left >= 0; entries.next()) {
+          left -= entries.value().length;
+        }
+        entries.status();
+        return left < 0;
+      }
+    } catch (RocksDBException e) {
+      StoreException failure = RocksDbFailures.of(directory, e);
+      listener.onFailure(failure);
+      throw failure;
     } finally {
       readLock().unlock();
     }

@@ -153,6 +153,14 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
   }
 
   /**
+   * Whether the entries in the log's files take more than {@code bytes}. Unlike {@link #logBytes},
+   * this ignores truncated entries. Reads up to that many bytes; any thread.
+   */
+  default boolean logEntriesExceed(long bytes) {
+    return false;
+  }
+
+  /**
    * Pauses the background merges that might write more than {@code bytes}, and resumes the others.
    * Blocks.
    */
