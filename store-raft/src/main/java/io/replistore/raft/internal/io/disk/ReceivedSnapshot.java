@@ -62,7 +62,7 @@ final class ReceivedSnapshot extends RetryingSnapshotStorage.Writer {
       throw new IOException(
           "checksum mismatch in received snapshot file "
               + name
-              + "; if the leader's copy is corrupt, it transfers leadership and the new leader sends its own");
+              + "; the transfer may have been interrupted. If the leader's copy is corrupt, it transfers leadership and the new leader sends its own");
     }
     // jraft ignores a failed sync of the file, and never syncs the subdirectory with its name.
     Path file = Path.of(getPath(), name);

@@ -49,14 +49,13 @@ public record JRaftReplication(
     JRaftNode running = node.get();
     ThreadId replicator =
         running == null ? null : running.node().replicatorGroup().getReplicator(running.peerId(id));
-    if (replicator != null && Replicator.of(replicator).awaitsSnapshot()) {
-      return true;
+    if (replicator == null) {
+      return false;
     }
-    // A replicator can stay in this state forever after it has closed the snapshot: responses to
-    // earlier requests make it close the snapshot, and it then ignores the transfer's response.
-    return replicator != null
-        && Replicator.of(replicator).state() == Replicator.State.Snapshot
-        && Replicator.of(replicator).snapshotReader() != null;
+    // Only the open snapshot proves a transfer. The replicator's state is Probe after any failed
+    // heartbeat, and can stay Snapshot forever after a late response has closed the snapshot.
+    Replicator sender = Replicator.of(replicator);
+    return sender.awaitsSnapshot() || sender.snapshotReader() != null;
   }
 
   @Override
