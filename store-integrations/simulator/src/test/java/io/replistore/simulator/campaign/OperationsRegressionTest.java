@@ -61,6 +61,31 @@ class OperationsRegressionTest {
   }
 
   @Test
+  void reopen_replacedDirectoryKnowsOnlyTwoVoters_repairsItself(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster(o -> o.size(2));
+    cluster.awaitHealthy();
+    SimulatedMember a = cluster.member("a");
+    a.stop();
+    a.disk().takeSnapshot();
+    cluster.awaitHealthy();
+    ReplicatedStore store = cluster.member("b").store();
+    SimulatedMember added = cluster.join("c", config -> config);
+    store.cluster().membership().add(MemberId.of("c"), added.address(), TIMEOUT);
+    a.stop();
+    a.disk().lose();
+    cluster.awaitHealthy();
+    simulation.sleep(Duration.ofSeconds(5)); // until it votes again
+    a.stop();
+    a.disk().rollBack();
+    store.kv().put("k", "newest");
+
+    cluster.awaitHealthy();
+
+    assertThat(a.store().monitoring().repairs()).isOne();
+    assertThat(a.store().kv().get("k").utf8()).isEqualTo("newest");
+  }
+
+  @Test
   void reopen_truncationOfAConflictingEntryFailed_reportsNoLostData(Simulation simulation) {
     simulation.checkInvariants();
     SimulatedCluster cluster = simulation.cluster();

@@ -204,10 +204,13 @@ public final class Supervisor implements AutoCloseable {
    * The cluster has moved on without this directory. Returns whether the member will repair itself.
    */
   public boolean onObsolete(MemberRemovedException removal) {
-    if (mayRepair()) {
+    // Its table is outdated too, so the number of other voters in it says nothing. A sole voter may
+    // have acknowledged writes by itself.
+    boolean repairs = hasRepairsLeft() && !member.voters().equals(List.of(config.self()));
+    if (repairs) {
       suspendAfterFailure(Event.REPLACE, removal);
     }
-    return lifecycle.availability().isSuspended() && mayRepair();
+    return repairs && lifecycle.availability().isSuspended();
   }
 
   private void suspendAfterFailure(Event event, StoreException cause) {
@@ -249,7 +252,11 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private boolean mayRepair() {
-    return isEnabled && !history.isAtLimit() && mayHaveHealthyMajority();
+    return hasRepairsLeft() && mayHaveHealthyMajority();
+  }
+
+  private boolean hasRepairsLeft() {
+    return isEnabled && !history.isAtLimit();
   }
 
   /**
