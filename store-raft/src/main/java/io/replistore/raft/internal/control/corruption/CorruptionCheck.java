@@ -67,6 +67,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final Duty duty;
   private final Standing standing;
   private final Executor loop;
+  private final ScanPace pace;
 
   /** The last result without a majority; null if there was none since this member was opened. */
   private volatile @Nullable Result dispute;
@@ -97,6 +98,9 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.state = state;
     this.interval = context.config().corruptionCheckInterval();
     this.leader = new CheckCoordinator(context, this, loop);
+    // The space of compacted versions cannot be freed before a scan has ended.
+    this.pace =
+        new ScanPace(ticker, () -> state.host().isDiskTight() && state.store().pinnedBytes() > 0);
     this.duty = state.duties().get(DutyKind.CORRUPTION_CHECK);
     duty.setInterval(interval);
     this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
@@ -239,12 +243,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       replaced = scan;
       started =
           new HashScan(
-              round,
-              state.store(),
-              ticker,
-              state.threads().background(),
-              state.host()::isDiskTight,
-              duty::onFailure);
+              round, state.store(), ticker, state.threads().background(), pace, duty::onFailure);
       scan = started;
     }
     cancel(replaced);

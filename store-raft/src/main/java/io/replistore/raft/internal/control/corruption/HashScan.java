@@ -12,7 +12,6 @@ import io.replistore.raft.internal.common.wire.CheckCodec.Stage;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,17 +31,11 @@ final class HashScan {
    */
   private static final long SLICE_NANOS = 1_000_000;
 
-  /** The pause after a slice, in multiples of its duration: a scan takes 10 % of one core. */
-  private static final int PAUSE_FACTOR = 9;
-
-  /** A much longer slice has mostly waited for the CPU or the disk, and needs no longer pause. */
-  private static final long PAUSE_NANOS_MAX = 20_000_000;
-
   private final Round round;
   private final MvccStore store;
   private final Ticker ticker;
   private final Executor executor;
-  private final BooleanSupplier isDiskTight;
+  private final ScanPace pace;
   private final Consumer<Throwable> onFailure;
   private final long startNanos;
 
@@ -58,10 +51,10 @@ final class HashScan {
       MvccStore store,
       Ticker ticker,
       Executor executor,
-      BooleanSupplier isDiskTight,
+      ScanPace pace,
       Consumer<Throwable> onFailure) {
     this.onFailure = onFailure;
-    this.isDiskTight = isDiskTight;
+    this.pace = pace;
     this.round = round;
     this.store = store;
     this.ticker = ticker;
@@ -157,10 +150,7 @@ final class HashScan {
         end(new Progress(Stage.DONE, running.hash()));
       } else {
         progress = new Progress(Stage.RUNNING, progress.value() + 1);
-        long pause = Math.min((ticker.nanos() - begun) * PAUSE_FACTOR, PAUSE_NANOS_MAX);
-        // The space of compacted versions cannot be freed before the scan has ended.
-        boolean isUrgent = isDiskTight.getAsBoolean() && store.pinnedBytes() > 0;
-        continueAfter(Duration.ofNanos(isUrgent ? 0 : pause));
+        continueAfter(pace.pauseAfter(ticker.nanos() - begun));
       }
     } finally {
       lock.unlock();

@@ -51,7 +51,8 @@ class HashScanTest {
 
   private HashScan scan(long atIndex, long revision, long compactRevision) {
     Round round = new Round(1, atIndex, revision, compactRevision, Set.of());
-    HashScan scan = new HashScan(round, store, clock, Runnable::run, () -> false, failures::add);
+    ScanPace pace = new ScanPace(clock, () -> false);
+    HashScan scan = new HashScan(round, store, clock, Runnable::run, pace, failures::add);
     scan.start();
     clock.advance(Duration.ofSeconds(1));
     return scan;
