@@ -1,10 +1,11 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import io.replistore.raft.shaded.netty.channel.Channel;
-import io.replistore.raft.shaded.netty.handler.ssl.SslHandler;
-import io.replistore.raft.shaded.netty.handler.timeout.ReadTimeoutHandler;
+import io.replistore.raft.shaded.netty.handler.timeout.ReadTimeoutException;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
 
 /** Sets up incoming connections. */
@@ -21,19 +22,31 @@ record ConnectionAcceptor(TcpPort port, TcpThreads threads) {
             });
     Pipelines.onClosed(channel, () -> port.callers().onClosed(channel));
     Pipelines.configure(channel);
+    closeWhenSilent((MemberChannel) channel);
     if (port.tls().isEmpty()) {
       Pipelines.plain(channel, port.limits(), new ServerHandshake(port));
-      addReadTimeout(channel);
     } else {
       channel.config().setAutoRead(false);
       prepareTls(channel, port.tls().get());
     }
   }
 
-  /** Closes a connection after a long silence. Members send pings, so a silent one is gone. */
-  private void addReadTimeout(Channel channel) {
-    long seconds = port.limits().silenceMax().toSeconds();
-    channel.pipeline().addFirst(new ReadTimeoutHandler(seconds, TimeUnit.SECONDS));
+  /**
+   * Closes a connection that is silent between two checks. Members send pings, so a silent one is
+   * gone. A handler in the pipeline would cost time for each message.
+   */
+  private void closeWhenSilent(MemberChannel channel) {
+    AtomicLong checkedBytes = new AtomicLong();
+    Runnable check =
+        () -> {
+          if (checkedBytes.getAndSet(channel.movedBytes()) == channel.movedBytes()) {
+            channel.pipeline().fireExceptionCaught(ReadTimeoutException.INSTANCE);
+          }
+        };
+    long nanos = port.limits().silenceMax().toNanos();
+    Future<?> checks =
+        channel.eventLoop().scheduleWithFixedDelay(check, nanos, nanos, TimeUnit.NANOSECONDS);
+    Pipelines.onClosed(channel, () -> checks.cancel(false));
   }
 
   private void prepareTls(Channel channel, Tls tls) {
@@ -62,11 +75,8 @@ record ConnectionAcceptor(TcpPort port, TcpThreads threads) {
   }
 
   private void startTls(Channel channel, SSLEngine engine) {
-    SslHandler handler = new SslHandler(engine, threads.handshakes());
-    handler.setHandshakeTimeoutMillis(port.limits().handshakeTimeout().toMillis());
-    channel.pipeline().addLast(handler);
+    Pipelines.tls(channel, engine, port.limits(), threads.handshakes());
     Pipelines.plain(channel, port.limits(), new ServerHandshake(port));
-    addReadTimeout(channel);
     channel.config().setAutoRead(true);
   }
 }

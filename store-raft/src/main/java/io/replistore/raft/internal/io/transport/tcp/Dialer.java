@@ -12,7 +12,6 @@ import io.replistore.raft.shaded.netty.channel.Channel;
 import io.replistore.raft.shaded.netty.channel.ChannelFuture;
 import io.replistore.raft.shaded.netty.channel.ChannelInitializer;
 import io.replistore.raft.shaded.netty.channel.ChannelOption;
-import io.replistore.raft.shaded.netty.handler.ssl.SslHandler;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -139,12 +138,7 @@ final class Dialer {
 
   /** On the event loop. */
   private void greet(Channel channel, Optional<SSLEngine> engine, DialAttempt attempt) {
-    engine.ifPresent(
-        e -> {
-          SslHandler handler = new SslHandler(e, threads.handshakes());
-          handler.setHandshakeTimeoutMillis(port.limits().handshakeTimeout().toMillis());
-          channel.pipeline().addLast(handler);
-        });
+    engine.ifPresent(e -> Pipelines.tls(channel, e, port.limits(), threads.handshakes()));
     Pipelines.plain(channel, port.limits(), new ClientHandshake(attempt, this::onReached));
   }
 

@@ -92,13 +92,13 @@ final class MemberChannel extends NioSocketChannel {
 
   @Override
   protected int doReadBytes(ByteBuf into) throws Exception {
-    ByteBuffer receiving = transfer().clear().limit(Math.min(into.writableBytes(), TRANSFER_BYTES));
+    ByteBuffer receiving = transfer().clear();
     int read = javaChannel().read(receiving);
     int received = Math.max(0, read);
-    receiving.get(0, into.array(), into.arrayOffset() + into.writerIndex(), received);
-    into.writerIndex(into.writerIndex() + received);
+    receiving.get(0, into.capacity(received).array(), into.arrayOffset(), received);
+    into.writerIndex(received);
     // Netty reads again only if this read has filled the buffer.
-    unsafe().recvBufAllocHandle().attemptedBytesRead(receiving.limit());
+    unsafe().recvBufAllocHandle().attemptedBytesRead(TRANSFER_BYTES);
     movedBytes.addAndGet(received);
     counts.onReceived(received);
     return read;

@@ -1,13 +1,16 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import io.replistore.raft.shaded.netty.buffer.ByteBuf;
-import io.replistore.raft.shaded.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.replistore.raft.shaded.netty.channel.Channel;
 import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
 import io.replistore.raft.shaded.netty.channel.ChannelOption;
 import io.replistore.raft.shaded.netty.channel.ChannelOutboundInvoker;
+import io.replistore.raft.shaded.netty.channel.FixedRecvByteBufAllocator;
 import io.replistore.raft.shaded.netty.handler.flush.FlushConsolidationHandler;
+import io.replistore.raft.shaded.netty.handler.ssl.SslHandler;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLEngine;
 
 /** What the channels of both sides have in common. */
 final class Pipelines {
@@ -17,9 +20,8 @@ final class Pipelines {
 
   static void configure(Channel channel) {
     channel.config().setAllocator(HeapAllocator.INSTANCE);
-    // Netty's buffer would shrink to the size of a heartbeat, and a short entry then need two
-    // reads.
-    channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(1024, 2048, 65_536));
+    // MemberChannel enlarges the buffer to what it has received.
+    channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(1));
     channel.config().setOption(ChannelOption.TCP_NODELAY, true);
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
   }
@@ -39,7 +41,14 @@ final class Pipelines {
     Future<Void> unused = channel.closeFuture().addListener(done -> action.run());
   }
 
-  /** Adds all handlers except the one for TLS. */
+  /** Adds the handlers for TLS, which come first. */
+  static void tls(Channel channel, SSLEngine engine, TcpLimits limits, Executor handshakes) {
+    SslHandler handler = new SslHandler(engine, handshakes);
+    handler.setHandshakeTimeoutMillis(limits.handshakeTimeout().toMillis());
+    channel.pipeline().addLast(handler).addLast(new WriteSlicer(channel));
+  }
+
+  /** Adds all handlers except those for TLS. */
   static void plain(Channel channel, TcpLimits limits, HandshakeHandler handshake) {
     channel
         .pipeline()

@@ -12,7 +12,7 @@ import java.time.Duration;
  *     oldest is closed
  * @param handshakeTimeout how long either side may take to identify itself
  * @param connectTimeout the timeout for connecting
- * @param silenceMax the idle timeout of an incoming connection
+ * @param silenceMax the idle timeout of an incoming connection, which may take twice as long
  */
 public record TcpLimits(
     int frameBytesMax,

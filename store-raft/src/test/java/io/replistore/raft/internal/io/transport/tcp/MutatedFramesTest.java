@@ -94,6 +94,7 @@ class MutatedFramesTest {
 
   private EmbeddedChannel newChannel() {
     EmbeddedChannel channel = new EmbeddedChannel();
+    Pipelines.configure(channel);
     Pipelines.onClosed(channel, () -> port.callers().onClosed(channel));
     Pipelines.plain(channel, LIMITS, new ServerHandshake(port));
     return channel;

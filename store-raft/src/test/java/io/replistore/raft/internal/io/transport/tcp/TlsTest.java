@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -50,6 +53,19 @@ class TlsTest {
     assertThat(TcpEnds.call(caller, address, "x")).isEqualTo("x");
     assertThat(TcpEnds.call(caller, "127.0.0.1:" + port, "y")).isEqualTo("y");
     assertThat(ends.rejections).isEmpty();
+  }
+
+  @Test
+  void call_largeAndShortFramesTogether_arriveWhole() {
+    ends.open("a", address, MEMBER);
+    Peers caller = caller(MEMBER);
+    List<String> texts =
+        IntStream.range(0, 20).mapToObj(i -> (i + ",").repeat(i % 2 == 0 ? 1 : i * 5_000)).toList();
+
+    List<CompletableFuture<String>> responses =
+        texts.stream().map(text -> TcpEnds.send(caller, address, text)).toList();
+
+    assertThat(responses).map(CompletableFuture::join).isEqualTo(texts);
   }
 
   @Test

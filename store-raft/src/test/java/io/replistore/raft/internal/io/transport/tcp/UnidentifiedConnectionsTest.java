@@ -38,6 +38,19 @@ class UnidentifiedConnectionsTest {
     ends.open("a", address, Optional.empty(), limits);
   }
 
+  private void openWithTimeouts(Duration handshake, Duration silence) {
+    TcpLimits limits = TcpEnds.LIMITS;
+    open(
+        new TcpLimits(
+            limits.frameBytesMax(),
+            limits.unsentBytesMax(),
+            limits.connectionsMax(),
+            limits.unidentifiedMax(),
+            handshake,
+            limits.connectTimeout(),
+            silence));
+  }
+
   private Peers caller() {
     return ends.open("b", "127.0.0.1:" + TcpEnds.freePort(), Optional.empty());
   }
@@ -124,21 +137,24 @@ class UnidentifiedConnectionsTest {
 
   @Test
   void connect_sendsNothing_isDisconnectedAfterTheTimeout() throws IOException {
-    TcpLimits limits = TcpEnds.LIMITS;
-    open(
-        new TcpLimits(
-            limits.frameBytesMax(),
-            limits.unsentBytesMax(),
-            limits.connectionsMax(),
-            limits.unidentifiedMax(),
-            Duration.ofMillis(50),
-            limits.connectTimeout(),
-            limits.silenceMax()));
+    openWithTimeouts(Duration.ofMillis(50), TcpEnds.LIMITS.silenceMax());
     try (Socket socket = connect()) {
       socket.getOutputStream().write(0);
       assertThat(isClosed(socket)).isTrue();
     }
     ends.awaitRejection("the handshake timed out");
+  }
+
+  @Test
+  void connect_silentAfterItsGreeting_isDisconnected() throws IOException {
+    openWithTimeouts(TcpEnds.LIMITS.handshakeTimeout(), Duration.ofSeconds(1));
+    byte[] greeting = Hostile.handshake("test", "x", "a");
+    try (Socket socket = connect()) {
+      socket.getOutputStream().write(greeting);
+
+      assertThat(Hostile.read(new DataInputStream(socket.getInputStream()))[6]).isZero();
+      assertThat(isClosed(socket)).isTrue();
+    }
   }
 
   @Test
