@@ -23,7 +23,7 @@ import java.util.Objects;
  *       hexadecimal {@code cluster_id} of the responses, which a gateway derives from the cluster's
  *       name.
  *   <li>{@code cluster().leader()} is empty while no endpoint is usable. Its name is {@code
- *       unknown} if the user may not read the server's status.
+ *       unknown} shortly after an election, and if the user may not read the server's status.
  *   <li>{@code cluster().members()} is up to 10 s old, and omits the client.
  *   <li>{@code cluster().health()} has one entry per endpoint, without reports. One that has no
  *       leader is {@code STALLED}.

@@ -8,6 +8,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.client.internal.route.Call;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Endpoint;
@@ -17,6 +18,7 @@ import io.replistore.client.internal.route.Router;
 import io.replistore.client.internal.transport.Loop;
 import io.replistore.client.internal.wire.Responses;
 import io.replistore.core.time.Deadline;
+import io.replistore.core.util.Futures;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListResponse;
@@ -24,6 +26,7 @@ import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusResponse;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +44,7 @@ final class ClusterFollower {
   private static final Logger log = LoggerFactory.getLogger(ClusterFollower.class);
   private static final MemberId UNKNOWN = MemberId.of("unknown");
   private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration LEADER_INTERVAL_MIN = Duration.ofMillis(500);
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
 
   /** A change of leader is no reason for a warning. */
@@ -55,13 +59,21 @@ final class ClusterFollower {
   private final Consumer<State> listener;
 
   private List<Member> members = List.of();
-  private MemberId leader = UNKNOWN;
-  private Term leaderTerm = new Term(0);
+  private Leader leader = Leader.NONE;
+
+  /** Doubles while lookups miss the leader, because a proxy may never pass on the status. */
+  private Duration leaderInterval = LEADER_INTERVAL_MIN;
+
   private boolean isLookingUp;
   private boolean hasLookedUp;
   private long lookedUpNanos;
   private long servedNanos;
   private String logged = "";
+
+  /** The leader of a term. Its ID is 0 if the server does not tell it to this client. */
+  private record Leader(long id, Term term) {
+    static final Leader NONE = new Leader(0, new Term(0));
+  }
 
   /** What a client knows of its cluster. */
   record State(LocalHealth local, List<Member> members, ClusterHealth health) {
@@ -96,17 +108,17 @@ final class ClusterFollower {
     this.listener = listener;
     this.servedNanos = loop.nanos();
     router.addListener(this::update);
+    position.onReset(() -> leader = Leader.NONE); // A restored cluster can repeat a term.
   }
 
   private void update() {
     assert loop.isCurrent();
     boolean isServing = router.current() != null;
-    boolean isNewTerm = !leaderTerm.equals(position.term());
+    boolean isNewTerm = !leader.term().equals(position.term());
+    Duration interval = isNewTerm ? leaderInterval : LOOKUP_INTERVAL;
     if (isServing
         && !isLookingUp
-        && (!hasLookedUp
-            || isNewTerm
-            || loop.nanos() - lookedUpNanos > LOOKUP_INTERVAL.toNanos())) {
+        && (!hasLookedUp || loop.nanos() - lookedUpNanos > interval.toNanos())) {
       lookUp(isNewTerm || !hasLookedUp);
       return;
     }
@@ -119,13 +131,14 @@ final class ClusterFollower {
             .map(this::healthOf)
             .sorted(Comparator.comparing(one -> one.member().address()))
             .toList();
+    MemberId leaderName = isNewTerm || leader.id() == 0 ? UNKNOWN : position.nameOf(leader.id());
     listener.accept(
         new State(
             local,
             members,
             new ClusterHealth(
                 self,
-                isServing ? Optional.of(isNewTerm ? UNKNOWN : leader) : Optional.empty(),
+                isServing ? Optional.of(leaderName) : Optional.empty(),
                 position.term(),
                 isServing ? Optional.empty() : Optional.of(absence(endpoints)),
                 endpoints)));
@@ -134,7 +147,6 @@ final class ClusterFollower {
   /** Failures are ignored: etcd gives the status to its root user only, and names are optional. */
   private void lookUp(boolean withLeader) {
     isLookingUp = true;
-    Term term = position.term();
     Deadline deadline = Deadline.after(LOOKUP_TIMEOUT, loop);
     CompletableFuture<?> unused =
         calls
@@ -150,11 +162,15 @@ final class ClusterFollower {
             .exceptionally(failure -> null)
             .thenCompose(
                 listed ->
-                    withLeader ? leaderId(deadline) : CompletableFuture.completedFuture(leader))
+                    withLeader ? findLeader(deadline) : CompletableFuture.completedFuture(leader))
             .thenAccept(
                 found -> {
                   leader = found;
-                  leaderTerm = term;
+                  leaderInterval =
+                      found.term().equals(position.term())
+                          ? LEADER_INTERVAL_MIN
+                          : Collections.min(
+                              List.of(leaderInterval.multipliedBy(2), LOOKUP_INTERVAL));
                   isLookingUp = false;
                   hasLookedUp = true;
                   lookedUpNanos = loop.nanos();
@@ -176,7 +192,8 @@ final class ClusterFollower {
             .toList();
   }
 
-  private CompletableFuture<MemberId> leaderId(Deadline deadline) {
+  /** Returns the previous leader if the endpoint cannot tell now, so that the lookup is retried. */
+  private CompletableFuture<Leader> findLeader(Deadline deadline) {
     return calls
         .send(
             new Call<>(
@@ -186,11 +203,16 @@ final class ClusterFollower {
                 StatusRequest.getDefaultInstance(),
                 StatusResponse::getHeader),
             deadline)
-        .handle(
-            (status, failure) ->
-                failure != null || status.getLeader() == 0
-                    ? UNKNOWN
-                    : position.nameOf(status.getLeader()));
+        .thenApply(
+            status ->
+                status.getLeader() == 0
+                    ? leader
+                    : new Leader(status.getLeader(), new Term(status.getHeader().getRaftTerm())))
+        .exceptionally(
+            failure ->
+                Futures.cause(failure) instanceof UnavailableException
+                    ? leader
+                    : new Leader(0, position.term()));
   }
 
   private LocalHealth local(boolean isServing) {

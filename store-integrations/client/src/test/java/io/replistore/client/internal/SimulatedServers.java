@@ -7,8 +7,10 @@ import io.replistore.client.internal.transport.Loop;
 import io.replistore.client.internal.transport.Target;
 import io.replistore.client.internal.transport.Transport;
 import io.replistore.gateway.shaded.etcd.AuthPb;
+import io.replistore.gateway.shaded.etcd.ClusterPb;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import io.replistore.gateway.shaded.etcd.KvPb;
+import io.replistore.gateway.shaded.etcd.MaintenancePb;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
@@ -51,6 +53,17 @@ final class SimulatedServers implements Transport {
 
   private final Random random;
   int calls;
+  long term = 1;
+  int statusCalls;
+
+  /** The leader that a status names; 0 for none. */
+  long leader = 1;
+
+  /** The error that all status requests get. */
+  Status statusRejection = Status.OK;
+
+  /** By how many terms a status is outdated. */
+  long statusLag;
 
   /** The start revision of the last watch that was created. */
   long lastWatchStart;
@@ -173,7 +186,7 @@ final class SimulatedServers implements Transport {
           .setClusterId(cluster)
           .setMemberId(id)
           .setRevision(applied)
-          .setRaftTerm(1)
+          .setRaftTerm(term)
           .build();
     }
   }
@@ -295,8 +308,25 @@ final class SimulatedServers implements Transport {
           listener.onReplies(Map.of("ticket", "%016x".formatted(member.historyId)));
         }
         respond(KvPb.TxnResponse.newBuilder().setHeader(member.header()).build());
+      } else if (request instanceof ClusterPb.MemberListRequest) {
+        respond(ClusterPb.MemberListResponse.newBuilder().setHeader(member.header()).build());
+      } else if (request instanceof MaintenancePb.StatusRequest) {
+        onStatus();
       } else {
         onWatchRequest((WatchRequest) request);
+      }
+    }
+
+    private void onStatus() {
+      statusCalls++;
+      if (statusRejection.isOk()) {
+        respond(
+            MaintenancePb.StatusResponse.newBuilder()
+                .setHeader(member.header().toBuilder().setRaftTerm(term - statusLag))
+                .setLeader(leader)
+                .build());
+      } else {
+        end(statusRejection);
       }
     }
 
