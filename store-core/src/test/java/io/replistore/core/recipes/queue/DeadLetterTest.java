@@ -13,6 +13,7 @@ import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.error.NoLeaderException;
 import io.replistore.core.recipes.ScriptedFixture;
 import java.time.Duration;
 import java.time.Instant;
@@ -127,6 +128,41 @@ class DeadLetterTest extends ScriptedFixture {
     late.run();
 
     assertSizes(1, 0);
+  }
+
+  @Test
+  void redrive_isRejected_reportsThatNothingHappened() {
+    Claim claim = deadLetter("a", "");
+    script.reject("txn.commit", new NoLeaderException());
+
+    assertThatThrownBy(claim::redrive).isInstanceOf(NoLeaderException.class);
+
+    assertSizes(0, 1);
+  }
+
+  @Test
+  void redrive_isRejectedAfterAnUnknownOutcome_isIndeterminate() {
+    Claim claim = deadLetter("a", "");
+    script.holdSignals();
+    script.loseResponse("txn.commit");
+    assertThatThrownBy(claim::redrive).isInstanceOf(IndeterminateException.class);
+    script.reject("txn.commit", new NoLeaderException());
+
+    assertThatThrownBy(claim::redrive).isInstanceOf(IndeterminateException.class);
+
+    script.deliverSignals();
+    assertSizes(1, 0);
+  }
+
+  @Test
+  void complete_threadIsInterrupted_completesAndStaysInterrupted() {
+    Claim claim = deadLetter("a", "");
+    Thread.currentThread().interrupt();
+
+    claim.complete();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertSizes(0, 0);
   }
 
   @Test

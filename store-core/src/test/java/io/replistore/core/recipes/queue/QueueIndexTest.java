@@ -3,10 +3,13 @@ package io.replistore.core.recipes.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.request.RevisionStamps;
 import io.replistore.core.time.ManualTicker;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -97,6 +100,71 @@ class QueueIndexTest {
     index.take("item0");
     add("late");
     assertThat(free()).hasSize(7).endsWith("item7");
+  }
+
+  @Test
+  void canGrow_itemsAreOmitted_onceFewerThanHalfAreClaimable() {
+    IntStream.range(0, 9).forEach(i -> add("item" + i));
+    IntStream.range(0, 4).forEach(i -> index.take("item" + i));
+    assertThat(index.canGrow(0)).isFalse();
+
+    index.take("item4");
+
+    assertThat(index.canGrow(0)).isTrue();
+  }
+
+  @Test
+  void canGrow_allItemsAreKnown_isFalse() {
+    add("a");
+    assertThat(index.canGrow(0)).isFalse();
+  }
+
+  @Test
+  void take_outOfOrder_remembersTheLastInOrder() {
+    Stream.of("a", "b", "c").forEach(this::add);
+
+    Stream.of("a", "c", "b").forEach(index::take);
+
+    assertThat(index.lastTaken()).extracting(Item::id).isEqualTo("c");
+    assertThat(index.isReserved("b")).isTrue();
+    assertThat(index.isReserved("other")).isFalse();
+  }
+
+  @Test
+  void endBefore_entryWasAddedAfterTheLastWantedItem_omitsTheRest() {
+    Revision first = add("a");
+    KeyValue next = entryStampedAt(first);
+    index.take("a");
+
+    assertThat(index.endBefore(next, index.lastTaken())).isTrue();
+
+    assertThat(index.isUsedUp()).isTrue();
+  }
+
+  @Test
+  void endBefore_entryMayPrecedeTheLastWantedItem_continues() {
+    Revision before = store.kv().get("any").revision();
+    add("other");
+    add("a");
+    index.take("a");
+
+    assertThat(index.endBefore(entryStampedAt(before), index.lastTaken())).isFalse();
+  }
+
+  @Test
+  void endBefore_capacityIsUsedUp_endsEvenBeforeAWantedItem() {
+    IntStream.range(0, 9).forEach(i -> add("item" + i));
+    Revision later = add("item9");
+    Item wanted =
+        new Item("z", Revision.of(99), Revision.of(99), Deliveries.NONE, ItemOrder.ALWAYS_DUE, 0);
+
+    assertThat(index.endBefore(entryStampedAt(later), wanted)).isTrue();
+  }
+
+  private KeyValue entryStampedAt(Revision known) {
+    String id = RevisionStamps.next(known.value()) + "x";
+    add(id);
+    return store.kv().range(KeyRange.single(keys.item(id))).keyValues().get(0);
   }
 
   @Test

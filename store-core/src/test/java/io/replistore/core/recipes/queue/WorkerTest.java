@@ -173,6 +173,7 @@ class WorkerTest extends ScriptedFixture {
     awaitIdle();
     clock.advance(SECOND.minusMillis(1));
     assertThat(queue.consumer().peek()).as("the backoff has doubled").isEmpty();
+    assertThat(begun).hasSize(3);
     advanceUntil(() -> queue.size() == 0);
 
     assertThat(deadLetter().deliveries()).isEqualTo(3);
@@ -488,6 +489,102 @@ class WorkerTest extends ScriptedFixture {
 
     eventually(() -> begun.contains("good"));
     assertThat(begun.indexOf("good")).isEqualTo(6);
+  }
+
+  @Test
+  void workerKeepsFailing_onlyOneOfItsThreadsTakesItems_untilOneSucceeds() {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    CountDownLatch together = new CountDownLatch(2);
+    startProbingWithThreeThreads(
+        claim -> {
+          if (isFirst.getAndSet(false)) {
+            gate.join();
+          } else {
+            together.countDown();
+            together.await();
+          }
+        });
+
+    gate.complete(true);
+
+    eventually(() -> queue.size() == 0);
+  }
+
+  @Test
+  void close_workerKeepsFailing_endsItsWaitingThreadsAndItsAlarm() {
+    QueueWorker worker = startProbingWithThreeThreads(claim -> new CountDownLatch(1).await());
+
+    worker.close();
+
+    eventually(() -> threadsIn("awaitTurn") == 0);
+    assertThat(registry.blocked().describe()).isEmpty();
+  }
+
+  /** Returns when one thread handles the first of three good items, which follow three bad ones. */
+  private QueueWorker startProbingWithThreeThreads(QueueHandler good) {
+    numbered("bad", 3).forEach(queue::add);
+    QueueWorker worker =
+        start(
+            1,
+            o -> o.concurrency(3).drainTimeout(Duration.ofMillis(1)),
+            claim -> {
+              rejectBad(claim);
+              good.handle(claim);
+            });
+    eventually(
+        () -> queue.deadLetters().size() == 3 && threadsIn("sleep") + threadsIn("awaitTurn") == 3);
+    numbered("good", 3).forEach(queue::add);
+    eventually(() -> threadsIn("awaitTurn") == 2 && begun.size() == 4);
+    return worker;
+  }
+
+  @Test
+  void badItemsBetweenGoodOnes_raiseNoAlarm() {
+    add("bad0", "bad1", "good", "bad2", "bad3");
+
+    start(1, o -> o, WorkerTest::rejectBad);
+
+    eventually(() -> queue.deadLetters().size() == 4);
+    assertThat(registry.blocked().describe()).isEmpty();
+  }
+
+  @Test
+  void close_callerIsInterrupted_interruptsTheHandlerAndStaysInterrupted() {
+    add("a");
+    QueueWorker worker = start(5, o -> o, claim -> new CountDownLatch(1).await());
+    eventually(() -> begun.size() == 1);
+    Thread.currentThread().interrupt();
+
+    worker.close();
+
+    assertThat(Thread.interrupted()).isTrue();
+    eventually(() -> keys("queue/work/claim").isEmpty());
+    assertThat(queue.size()).isOne();
+  }
+
+  private static long threadsIn(String method) {
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(thread -> thread.getKey().getName().startsWith("replistore-worker-work-"))
+        .filter(
+            thread -> Stream.of(thread.getValue()).anyMatch(f -> f.getMethodName().equals(method)))
+        .count();
+  }
+
+  @Test
+  void busyConsumerExists_theNextProbeFollowsThePause() {
+    add("held", "bad0", "bad1", "bad2");
+    assertThat(queue.consumer().poll()).isPresent();
+    start(1, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
+    eventually(
+        () ->
+            begun.size() == 3
+                && keys("queue/work/claim").size() == 1
+                && Thread.getAllStackTraces().values().stream()
+                    .anyMatch(WorkerTest::waitsForAnItem));
+
+    clock.advance(SECOND);
+
+    eventually(() -> begun.size() == 4);
   }
 
   @Test
