@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.Membership;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
@@ -104,6 +105,24 @@ class ReusedAddressTest {
 
     newcomer.cluster().awaitReady(LONG);
     awaitMembers("a", "b", "c", "d", "e");
+  }
+
+  @Test
+  void join_instanceStopsJustBeforeItsAdmission_isRejectedAndNoLongerWaits() throws Exception {
+    open(Duration.ofMinutes(15));
+    cluster.stop("c");
+    Membership membership = cluster.get("a").cluster().membership();
+    await().ignoreExceptions().until(() -> !membership.pauseAutopilot().isEmpty());
+    newcomer = joinAsLearner("d");
+    await().until(() -> !membership.autopilotStatus().waiting().isEmpty());
+    Thread.sleep(3_000); // The leader finds the instance at its address.
+
+    newcomer.close();
+    membership.resumeAutopilot();
+
+    await().until(() -> membership.autopilotStatus().steps().failed() > 0);
+    assertThat(membership.autopilotStatus().waiting()).isEmpty();
+    awaitMembers("a", "b", "c");
   }
 
   /** The cluster has given its address to the newcomer, which is now down. */

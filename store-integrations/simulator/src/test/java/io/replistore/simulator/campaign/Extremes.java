@@ -212,7 +212,8 @@ final class Extremes {
       operator
           .othersThan(List.of(leader))
           .forEach(other -> simulation.network().delay(other, leader, delay, delay));
-      simulation.sleep(Duration.ofMillis(1_300));
+      // With a fixed period, the members' periodic polls can keep falling between the stalls.
+      simulation.sleep(Duration.ofMillis(800L + dice.below(2_000)));
     }
   }
 

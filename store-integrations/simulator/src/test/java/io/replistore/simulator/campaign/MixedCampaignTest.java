@@ -142,6 +142,10 @@ class MixedCampaignTest {
     if (loadBegins.join() && !isLoadOver && member != null) {
       leftovers.attach(store);
       history.attach(member, store);
+      if (plan.hasAutopilot()) {
+        // The autopilot may move the leadership after an incident, which extends the leases.
+        var unused = store.cluster().addListener((leader, term) -> history.disturb(() -> {}));
+      }
       recipes.forEach(recipe -> recipe.attach(store));
     }
   }
@@ -314,7 +318,7 @@ class MixedCampaignTest {
     if (mayAddIncident && dice.oneIn(12)) {
       disasters.leaveLastCopyOnLearner();
     } else if (mayAddIncident) {
-      for (RecipeIncident incident : RecipeIncident.draw(dice, plan)) {
+      for (RecipeIncident incident : RecipeIncident.draw(operator)) {
         incident.run(operator);
         onEachInstance(ledger::verify);
       }

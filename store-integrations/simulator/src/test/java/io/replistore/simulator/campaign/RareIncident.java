@@ -22,7 +22,6 @@ enum RareIncident {
   BLOCKED_LISTENER,
   LONG_TAIL,
   SLOW_NETWORK,
-  PARTITIONED_CONSUMER,
   REPAIR_UNDER_SUBSCRIPTION;
 
   static void runAny(ClusterOperator operator, MemberChanges changes) {
@@ -41,8 +40,7 @@ enum RareIncident {
   boolean isPossible(boolean hasAutopilot) {
     return switch (this) {
       case DEMOTION, SCALE_DOWN, SURPLUS_VOTERS -> hasAutopilot;
-      case LOST_PROMOTION, DISPUTE, LONG_TAIL, LOST_TERM, PARTIAL_BATCH, PARTITIONED_CONSUMER ->
-          !hasAutopilot;
+      case LOST_PROMOTION, DISPUTE, LONG_TAIL, LOST_TERM, PARTIAL_BATCH -> !hasAutopilot;
       default -> true;
     };
   }
@@ -65,7 +63,6 @@ enum RareIncident {
       case PARTIAL_BATCH -> extremes.crashInLargeBatch();
       case BLOCKED_LISTENER -> extremes.blockListener();
       case LONG_TAIL -> extremes.replaceLongTail();
-      case PARTITIONED_CONSUMER -> new ClaimIncidents(operator).partitionConsumer();
       case SLOW_NETWORK -> extremes.stallLeadersNetwork();
       case REPAIR_UNDER_SUBSCRIPTION -> extremes.repairUnderSubscription();
     }

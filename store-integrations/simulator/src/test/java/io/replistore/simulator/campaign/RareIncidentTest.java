@@ -31,7 +31,7 @@ class RareIncidentTest {
   @ParameterizedTest
   @EnumSource
   void recipeIncident_leavesAHealthyMember(RecipeIncident incident) {
-    ClusterOperator operator = deploy(1, false);
+    ClusterOperator operator = deploy(incident.votersMin(), false);
 
     incident.run(operator);
 

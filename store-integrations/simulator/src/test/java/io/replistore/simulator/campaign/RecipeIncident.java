@@ -19,14 +19,29 @@ enum RecipeIncident {
   LOST_HISTORY,
   FAILED_START,
   FULL_QUOTA,
-  OVERSIZED_GROUP;
+  OVERSIZED_GROUP,
+  PARTITIONED_CONSUMER;
 
   /** Seeds with a single voter run most of them, because those take the least CPU time. */
-  static List<RecipeIncident> draw(Dice dice, Plan plan) {
+  static List<RecipeIncident> draw(ClusterOperator operator) {
+    Dice dice = operator.dice;
+    Plan plan = operator.deployment.plan;
     if (plan.voters() == 1) {
-      return Stream.of(values()).filter(any -> dice.oneIn(2)).toList();
+      return Stream.of(values()).filter(one -> one.votersMin() == 1 && dice.oneIn(2)).toList();
     }
-    return dice.some(EnumSet.complementOf(EnumSet.of(OVERSIZED_GROUP)), dice.oneIn(4) ? 1 : 0);
+    // The autopilot would replace the partitioned member.
+    if (!plan.hasAutopilot()
+        && operator.voters().size() >= PARTITIONED_CONSUMER.votersMin()
+        && dice.oneIn(2)) {
+      return List.of(PARTITIONED_CONSUMER);
+    }
+    return dice.some(
+        EnumSet.complementOf(EnumSet.of(OVERSIZED_GROUP, PARTITIONED_CONSUMER)),
+        dice.oneIn(4) ? 1 : 0);
+  }
+
+  int votersMin() {
+    return this == PARTITIONED_CONSUMER ? 3 : 1;
   }
 
   void run(ClusterOperator operator) {
@@ -47,6 +62,7 @@ enum RecipeIncident {
       case FAILED_START -> configs.failStart();
       case FULL_QUOTA -> extremes.fillQuota();
       case OVERSIZED_GROUP -> holders.overflowView();
+      case PARTITIONED_CONSUMER -> new ClaimIncidents(operator).partitionConsumer();
     }
     extremes.cleanUp();
   }
