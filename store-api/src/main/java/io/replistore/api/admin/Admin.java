@@ -384,4 +384,13 @@ public interface Admin {
    * @param prefix the prefix of the keys to measure; empty for all keys
    */
   Usage usage(Bytes prefix);
+
+  /**
+   * Works like {@link #usage(Bytes)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.6.0
+   */
+  default Usage usage(String prefix) {
+    return usage(Bytes.utf8(prefix));
+  }
 }

@@ -25,7 +25,7 @@ class UsageAdminTest {
   }
 
   private static Usage usage(ReplicatedStore of, String prefix) {
-    return of.coordination().admin().usage(Bytes.utf8(prefix));
+    return of.coordination().admin().usage(prefix);
   }
 
   private static Usage.Part part(String prefix, long keys, long current, long history) {
