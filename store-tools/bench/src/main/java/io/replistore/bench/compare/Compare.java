@@ -47,6 +47,9 @@ import java.util.stream.Collectors;
  * {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000},
  * {@code REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
  *
+ * <p>{@code -Dbench.baseline=} names a directory with the jars of an earlier release, which {@code
+ * targets=} and {@code systems=} call {@code BASELINE}.
+ *
  * <p>On JDK 21 and later, {@code -Dbench.virtual=true} runs clients on virtual threads.
  */
 public final class Compare {

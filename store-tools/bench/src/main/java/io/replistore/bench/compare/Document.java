@@ -48,13 +48,19 @@ final class Document {
     }
     Files.writeString(all, text);
 
+    for (String table : List.of(LowRateTable.NAME, RollingRestartTable.NAME)) {
+      Optional<String> markdown = results.loadMarkdown(table);
+      if (markdown.isPresent()) {
+        // The values, without the table of their ratios.
+        rewrite(page, table, markdown.get().split("(?<=\\n)\\n", 2)[0]);
+      }
+    }
     for (String table :
         List.of(
             FirstMinuteTable.NAME,
-            LowRateTable.NAME,
-            RollingRestartTable.NAME,
             FootprintTable.NAME,
             OpenLoopTable.NAME,
+            RemoteStoreTable.NAME,
             TtlKeysTable.NAME,
             TtlExpiry.NAME)) {
       Optional<String> markdown = results.loadMarkdown(table);

@@ -26,9 +26,8 @@ final class Hosts implements AutoCloseable {
         stop(target);
       } else if (!running.containsKey(target)) {
         List<String> args = List.of(target.name());
-        running.put(
-            target,
-            ChildProcess.interactive(ChildProcess.javaCommand(jvmOptions, Host.class, args)));
+        List<String> command = ChildProcess.javaCommand(jvmOptions, Host.class, args);
+        running.put(target, ChildProcess.interactive(target.withClassPath(command)));
       }
     }
   }

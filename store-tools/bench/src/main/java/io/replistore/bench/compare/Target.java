@@ -1,5 +1,7 @@
 package io.replistore.bench.compare;
 
+import java.util.List;
+
 /** A system under comparison. */
 enum Target {
   MEMORY("Replistore in memory", place -> Replistore.inMemory()),
@@ -8,6 +10,8 @@ enum Target {
   FIVE("Replistore, 5 in 1 JVM", place -> Replistore.inOneProcess(place, 5)),
   LEADER(
       "Replistore, 3 JVMs, on the leader", place -> Replistore.inThreeProcesses(place, 0, false)),
+  BASELINE(
+      "baseline, 3 JVMs, on the leader", place -> Replistore.inThreeProcesses(place, 0, false)),
   LEASED(
       "Replistore, 3 JVMs, on the leader, lease reads",
       place -> Replistore.inThreeProcesses(place, 0, true)),
@@ -40,7 +44,16 @@ enum Target {
 
   /** Whether the required programs are installed. */
   boolean available() {
-    return (this != ETCD && this != ETCD_ONE) || EtcdServers.binary().isPresent();
+    return switch (this) {
+      case ETCD, ETCD_ONE -> EtcdServers.binary().isPresent();
+      case BASELINE -> Deployment.Kind.BASELINE.isAvailable();
+      default -> true;
+    };
+  }
+
+  /** Changes a Java command so that it runs this target's release. */
+  List<String> withClassPath(List<String> command) {
+    return this == BASELINE ? Deployment.Kind.BASELINE.withClassPath(command) : command;
   }
 
   /** Opens a cluster with the data that is at this place, if it keeps any. */
