@@ -236,7 +236,7 @@ final class PartitionSchedules {
         "a crash or an outage; "
             + (cadence.catchUp.isZero()
                 ? "set catchUp to run the latest"
-                : "only the latest runs, within catchUp"));
+                : "catchUp runs only the latest tick"));
     latest.put(hold.number(), partition);
     return partition;
   }
