@@ -76,6 +76,11 @@ final class WatchMutations {
     return isSingle(watch, index) && events(watch.deliveries(), index).events().size() > 1;
   }
 
+  /** A signal's own revision can be later, because it also reports progress. */
+  private static long firstEventRevision(WatchRecord watch, int index) {
+    return events(watch.deliveries(), index).events().get(0).revision().value();
+  }
+
   private static boolean isAmid(WatchRecord watch, int index) {
     return hasEvents(watch.deliveries(), index - 1) && hasEvents(watch.deliveries(), index + 1);
   }
@@ -173,7 +178,7 @@ final class WatchMutations {
                 isAmid(watch, i)
                     && isSingle(watch, i)
                     && events(watch.deliveries(), i - 1).revision().value() + 1
-                        < events(watch.deliveries(), i).revision().value());
+                        < firstEventRevision(watch, i));
     Event event = place.events().events().get(0);
     KeyValue entry = event.keyValue();
     Revision earlier = Revision.of(entry.modRevision().value() - 1);
