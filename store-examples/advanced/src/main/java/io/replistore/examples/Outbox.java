@@ -41,7 +41,7 @@ final class Outbox {
       String order = "order-" + added++;
       puts.add(Op.put("/outbox/" + group.partitionOf(order) + "/" + order, order));
     }
-    store.txn().then(puts.toArray(Op[]::new)).commit();
+    store.txn().then(puts).commit();
   }
 
   void awaitOwners(String step, String expected) throws InterruptedException {

@@ -54,6 +54,7 @@ class PlainServiceTest {
         .untilAsserted(
             () -> {
               assertThat(get(6, "/health")).contains("true");
+              assertThat(get(6, "/livez") + get(6, "/readyz")).contains("ok");
               assertThat(get(7, "/metrics")).contains("replistore_certificate_remaining_seconds");
               assertThat(get(3, "/console/")).contains("<html");
               assertThat(folder.resolve("backups")).isNotEmptyDirectory();

@@ -47,7 +47,7 @@ class Shipments {
       store
           .txn()
           .when(partition.guard())
-          .then(batch.stream().map(entry -> Op.delete(entry.key())).toArray(Op[]::new))
+          .then(batch.stream().map(entry -> Op.delete(entry.key())).toList())
           .commit();
     }
   }
