@@ -12,6 +12,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.MemberRemovedException;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.NeedsProcesses;
@@ -60,8 +61,8 @@ class OperationsRegressionTest {
     assertThat(cluster.member("d").store().kv().get("k").utf8()).isEqualTo("49");
   }
 
-  @Test
-  void reopen_replacedDirectoryKnowsOnlyTwoVoters_repairsItself(Simulation simulation) {
+  /** The disk of member a has a snapshot from the time of two voters. */
+  private static SimulatedCluster replaceAfterGrowingFromTwoVoters(Simulation simulation) {
     SimulatedCluster cluster = simulation.cluster(o -> o.size(2));
     cluster.awaitHealthy();
     SimulatedMember a = cluster.member("a");
@@ -75,14 +76,36 @@ class OperationsRegressionTest {
     a.disk().lose();
     cluster.awaitHealthy();
     simulation.sleep(Duration.ofSeconds(5)); // until it votes again
+    return cluster;
+  }
+
+  @Test
+  void reopen_replacedDirectoryKnowsOnlyTwoVoters_repairsItself(Simulation simulation) {
+    SimulatedCluster cluster = replaceAfterGrowingFromTwoVoters(simulation);
+    SimulatedMember a = cluster.member("a");
     a.stop();
     a.disk().rollBack();
-    store.kv().put("k", "newest");
+    cluster.member("b").store().kv().put("k", "newest");
 
     cluster.awaitHealthy();
 
     assertThat(a.store().monitoring().repairs()).isOne();
     assertThat(a.store().kv().get("k").utf8()).isEqualTo("newest");
+  }
+
+  @Test
+  void reopen_replacedDirectoryOfOneOfTwoVoters_stopsAsRemoved(Simulation simulation) {
+    SimulatedCluster cluster = replaceAfterGrowingFromTwoVoters(simulation);
+    SimulatedMember a = cluster.member("a");
+    cluster.member("b").store().cluster().membership().remove(MemberId.of("c"));
+    cluster.retire(cluster.member("c"));
+    a.stop();
+    a.disk().rollBack();
+
+    a.restart();
+    simulation.sleep(Duration.ofSeconds(70));
+
+    assertThatThrownBy(() -> a.store().kv().get("k")).isInstanceOf(MemberRemovedException.class);
   }
 
   @Test

@@ -408,11 +408,21 @@ public final class Supervisor implements AutoCloseable {
       if (decision.action() == Action.WAIT) {
         yielding = state.ticker().nanos();
         if (stoppedFor.compareTo(OVERDUE) >= 0) {
-          lifecycle.fire(Event.OVERDUE);
+          onOverdue();
         }
       }
     }
     return Optional.empty();
+  }
+
+  /** No majority has disproved an obsolete table that rules out a repair, so waiting is futile. */
+  private void onOverdue() {
+    if (!mayHaveHealthyMajority()
+        && lifecycle.availability().failure() instanceof MemberRemovedException removal) {
+      stop(Event.ABORT, removal);
+    } else {
+      lifecycle.fire(Event.OVERDUE);
+    }
   }
 
   private void log(Decision decision) {
