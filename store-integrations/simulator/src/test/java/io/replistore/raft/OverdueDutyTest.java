@@ -2,15 +2,21 @@ package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.NeedsProcesses;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +58,30 @@ class OverdueDutyTest {
     cluster.awaitHealthy();
     simulation.sleep(Duration.ofSeconds(5));
     assertThat(alarms(learner)).containsExactly(Alarm.DATA_UNVERIFIED);
+  }
+
+  @Test
+  void reserveThatCannotBeWritten_isReportedUntilItCan() throws IOException {
+    Simulation simulation = Simulation.current();
+    SimulatedMember member = simulation.cluster(o -> o.size(1)).leader();
+    Path obstacle = member.dataDirectory().resolve("staging/RESERVE/obstacle");
+    Files.createDirectories(obstacle);
+    Internals.resizeDisk(member, 32 << 20, 0);
+    byte[] value = new byte[1 << 20];
+    new Random(1).nextBytes(value);
+    for (int i = 0; i < 12; i++) { // enough data for the member to want a reserve
+      member.store().kv().put(Bytes.utf8("k" + i), Bytes.of(value));
+      simulation.sleep(Duration.ofSeconds(2));
+    }
+
+    simulation.sleep(Duration.ofMinutes(11));
+    assertThat(alarms(member)).contains(Alarm.DUTY_OVERDUE);
+    assertThat(member.call(() -> member.store().cluster().localHealth()).reason())
+        .contains("the disk reserve is not written");
+
+    Files.delete(obstacle);
+    simulation.sleep(MINUTE);
+    assertThat(alarms(member)).doesNotContain(Alarm.DUTY_OVERDUE);
   }
 
   @Test

@@ -94,6 +94,7 @@ class OperationCostTest {
     Cost lock = costOf(() -> follower.coordination().lock("l").lock(Duration.ofSeconds(5)).close());
     assertThat(lock.entries()).isEqualTo(2);
     assertThat(lock.messages()).isBetween(14L, 15L);
+    assertThat(lock.fsyncs()).isEqualTo(6);
   }
 
   @Test
