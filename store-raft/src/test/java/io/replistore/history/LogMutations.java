@@ -7,6 +7,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.maintenance.StoreHash;
 import io.replistore.api.watch.Event;
+import io.replistore.api.watch.WatchSignal;
 import io.replistore.history.History.End;
 import io.replistore.history.History.MemberEnd;
 import io.replistore.history.WatchRecord.Delivery;
@@ -81,7 +82,11 @@ final class LogMutations {
   }
 
   private static History disagreement(Histories h) {
-    WatchRecord whole = h.oneOf(h.history().watches().stream().filter(WatchRecord::isWhole));
+    WatchRecord whole =
+        h.oneOf(
+            h.history().watches().stream()
+                .filter(WatchRecord::isWhole)
+                .filter(each -> each.deliveries().stream().anyMatch(LogMutations::hasEvents)));
     int index =
         h.oneOf(
             java.util.stream.IntStream.range(0, whole.deliveries().size())
@@ -95,6 +100,10 @@ final class LogMutations {
             index,
             Histories.signal(events, Histories.events(whole.deliveries(), index).revision()));
     return h.replace(whole, changed);
+  }
+
+  private static boolean hasEvents(Delivery delivery) {
+    return delivery.signal() instanceof WatchSignal.Events;
   }
 
   private static History missing(Histories h) {
