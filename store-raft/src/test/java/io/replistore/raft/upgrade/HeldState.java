@@ -20,10 +20,13 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.registry.ServiceInstance;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 
 /**
  * Everything that a running process holds. One member holds it while another changes its release
@@ -141,6 +144,43 @@ enum HeldState {
         assertThat(queue.size()).isEqualTo(1);
         assertThat(consumer.poll()).isEmpty();
       }
+    }
+  },
+  /** Workers of different releases divide the items differently, and must still get each once. */
+  WORKER {
+    private static final int ITEMS = 12;
+
+    @Override
+    void hold(Turn turn) {
+      if (turn.hasAdmin()) {
+        work(turn);
+        turn.store().kv().put("working/" + turn.value(), "");
+      }
+    }
+
+    @Override
+    void contend(Turn turn) {
+      if (!turn.hasAdmin() || !turn.store().kv().get("working/" + turn.value()).exists()) {
+        return;
+      }
+      addAndAwait(turn, "for-the-holder");
+      work(turn);
+      addAndAwait(turn, "for-both");
+    }
+
+    private void work(Turn turn) {
+      KeyValueStore kv = turn.store().kv();
+      turn.keep(turn.session().queue("q").worker(claim -> kv.put(claim.utf8(), "done"))::close);
+    }
+
+    private void addAndAwait(Turn turn, String batch) {
+      SharedQueue queue = turn.session().queue("q");
+      String prefix = batch + "/" + UUID.randomUUID() + "/";
+      IntStream.range(0, ITEMS).forEach(item -> queue.add(prefix + item));
+      await().until(() -> queue.size() == 0);
+      assertThat(turn.store().kv().range(KeyRange.prefix(prefix)).keyValues())
+          .hasSize(ITEMS)
+          .allMatch(done -> done.version() == 1, "was delivered once");
     }
   },
   REGISTRATION {

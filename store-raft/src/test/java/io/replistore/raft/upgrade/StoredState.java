@@ -197,7 +197,11 @@ enum StoredState {
           admin.revert(prefix, admin.history(prefix).get(1).revision());
           assertThat(kv.get(ReleasedData.CONFIG + "limit").utf8()).isEqualTo(kv.get("last").utf8());
         }
-        view.change(edit -> edit.put("limit", limit));
+        if (turn.upgraded()) {
+          admin.change(prefix, admin.values(prefix).revision(), edit -> edit.put("limit", limit));
+        } else {
+          view.change(edit -> edit.put("limit", limit));
+        }
         view.change(edit -> edit.put("limit", "0"));
       }
       kv.put("last", limit);
