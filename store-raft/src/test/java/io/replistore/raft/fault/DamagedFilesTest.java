@@ -137,6 +137,7 @@ class DamagedFilesTest {
     open(30);
     putMany(cluster.leader(), 40);
     TestMember damaged = cluster.leader();
+    awaitSnapshot(damaged);
     Damage.flipBitOf(VALUE, part(damaged, "state"));
 
     await()
@@ -150,6 +151,11 @@ class DamagedFilesTest {
 
     awaitCorruption(damaged);
     assertOthersServe(damaged);
+  }
+
+  /** Until then, the state of a running member may be in no file. */
+  private static void awaitSnapshot(TestMember member) {
+    await().atMost(TIMEOUT).until(() -> member.store().metrics().snapshots().made() > 0);
   }
 
   private static void putMany(TestMember member, int count) {
@@ -241,7 +247,7 @@ class DamagedFilesTest {
     open(30);
     putMany(cluster.leader(), 40);
     TestMember damaged = follower();
-    await().atMost(TIMEOUT).until(() -> damaged.store().metrics().snapshots().made() > 0);
+    awaitSnapshot(damaged);
     damaged.stop();
     DurableFiles.deleteTree(part(damaged, "state"));
     Damage.flipBitOf(VALUE, part(damaged, "snapshot"));
