@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -57,9 +58,14 @@ class HistoryCheckerTest {
   @CsvSource({"-3,false", "0,true"})
   void check_newWatchIsOvertakenByACompaction_violatesW10IfItNeededNothing(
       long registeredAfter, boolean violated) {
-    Histories histories = new Histories(GOOD.get(0), SEED);
+    Report report = CHECKER.check(changed(h -> withOvertakenWatch(h, registeredAfter), 0));
+
+    assertThat(report.violated().contains(Check.W10)).as("%s", report).isEqualTo(violated);
+  }
+
+  private static History withOvertakenWatch(Histories histories, long registeredAfter) {
     Operation compaction =
-        GOOD.get(0).operations().stream()
+        histories.history().operations().stream()
             .filter(Operation::isOk)
             .filter(each -> each.request() instanceof Request.Compact compact && isLate(compact))
             .findFirst()
@@ -77,10 +83,7 @@ class HistoryCheckerTest {
             revision.value() + 5,
             List.of(new WatchRecord.Delivery(compaction.call() + 1, reported)),
             false);
-
-    Report report = CHECKER.check(GOOD.get(0).withWatches(List.of(overtaken)));
-
-    assertThat(report.violated().contains(Check.W10)).as("%s", report).isEqualTo(violated);
+    return histories.history().withWatches(List.of(overtaken));
   }
 
   private static boolean isLate(Request.Compact compact) {
@@ -100,7 +103,7 @@ class HistoryCheckerTest {
   @ParameterizedTest
   @MethodSource("mutations")
   void check_mutatedHistory_isDetectedByItsCheck(Mutation mutation) {
-    Report report = CHECKER.check(changed(mutation, 0));
+    Report report = CHECKER.check(changed(mutation.change(), 0));
 
     Set<Check> allowed = new TreeSet<>(mutation.also());
     allowed.add(mutation.expected());
@@ -111,9 +114,9 @@ class HistoryCheckerTest {
   }
 
   /** If the history has nothing that the mutation applies to, a longer history is tried. */
-  private static History changed(Mutation mutation, int attempt) {
+  private static History changed(Function<Histories, History> mutation, int attempt) {
     try {
-      return mutation.change().apply(new Histories(GOOD.get(attempt), SEED));
+      return mutation.apply(new Histories(GOOD.get(attempt), SEED));
     } catch (NoSuchElementException e) {
       if (attempt == LONGER) {
         throw e;

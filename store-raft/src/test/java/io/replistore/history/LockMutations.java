@@ -80,7 +80,13 @@ final class LockMutations {
 
   private static History overlap(Histories h) {
     List<Holding> locks = locks(h);
-    Holding second = h.oneOf(locks.stream().skip(1).filter(each -> each.from() < each.until()));
+    // A stalled holder can report its acquisition after its successor has released the lock.
+    Holding second =
+        h.oneOf(
+            locks.stream()
+                .skip(1)
+                .filter(each -> each.from() < each.until())
+                .filter(each -> locks.get(locks.indexOf(each) - 1).from() < each.until()));
     Holding before = locks.get(locks.indexOf(second) - 1);
     return replace(h, before, before.at(before.requested(), before.from(), second.until()));
   }

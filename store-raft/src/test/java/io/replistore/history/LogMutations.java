@@ -107,7 +107,8 @@ final class LogMutations {
   }
 
   private static History missing(Histories h) {
-    Event event = anyEvent(h, each -> isPutOf(each, "txn/"));
+    long end = h.history().ends().get(0).revision();
+    Event event = anyEvent(h, each -> isPutOf(each, "txn/") && each.revision().value() < end);
     return h.withEvents(event.revision().value(), events -> List.of());
   }
 
@@ -153,7 +154,7 @@ final class LogMutations {
             .filter(each -> each.workload().equals("txn"))
             .sorted((a, b) -> Long.compare(a.revision(), b.revision()))
             .toList();
-    Operation second = puts.get(puts.size() - 1);
+    Operation second = puts.stream().skip(1).reduce((earlier, later) -> later).orElseThrow();
     io.replistore.api.kv.Op.Put first =
         (io.replistore.api.kv.Op.Put) ((Request.Kv) puts.get(0).request()).op();
     History without =

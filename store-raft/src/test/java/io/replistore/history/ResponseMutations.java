@@ -14,6 +14,8 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.history.Outcome.Reason;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -156,15 +158,18 @@ final class ResponseMutations {
         h.responded(READ)
             .filter(each -> each.workload().equals(HistoryChecker.REGISTER))
             .filter(each -> !range(each).keyValues().isEmpty())
-            .sorted((a, b) -> Long.compare(a.call(), b.call()))
             .toList();
-    Operation last = reads.get(reads.size() - 1);
+    Operation last = Collections.max(reads, Comparator.comparingLong(Operation::call));
+    List<Operation> completed =
+        reads.stream()
+            .filter(each -> each.returned() < last.call())
+            .filter(each -> range(each).first().key().equals(range(last).first().key()))
+            .toList();
+    // A value is only stale if its successor was visible before the last read began.
+    KeyValue newest =
+        range(Collections.max(completed, Comparator.comparingLong(Operation::revision))).first();
     Operation earlier =
-        h.oneOf(
-            reads.stream()
-                .filter(each -> each.returned() < last.call())
-                .filter(each -> range(each).first().key().equals(range(last).first().key()))
-                .filter(each -> !range(each).first().equals(range(last).first())));
+        h.oneOf(completed.stream().filter(each -> !range(each).first().equals(newest)));
     return h.replace(last, last.with(with(range(last), range(earlier).keyValues())));
   }
 
@@ -200,12 +205,13 @@ final class ResponseMutations {
   }
 
   private static History wrongDeleted(Histories h) {
-    Operation delete = h.oneOf(h.responded(kv -> kv.op() instanceof Op.Delete));
+    Operation delete =
+        h.oneOf(
+            h.responded(kv -> kv.op() instanceof Op.Delete)
+                .filter(each -> ((DeleteResult) each.result()).deleted() > 0));
     DeleteResult old = (DeleteResult) delete.result();
-    long deleted = old.deleted() == 0 ? 0 : old.deleted() + 1;
-    return deleted == 0
-        ? wrongDeleted(h)
-        : h.replace(delete, delete.with(new DeleteResult(old.header(), deleted, old.previous())));
+    return h.replace(
+        delete, delete.with(new DeleteResult(old.header(), old.deleted() + 1, old.previous())));
   }
 
   private static History lost(Histories h) {

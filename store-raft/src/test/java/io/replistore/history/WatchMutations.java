@@ -291,13 +291,12 @@ final class WatchMutations {
   }
 
   private static History stuck(Histories h) {
+    long end = h.history().ends().get(0).revision();
     WatchRecord watch =
         h.oneOf(
-            h.watches(
-                each ->
-                    each.open()
-                        && each.firstRequired() <= h.history().ends().get(0).revision()
-                        && each.deliveries().size() > 1));
+            h.watches(each -> each.open() && each.firstRequired() <= end)
+                .filter(each -> each.deliveries().size() > 1)
+                .filter(each -> each.with(each.deliveries().subList(0, 1)).next().value() <= end));
     return h.replace(watch, watch.deliveries().subList(0, 1));
   }
 }
