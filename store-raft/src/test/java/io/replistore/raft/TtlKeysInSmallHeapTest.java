@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsProcesses
 class TtlKeysInSmallHeapTest {
   private static final Duration DAY = Duration.ofDays(1);
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  /** The last delete needs about 20 CPU seconds, and other tests may leave a tenth of a core. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   @Test
   void rollbackWindow_warnsAndThenRejects_untilTheUpgradeIsFinalized(@TempDir Path root)
