@@ -2,6 +2,7 @@ package io.replistore.core.mvcc;
 
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.codec.StoreSize;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageSnapshot;
@@ -106,10 +107,15 @@ final class PublishedView {
   /** See {@link MvccStore#pinnedBytes}. */
   long pinnedBytes() {
     long compacted = meta().size().compactedBytes();
-    return openCopies.values().stream()
-        .map(StoreMeta::size)
-        .mapToLong(old -> Math.min(old.liveBytes(), Math.max(0, compacted - old.compactedBytes())))
-        .sum();
+    return openCopies.values().stream().mapToLong(copy -> pinnedBy(copy, compacted)).sum();
+  }
+
+  /** A copy also keeps what was compacted, but not yet removed, when the copy was opened. */
+  private static long pinnedBy(StoreMeta copy, long compactedBytes) {
+    StoreSize old = copy.size();
+    long unremoved = copy.compactedRevision() < copy.compactRevision() ? old.compactedBytes() : 0;
+    long compactedSince = Math.max(0, compactedBytes - old.compactedBytes());
+    return unremoved + Math.min(old.liveBytes(), compactedSince);
   }
 
   /** Publishes what was just committed, together with {@code meta}. */

@@ -130,6 +130,22 @@ class CompactorTest {
   }
 
   @Test
+  void pinnedBytes_copyOpensBeforeTheRemoval_includesTheCompactedVersions() {
+    put(A);
+    put(A);
+    compactLogically(store.revision());
+
+    try (StateCopy early = store.copy()) {
+      new Compactor(store, Runnable::run).start();
+      assertThat(store.pinnedBytes()).isPositive().isEqualTo(early.meta().size().compactedBytes());
+    }
+    try (StateCopy late = store.copy()) {
+      assertThat(late.meta().size().compactedBytes()).isPositive();
+      assertThat(store.pinnedBytes()).isZero();
+    }
+  }
+
+  @Test
   void compact_atEachRevision_keepsTheNewestVersionsAndATombstoneAtIt_S6_3() {
     TreeMap<Long, List<Long>> kept = new TreeMap<>();
     kept.put(2L, List.of(2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L));
