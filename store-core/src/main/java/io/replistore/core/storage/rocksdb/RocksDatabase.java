@@ -2,6 +2,7 @@ package io.replistore.core.storage.rocksdb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.storage.Table;
 import io.replistore.core.util.RefCount;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ final class RocksDatabase {
 
   private final Set<Table> paused;
   private volatile boolean isReclaiming;
+  private volatile boolean closed;
 
   private RocksDatabase(
       NativeHandles handles,
@@ -191,13 +193,23 @@ final class RocksDatabase {
   void reclaim(Table table) throws RocksDBException {
     isReclaiming = true;
     try (CompactRangeOptions options = new CompactRangeOptions()) {
+      requireOpen(); // A close before this point has found nothing to abort.
       options
           .setExclusiveManualCompaction(false)
           .setBottommostLevelCompaction(
               CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
       db.compactRange(family(table), null, null, options);
+    } catch (RocksDBException e) {
+      requireOpen(); // An aborted merge is not a failure of the storage.
+      throw e;
     } finally {
       isReclaiming = false;
+    }
+  }
+
+  private void requireOpen() {
+    if (closed) {
+      throw new StoreClosedException();
     }
   }
 
@@ -212,6 +224,7 @@ final class RocksDatabase {
 
   /** Rejects new users, and aborts {@link #reclaim}, which can take minutes. Needs no reference. */
   void close() {
+    closed = true;
     if (isReclaiming && uses.tryAcquire()) {
       try {
         db.cancelAllBackgroundWork(false);

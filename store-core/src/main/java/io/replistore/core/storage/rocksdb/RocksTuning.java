@@ -111,8 +111,8 @@ final class RocksTuning {
   }
 
   /**
-   * Options for a family whose keys arrive in order, so its files are never rewritten. All families
-   * share the cache and the filter.
+   * Options for a family whose keys arrive in order, so only deletes make RocksDB rewrite its
+   * files. All families share the cache and the filter.
    */
   ColumnFamilyOptions ordered() {
     return handles

@@ -1,7 +1,9 @@
 package io.replistore.core.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.OrderedStorageContract;
 import io.replistore.core.storage.StorageBatch;
@@ -55,6 +57,19 @@ class RocksDbStorageTest {
       }
       assertThat(tombstonesSkipped(storage, at -> {})).isEqualTo(100);
       assertThat(tombstonesSkipped(storage, at -> at.seek(new byte[] {100}))).isZero();
+    }
+  }
+
+  @Test
+  void reclaim_closeOvertakesIt_throwsInsteadOfMerging(@TempDir Path directory) {
+    try (OrderedStorage storage = RocksDbStorage.open(directory, RocksDbOptions.DEFAULT);
+        RocksDbSnapshot user = (RocksDbSnapshot) storage.snapshot()) {
+      RocksDatabase database = user.database();
+
+      database.close();
+
+      assertThatThrownBy(() -> database.reclaim(Table.INDEX))
+          .isInstanceOf(StoreClosedException.class);
     }
   }
 
