@@ -270,11 +270,11 @@ public final class Drive implements TaskGroup.Disk {
     awaitBackgroundWork();
     if (volume != null) {
       volume.measure();
-      for (Database database : databases) {
-        if (!isClosed(database.db)
-            && database.db.getAggregatedLongProperty("rocksdb.num-entries-active-mem-table") == 0) {
-          database.bufferedBytes = 0;
-        }
+    }
+    for (Database database : databases) {
+      if (!isClosed(database.db)
+          && database.db.getAggregatedLongProperty("rocksdb.num-entries-active-mem-table") == 0) {
+        database.bufferedBytes = 0;
       }
     }
   }

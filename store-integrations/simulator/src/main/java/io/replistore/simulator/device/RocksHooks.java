@@ -132,7 +132,6 @@ public final class RocksHooks {
   public static long getLongProperty(RocksDB db, ColumnFamilyHandle family, String name)
       throws RocksDBException {
     return SystemHooks.disk() instanceof Drive drive
-            && drive.volume() != null
             && name.equals("rocksdb.cur-size-all-mem-tables")
         ? drive.bufferedBytes(db) / Table.values().length
         : Long.parseLong(db.getProperty(family, name));
