@@ -2,6 +2,7 @@ package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
@@ -14,6 +15,7 @@ import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,31 @@ class OperationCostTest {
 
       assertThat(learner.kv().get("k").utf8()).isEqualTo(value);
       assertThat(learner.monitoring().puts()).isZero();
+    }
+  }
+
+  @Test
+  void addLearner_afterCompaction_doesNotCopyTheCompactedVersions(Simulation started) {
+    start(started);
+    Random random = new Random(1);
+    byte[] value = new byte[100_000];
+
+    for (int overwrites : List.of(50, 500)) {
+      for (int i = 0; i < overwrites; i++) {
+        random.nextBytes(value);
+        leader.store().kv().put(Bytes.utf8("k"), Bytes.of(value));
+      }
+      if (overwrites == 50) {
+        addLearner("early"); // leaves a recent snapshot with the whole history
+      }
+      leader.store().kv().compact(leader.store().status().revision());
+      simulation.sleep(Duration.ofSeconds(15));
+      ReplicatedStore learner = addLearner("after-" + overwrites);
+
+      assertThat(learner.kv().get("k").value()).isEqualTo(Bytes.of(value));
+      assertThat(learner.status().storageBytes().orElseThrow())
+          .as("bytes copied after %d overwrites", overwrites)
+          .isBetween((long) value.length, 3L * value.length);
     }
   }
 

@@ -110,6 +110,11 @@ public final class MemberSnapshots {
     policy.startEarly(isUrgent);
   }
 
+  /** See {@link SnapshotPolicy#onMerged}. */
+  public void onMerged() {
+    policy.onMerged();
+  }
+
   /** Starts a snapshot for an empty member, unless the last one is recent. Never blocks. */
   public CompletableFuture<Void> refresh() {
     JRaftNode running = node.get();

@@ -35,6 +35,7 @@ final class SnapshotPolicy {
 
   private final Executor executor;
   private volatile Runnable trigger = () -> {};
+  private volatile boolean isMergedSinceSnapshot;
 
   @GuardedBy("this")
   private long entries;
@@ -97,7 +98,12 @@ final class SnapshotPolicy {
 
   /** Like {@link #check}, but a snapshot is due as soon as it saves an empty member some work. */
   void refresh() {
-    startIfAbove(REPLAY_ENTRIES_MAX, REPLAY_BYTES_MAX);
+    startIfAbove(isMergedSinceSnapshot ? 1 : REPLAY_ENTRIES_MAX, REPLAY_BYTES_MAX);
+  }
+
+  /** A merge has removed compacted versions that the last snapshot still contains. */
+  void onMerged() {
+    isMergedSinceSnapshot = true;
   }
 
   private void startIfAbove(long entriesLimit, long bytesLimit) {
@@ -133,6 +139,7 @@ final class SnapshotPolicy {
   private synchronized void resetCounts() {
     entries = 0;
     bytes = 0;
+    isMergedSinceSnapshot = false;
   }
 
   /**

@@ -218,7 +218,11 @@ public final class SpaceMonitor implements AutoCloseable {
             < space.capacity() / 4;
     boolean isDue =
         !mayBeBrief && ((guard.delaysWrites() && isMostlyGarbage) || reclaimer.isDue(space));
-    if (isForMember || hasExcessHistory || canHoldReserve(space) || isDue) {
+    if (isForMember
+        || hasExcessHistory
+        || canHoldReserve(space)
+        || isDue
+        || reclaimer.isMostlyCompacted(space)) {
       isReclaiming.set(true);
       if (!Tasks.isTaken(executor, () -> reclaim(space, isForMember, isDue))) {
         isReclaiming.set(false);
@@ -263,6 +267,8 @@ public final class SpaceMonitor implements AutoCloseable {
         reclaimer.runForMember(this::measure);
       } else if (isDue || (hasCompacted && reclaimer.isDue(space))) {
         reclaimer.run(this::measure);
+      } else if (reclaimer.isMostlyCompacted(space)) {
+        reclaimer.merge(this::measure);
       }
       Space after = measure();
       holdReserve(after);

@@ -30,6 +30,12 @@ public final class SpaceReclaimer {
   /** A member that has rejected a snapshot waits up to 16 s before it tries the next one. */
   private static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(10);
 
+  /** A smaller state is cheap to copy, whatever it contains. */
+  private static final long MERGE_BYTES_MIN = 4 << 20;
+
+  /** Even merged files store each key this often. */
+  private static final int COPIES_MAX = 3;
+
   private final RaftStoreConfig config;
   private final MemberDisk disk;
   private final LocalState state;
@@ -46,6 +52,8 @@ public final class SpaceReclaimer {
 
   /** The compaction whose versions are in no file of the state. */
   private long mergedRevision;
+
+  private StoreSize sizeAtLastMerge = StoreSize.EMPTY;
 
   /** The free space after the last run, or the most since. */
   private long freeBytesMax = Long.MAX_VALUE;
@@ -114,6 +122,21 @@ public final class SpaceReclaimer {
             || Math.max(obsolete, deleted) > Math.max(size.liveBytes() / 4, space.intervalBytes()));
   }
 
+  /**
+   * Whether a merge pays off although the volume has enough space, because a new member would copy
+   * mostly compacted versions. RocksDB merges only after further writes. The files must confirm the
+   * count of compacted bytes, because RocksDB or an earlier process may have merged them.
+   */
+  boolean isMostlyCompacted(Space space) {
+    StoreSize size = state.store().meta().size();
+    long compacted = size.compactedBytes() - sizeAtLastMerge.compactedBytes();
+    return !space.isTight()
+        && !isMerged()
+        && state.store().pinnedBytes() == 0
+        && Math.min(compacted, space.stateBytes())
+            > Math.max(COPIES_MAX * size.liveBytes(), MERGE_BYTES_MIN);
+  }
+
   /** Blocks. Throws if a step fails, and is then still due. */
   void run(Supplier<Space> measure) {
     run(measure, false);
@@ -121,13 +144,7 @@ public final class SpaceReclaimer {
 
   private void run(Supplier<Space> measure, boolean isForMember) {
     StoreSize size = state.store().meta().size();
-    long compacted = state.store().meta().compactRevision();
-    if (compacted > mergedRevision) {
-      await(state.compactor().whenFinished(compacted)::isDone);
-      wasPinned = state.store().pinnedBytes() > 0;
-      merge(size, measure);
-      mergedRevision = wasPinned || !unmerged.isEmpty() ? 0 : compacted;
-    }
+    merge(measure);
     Space space = measure.get();
     if (isForMember || isSnapshotUseful(space)) {
       replaceSnapshot(isForMember || space.isLow());
@@ -136,14 +153,29 @@ public final class SpaceReclaimer {
     freeBytesMax = measure.get().freeBytes();
   }
 
+  /** Removes the compacted versions from the state's files, but not from the snapshot. Blocks. */
+  void merge(Supplier<Space> measure) {
+    StoreSize size = state.store().meta().size();
+    long compacted = state.store().meta().compactRevision();
+    if (compacted > mergedRevision) {
+      await(state.compactor().whenFinished(compacted)::isDone);
+      wasPinned = state.store().pinnedBytes() > 0;
+      mergeTables(size, measure);
+      mergedRevision = wasPinned || !unmerged.isEmpty() ? 0 : compacted;
+      sizeAtLastMerge = wasPinned ? sizeAtLastMerge : size;
+      snapshots.onMerged();
+    }
+  }
+
   /**
    * Checks the space for each table, because small values are in two, which together exceed the
    * live size.
    */
-  private void merge(StoreSize removed, Supplier<Space> measure) {
+  private void mergeTables(StoreSize removed, Supplier<Space> measure) {
     unmerged.clear();
     state.store().flush();
     for (Table table : Table.values()) {
+      requireOpen();
       Space before = measure.get();
       if (!canMerge(table, removed, before)
           && canMerge(table, removed, before.without(disk.obsoleteBytes()))) {
@@ -209,6 +241,10 @@ public final class SpaceReclaimer {
     while (!closed && !condition.getAsBoolean()) {
       MemberClock.sleep(POLL_INTERVAL);
     }
+    requireOpen();
+  }
+
+  private void requireOpen() {
     if (closed) {
       throw new StoreClosedException();
     }
