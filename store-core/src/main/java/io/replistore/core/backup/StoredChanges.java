@@ -65,7 +65,7 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
     long revisionBefore = after;
     int before = 0;
     try (StorageIterator records =
-        copy.snapshot().iterator(Table.REVISIONS, RevisionCodec.lowest(after + 1), null)) {
+        copy.snapshot().scan(Table.REVISIONS, RevisionCodec.lowest(after + 1), null)) {
       for (; records.isValid(); records.next()) {
         byte[] at = records.key();
         if (RevisionCodec.main(at) != revision && bytes >= bytesMax / 2) {

@@ -30,7 +30,7 @@ record StoredVersions(StorageSnapshot snapshot, Runnable check, Consumer<KeyVers
   }
 
   private StorageIterator newest() {
-    return snapshot.iterator(Table.INDEX, LatestCodec.key(Bytes.empty()), LatestCodec.end(null));
+    return snapshot.scan(Table.INDEX, LatestCodec.key(Bytes.empty()), LatestCodec.end(null));
   }
 
   private KeyVersion version(StorageIterator newest) {

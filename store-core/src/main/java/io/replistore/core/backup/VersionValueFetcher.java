@@ -58,8 +58,7 @@ final class VersionValueFetcher {
   void fetch() {
     Value[] values = new Value[wanted.size()];
     wanted.sort(Comparator.comparingLong(Wanted::mod).thenComparingInt(Wanted::sub));
-    try (StorageIterator records =
-        snapshot.iterator(Table.REVISIONS, RevisionCodec.lowest(0), null)) {
+    try (StorageIterator records = snapshot.scan(Table.REVISIONS, RevisionCodec.lowest(0), null)) {
       wanted.forEach(one -> values[one.place()] = read(records, one));
     }
     found.addAll(Arrays.asList(values));

@@ -27,7 +27,7 @@ final class VersionWalk implements AutoCloseable {
    * @param check called for every version; throws to abort reading
    */
   VersionWalk(StorageSnapshot snapshot, long compactRevision, Runnable check) {
-    this.versions = snapshot.iterator(Table.INDEX, HistoryCodec.lowest(), HistoryCodec.end(null));
+    this.versions = snapshot.scan(Table.INDEX, HistoryCodec.lowest(), HistoryCodec.end(null));
     this.compactRevision = compactRevision;
     this.check = check;
   }

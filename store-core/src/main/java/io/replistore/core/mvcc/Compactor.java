@@ -12,6 +12,7 @@ import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -200,10 +201,9 @@ public final class Compactor {
       long finished = view.meta().compactedRevision();
       byte[] from = RevisionCodec.lowest(Math.max(finished, 0));
       byte[] to = RevisionCodec.lowest(target + 1);
-      try (StorageIterator records = view.snapshot().iterator(Table.REVISIONS, from, to);
+      try (StorageIterator records = view.snapshot().scan(Table.REVISIONS, from, to);
           StorageIterator versions =
-              view.snapshot()
-                  .iterator(Table.INDEX, HistoryCodec.lowest(), HistoryCodec.end(null))) {
+              view.snapshot().scan(Table.INDEX, HistoryCodec.lowest(), HistoryCodec.end(null))) {
         for (int batches = 0; records.isValid() && !stopped; batches++) {
           long before = RevisionCodec.main(records.key()) - 1;
           if (batches >= partBatches && before > finished) {
@@ -218,13 +218,17 @@ public final class Compactor {
 
   private void removeBatch(StorageIterator records, StorageIterator versions, long target) {
     try (StorageBatch batch = store.storage().newBatch()) {
+      List<byte[]> replaced = new ArrayList<>();
       long bytes = 0;
       for (int i = 0; i < BATCH_RECORDS_MAX && bytes < BATCH_BYTES_MAX && records.isValid(); i++) {
         byte[] record = records.value();
-        removeBefore(batch, records.key(), record, versions, target);
+        visitChange(batch, records.key(), record, replaced, target);
         bytes += record.length;
         records.next();
       }
+      // In key order, the scan reads each block of the index at most once per batch.
+      replaced.sort(Arrays::compareUnsigned);
+      replaced.forEach(below -> removeVersion(batch, versions, below));
       if (!batch.isEmpty()) {
         store.commitCompaction(batch);
       }
@@ -232,15 +236,11 @@ public final class Compactor {
   }
 
   /**
-   * Removes the version that this change replaced, and the change itself if it is an obsolete
-   * tombstone.
+   * Removes the change if it is an obsolete tombstone, and adds the index position of the version
+   * that it replaced to {@code replaced}.
    */
-  private static void removeBefore(
-      StorageBatch batch,
-      byte[] revisionKey,
-      byte[] record,
-      StorageIterator versions,
-      long target) {
+  private static void visitChange(
+      StorageBatch batch, byte[] revisionKey, byte[] record, List<byte[]> replaced, long target) {
     Bytes key = RecordCodec.key(record);
     long main = RevisionCodec.main(revisionKey);
     boolean isTombstone = RecordCodec.isTombstone(record);
@@ -251,7 +251,10 @@ public final class Compactor {
       batch.delete(Table.REVISIONS, revisionKey);
       batch.delete(Table.INDEX, HistoryCodec.key(key, main));
     }
-    byte[] below = HistoryCodec.key(key, main - 1);
+    replaced.add(HistoryCodec.key(key, main - 1));
+  }
+
+  private static void removeVersion(StorageBatch batch, StorageIterator versions, byte[] below) {
     versions.seek(below);
     if (versions.isValid() && HistoryCodec.isSameKey(versions.key(), below)) {
       byte[] replaced = versions.key();

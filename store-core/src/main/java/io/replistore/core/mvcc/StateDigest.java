@@ -99,7 +99,7 @@ public final class StateDigest {
 
   /** Returns whether {@code end} was reached. */
   private boolean read(Table table, byte[] end, Visitor visitor, BooleanSupplier shouldPause) {
-    try (StorageIterator entries = snapshot.iterator(table, resumeAt, end)) {
+    try (StorageIterator entries = snapshot.scan(table, resumeAt, end)) {
       while (entries.isValid()) {
         visitor.visit(entries.key(), entries.value());
         entries.next();

@@ -32,7 +32,7 @@ public final class StoreHasher {
     MessageDigest digest = sha256();
     try (StorageIterator records =
             copy.snapshot()
-                .iterator(
+                .scan(
                     Table.REVISIONS, RevisionCodec.lowest(0), RevisionCodec.lowest(revision + 1));
         StorageIterator versions =
             copy.snapshot().iterator(Table.INDEX, HistoryCodec.lowest(), HistoryCodec.end(null))) {

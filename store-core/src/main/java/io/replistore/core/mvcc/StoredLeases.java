@@ -87,8 +87,7 @@ public final class StoredLeases {
       StorageSnapshot snapshot, BiConsumer<LeaseId, LeaseCodec.Entry> action) {
     try (StorageIterator tracked = tracked(snapshot);
         StorageIterator scheduled =
-            snapshot.iterator(
-                Table.LEASES, LeaseCodec.scheduledKey(0), LeaseCodec.scheduledEnd())) {
+            snapshot.scan(Table.LEASES, LeaseCodec.scheduledKey(0), LeaseCodec.scheduledEnd())) {
       while (tracked.isValid() || scheduled.isValid()) {
         visit(isBefore(tracked, scheduled) ? tracked : scheduled, action);
       }
@@ -112,7 +111,7 @@ public final class StoredLeases {
   }
 
   private static StorageIterator tracked(StorageSnapshot snapshot) {
-    return snapshot.iterator(Table.LEASES, LeaseCodec.lowest(), LeaseCodec.end());
+    return snapshot.scan(Table.LEASES, LeaseCodec.lowest(), LeaseCodec.end());
   }
 
   private static void visit(StorageIterator at, BiConsumer<LeaseId, LeaseCodec.Entry> action) {

@@ -14,6 +14,14 @@ public interface StorageSnapshot extends AutoCloseable {
    */
   StorageIterator iterator(Table table, byte[] from, byte @Nullable [] to);
 
+  /**
+   * Like {@link #iterator}, for background work that passes over much data in key order. A scan
+   * adds nothing to the storage's cache, so seeks in random order are slow.
+   */
+  default StorageIterator scan(Table table, byte[] from, byte @Nullable [] to) {
+    return iterator(table, from, to);
+  }
+
   /** Like {@link #iterator}, but in descending order, starting on the last key below {@code to}. */
   StorageIterator descendingIterator(Table table, byte[] from, byte[] to);
 

@@ -36,21 +36,29 @@ final class RocksDbIterator implements StorageIterator {
   private boolean valid;
   private boolean closed;
 
+  enum Mode {
+    ASCENDING,
+    DESCENDING,
+
+    /**
+     * Ascending, without filling the block cache. glibc keeps freed blocks in the arena of the
+     * thread that has read them, so each thread that refills the cache adds the cache's size to the
+     * resident memory.
+     */
+    SCAN
+  }
+
   /** Takes over the caller's reference to {@code snapshot}, unless this throws. */
   RocksDbIterator(
-      RocksDbSnapshot snapshot,
-      Table table,
-      byte[] from,
-      byte @Nullable [] to,
-      boolean descending) {
+      RocksDbSnapshot snapshot, Table table, byte[] from, byte @Nullable [] to, Mode mode) {
     this.snapshot = snapshot;
     this.from = from;
     this.to = to;
-    this.descending = descending;
+    this.descending = mode == Mode.DESCENDING;
     RocksDatabase database = snapshot.database();
     try {
       this.iterator =
-          handles.own(database.db().newIterator(database.family(table), readOptions(to)));
+          handles.own(database.db().newIterator(database.family(table), readOptions(to, mode)));
     } catch (RuntimeException | Error e) {
       handles.close();
       throw e;
@@ -62,14 +70,19 @@ final class RocksDbIterator implements StorageIterator {
    * while looking for the next live entry. In ascending order, the lower bound is enforced by
    * {@link #seek}, which is cheaper.
    */
-  private ReadOptions readOptions(byte @Nullable [] to) {
-    if (to == null) {
+  private ReadOptions readOptions(byte @Nullable [] to, Mode mode) {
+    if (to == null && mode == Mode.ASCENDING) {
       return snapshot.readOptions();
     }
-    Slice bound = handles.own(new Slice(to));
-    ReadOptions options =
-        handles.own(new ReadOptions(snapshot.readOptions())).setIterateUpperBound(bound);
-    return descending ? options.setIterateLowerBound(handles.own(new Slice(from))) : options;
+    ReadOptions options = handles.own(new ReadOptions(snapshot.readOptions()));
+    if (to != null) {
+      options.setIterateUpperBound(handles.own(new Slice(to)));
+    }
+    return switch (mode) {
+      case ASCENDING -> options;
+      case DESCENDING -> options.setIterateLowerBound(handles.own(new Slice(from)));
+      case SCAN -> options.setFillCache(false);
+    };
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.replistore.core.storage.rocksdb;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
+import io.replistore.core.storage.rocksdb.RocksDbIterator.Mode;
 import io.replistore.core.util.RefCount;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -55,18 +56,23 @@ final class RocksDbSnapshot implements StorageSnapshot {
 
   @Override
   public StorageIterator iterator(Table table, byte[] from, byte @Nullable [] to) {
-    return open(table, from, to, false);
+    return open(table, from, to, Mode.ASCENDING);
+  }
+
+  @Override
+  public StorageIterator scan(Table table, byte[] from, byte @Nullable [] to) {
+    return open(table, from, to, Mode.SCAN);
   }
 
   @Override
   public StorageIterator descendingIterator(Table table, byte[] from, byte[] to) {
-    return open(table, from, to, true);
+    return open(table, from, to, Mode.DESCENDING);
   }
 
-  private StorageIterator open(Table table, byte[] from, byte @Nullable [] to, boolean descending) {
+  private StorageIterator open(Table table, byte[] from, byte @Nullable [] to, Mode mode) {
     acquire();
     try {
-      return new RocksDbIterator(this, table, from, to, descending);
+      return new RocksDbIterator(this, table, from, to, mode);
     } catch (RuntimeException | Error e) {
       uses.release();
       throw e;
