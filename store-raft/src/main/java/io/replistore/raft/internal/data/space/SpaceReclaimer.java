@@ -145,10 +145,8 @@ public final class SpaceReclaimer {
   private void run(Supplier<Space> measure, boolean isForMember) {
     StoreSize size = state.store().meta().size();
     merge(measure);
-    Space space = measure.get();
-    if (isForMember || isSnapshotUseful(space)) {
-      replaceSnapshot(isForMember || space.isLow());
-    }
+    replaceSnapshotIf(
+        () -> isForMember || isSnapshotUseful(measure.get()), isForMember || measure.get().isLow());
     sizeAtLastRun = size;
     freeBytesMax = measure.get().freeBytes();
   }
@@ -176,11 +174,7 @@ public final class SpaceReclaimer {
     state.store().flush();
     for (Table table : Table.values()) {
       requireOpen();
-      Space before = measure.get();
-      if (!canMerge(table, removed, before)
-          && canMerge(table, removed, before.without(disk.obsoleteBytes()))) {
-        replaceSnapshot(true);
-      }
+      replaceSnapshotIf(() -> snapshotPreventsMerge(table, removed, measure.get()), true);
       Space space = measure.get();
       if (canMerge(table, removed, space)) {
         mergeBesideWrites(table, space.freeBytes() - mergedBytes(table, removed));
@@ -205,6 +199,11 @@ public final class SpaceReclaimer {
     return state.store().meta().size().writtenBytes() > writtenBytesMax;
   }
 
+  private boolean snapshotPreventsMerge(Table table, StoreSize removed, Space space) {
+    return !canMerge(table, removed, space)
+        && canMerge(table, removed, space.without(disk.obsoleteBytes()));
+  }
+
   private boolean canMerge(Table table, StoreSize removed, Space space) {
     return mergedBytes(table, removed) < space.mergeBytesMax();
   }
@@ -223,7 +222,14 @@ public final class SpaceReclaimer {
         || disk.logEntriesExceed(missing);
   }
 
-  private void replaceSnapshot(boolean isUrgent) {
+  /**
+   * Checks {@code isNeeded} again after the waits, because another snapshot may have freed the
+   * space meanwhile. A second one would only truncate the log that an absent member needs.
+   */
+  private void replaceSnapshotIf(BooleanSupplier isNeeded, boolean isUrgent) {
+    if (!isNeeded.getAsBoolean()) {
+      return;
+    }
     await(snapshots.whenFinished()::isDone);
     try {
       // jraft takes no snapshot without a new entry.
@@ -232,8 +238,10 @@ public final class SpaceReclaimer {
     } finally {
       // Also without a quorum, which may be missing only for lack of space.
       await(snapshots.whenFinished()::isDone);
-      snapshots.startEarly(isUrgent);
-      await(snapshots.whenFinished()::isDone);
+      if (isNeeded.getAsBoolean()) {
+        snapshots.startEarly(isUrgent);
+        await(snapshots.whenFinished()::isDone);
+      }
     }
   }
 
