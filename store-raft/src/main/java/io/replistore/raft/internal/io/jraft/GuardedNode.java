@@ -173,6 +173,15 @@ public final class GuardedNode extends NodeImpl {
     return history;
   }
 
+  /**
+   * jraft rejects such a request, as it does all that are pipelined behind a rejected one. They
+   * must not use up the space that the leader's retry needs.
+   */
+  private boolean leavesGap(AppendEntriesRequest request) {
+    LogManagerImpl log = logManager();
+    return log != null && request.getPrevLogIndex() > log.getLastLogIndex();
+  }
+
   private static Message diverged(Message response) {
     return RpcFactoryHelper.responseFactory()
         .newResponse(response, RaftError.EINVAL, "The member has a different history.");
@@ -194,7 +203,7 @@ public final class GuardedNode extends NodeImpl {
       electionTimeout.onHeartbeat(request.getTerm());
     }
     if (request.getEntriesCount() > 0) {
-      if (!hasSpace.test(request.getData().size())) {
+      if (!leavesGap(request) && !hasSpace.test(request.getData().size())) {
         return RpcFactoryHelper.responseFactory()
             .newResponse(
                 AppendEntriesResponse.getDefaultInstance(),
