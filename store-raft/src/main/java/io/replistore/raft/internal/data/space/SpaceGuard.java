@@ -41,7 +41,7 @@ public final class SpaceGuard {
   private volatile long stateBytesMax = Space.UNLIMITED;
   private volatile boolean hasRejectedEntries;
 
-  /** The size of the entries that were accepted since the last measurement. */
+  /** The size of the entries that were accepted since the last measurement between snapshots. */
   private final AtomicLong unmeasuredBytes = new AtomicLong();
 
   /** The attempts to free space that have left this member full. */
@@ -78,7 +78,10 @@ public final class SpaceGuard {
       attempts.set(0);
     }
     own = new Measured(space, lacksSpace ? SpaceReport.Level.LIMITED : level, mayBeBrief);
-    unmeasuredBytes.set(0);
+    // Until a running snapshot has flushed the entries, the free space does not reflect them.
+    if (snapshots.whenFinished().isDone()) {
+      unmeasuredBytes.set(0);
+    }
   }
 
   void onReclaimed(boolean isStillFull) {
