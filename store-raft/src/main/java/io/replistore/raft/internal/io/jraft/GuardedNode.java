@@ -174,12 +174,14 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * jraft rejects such a request, as it does all that are pipelined behind a rejected one. They
-   * must not use up the space that the leader's retry needs.
+   * After a rejection, the leader's pipeline has requests that leave a gap, and requests that
+   * repeat entries. They must not use up the space that the next new entries need.
    */
-  private boolean leavesGap(AppendEntriesRequest request) {
+  private boolean extendsLog(AppendEntriesRequest request) {
     LogManagerImpl log = logManager();
-    return log != null && request.getPrevLogIndex() > log.getLastLogIndex();
+    long last = log == null ? 0 : log.getLastLogIndex();
+    long previous = request.getPrevLogIndex();
+    return previous <= last && last < previous + request.getEntriesCount();
   }
 
   private static Message diverged(Message response) {
@@ -203,7 +205,7 @@ public final class GuardedNode extends NodeImpl {
       electionTimeout.onHeartbeat(request.getTerm());
     }
     if (request.getEntriesCount() > 0) {
-      if (!leavesGap(request) && !hasSpace.test(request.getData().size())) {
+      if (extendsLog(request) && !hasSpace.test(request.getData().size())) {
         return RpcFactoryHelper.responseFactory()
             .newResponse(
                 AppendEntriesResponse.getDefaultInstance(),
