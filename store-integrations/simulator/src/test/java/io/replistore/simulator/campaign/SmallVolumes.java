@@ -197,6 +197,10 @@ final class SmallVolumes {
     overwrite(others);
     small.restart();
     simulation.sleep(Duration.ofSeconds(10));
+    // A member that rejects all entries does not fill its volume either, but never gets this far.
+    assertThat(small.call(() -> small.store().cluster().localHealth().reason()))
+        .as("the health of a member that has replayed all that fits")
+        .contains("cannot store the leader's snapshot");
     requireNoFullDisk();
   }
 
