@@ -146,7 +146,8 @@ public final class SpaceReclaimer {
     StoreSize size = state.store().meta().size();
     merge(measure);
     replaceSnapshotIf(
-        () -> isForMember || isSnapshotUseful(measure.get()), isForMember || measure.get().isLow());
+        () -> isForMember || isSnapshotUseful(measure.get()),
+        () -> isForMember || measure.get().isLow());
     sizeAtLastRun = size;
     freeBytesMax = measure.get().freeBytes();
   }
@@ -174,7 +175,7 @@ public final class SpaceReclaimer {
     state.store().flush();
     for (Table table : Table.values()) {
       requireOpen();
-      replaceSnapshotIf(() -> snapshotPreventsMerge(table, removed, measure.get()), true);
+      replaceSnapshotIf(() -> snapshotPreventsMerge(table, removed, measure.get()), () -> true);
       Space space = measure.get();
       if (canMerge(table, removed, space)) {
         mergeBesideWrites(table, space.freeBytes() - mergedBytes(table, removed));
@@ -223,10 +224,10 @@ public final class SpaceReclaimer {
   }
 
   /**
-   * Checks {@code isNeeded} again after the waits, because another snapshot may have freed the
-   * space meanwhile. A second one would only truncate the log that an absent member needs.
+   * Evaluates both conditions after the waits, because another snapshot may have freed the space
+   * meanwhile. A second one would only truncate the log that an absent member needs.
    */
-  private void replaceSnapshotIf(BooleanSupplier isNeeded, boolean isUrgent) {
+  private void replaceSnapshotIf(BooleanSupplier isNeeded, BooleanSupplier isUrgent) {
     if (!isNeeded.getAsBoolean()) {
       return;
     }
@@ -239,7 +240,7 @@ public final class SpaceReclaimer {
       // Also without a quorum, which may be missing only for lack of space.
       await(snapshots.whenFinished()::isDone);
       if (isNeeded.getAsBoolean()) {
-        snapshots.startEarly(isUrgent);
+        snapshots.startEarly(isUrgent.getAsBoolean());
         await(snapshots.whenFinished()::isDone);
       }
     }
