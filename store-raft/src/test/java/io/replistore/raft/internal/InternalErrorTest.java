@@ -12,6 +12,7 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.io.MemberEnvironment;
+import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +62,38 @@ class InternalErrorTest {
   @AfterEach
   void close() {
     members.values().forEach(member -> member.store().close());
+  }
+
+  /** The node reports its failure through the apply thread. */
+  @Test
+  void nodeFailsWhileApplyIsBusy_roleIsStoppedOnlyWithTheFailure() {
+    List.of("a", "b", "c").forEach(this::open);
+    members.values().forEach(member -> member.store().cluster().awaitReady(TIMEOUT));
+    store("a").cluster().transferLeadership(MemberId.of("a"));
+    JRaftNode node = members.get("b").assembly().node().get();
+    AtomicBoolean isBusy = new AtomicBoolean();
+    CompletableFuture<Void> release = new CompletableFuture<>();
+    node.progress()
+        .applier()
+        .addLastAppliedLogIndexListener(
+            index -> {
+              isBusy.set(true);
+              release.join();
+            });
+
+    try {
+      store("a").kv().put("k", "v");
+      await().atMost(TIMEOUT).untilTrue(isBusy);
+      node.fail();
+
+      assertThat(store("b").status().failure()).isEmpty();
+      assertThat(store("b").status().role()).isNotEqualTo(Role.STOPPED);
+    } finally {
+      release.complete(null);
+    }
+
+    await().atMost(TIMEOUT).until(() -> store("b").status().role() == Role.STOPPED);
+    assertThat(store("b").status().failure()).isPresent();
   }
 
   @Test

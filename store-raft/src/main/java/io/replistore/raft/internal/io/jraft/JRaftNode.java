@@ -180,14 +180,13 @@ public final class JRaftNode implements AutoCloseable {
     FailStop.stopNode(node, null);
   }
 
-  /** The node's role when it is not the leader. */
+  /**
+   * The node's role when it is not the leader. Only the member's life cycle reports {@link
+   * Role#STOPPED}, because a failed node stops before the member knows the cause.
+   */
   public Role idleRole() {
-    State state = node.getNodeState();
-    if (state == State.STATE_CANDIDATE) {
+    if (node.getNodeState() == State.STATE_CANDIDATE) {
       return Role.CANDIDATE;
-    }
-    if (!state.isActive()) {
-      return Role.STOPPED;
     }
     return members.isVoter() ? Role.FOLLOWER : Role.LEARNER;
   }
