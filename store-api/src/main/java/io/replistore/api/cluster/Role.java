@@ -10,7 +10,7 @@ public enum Role {
   CANDIDATE,
   /** The member receives all data, but does not vote; or has not been added to the cluster yet. */
   LEARNER,
-  /** The member has stopped itself after a failure, or is closed. */
+  /** The member has stopped itself after a failure, waits for a repair, or is closed. */
   STOPPED,
   /**
    * The store is a client: it holds no data, and sends its requests to a member.

@@ -33,7 +33,8 @@ import java.util.Set;
  *     snapshots. For a store in memory, the approximate size on the heap. Empty if the storage has
  *     failed
  * @param alarms the alarms that are raised
- * @param failure why the member has stopped itself; empty if it has not
+ * @param failure why the member has stopped itself; empty if it has not, and while the member
+ *     expects to repair itself
  */
 public record StoreStatus(
     MemberId member,
