@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.Cluster;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.StoreException;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds the last valid configuration in this member's revisions and in the history. */
-record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) {
+record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigReader<T> reader) {
   /** How many puts to go back at most. */
   private static final int STEPS_MAX = 100;
 
@@ -45,8 +46,8 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
     Optional<ValidContent<T>> recorded =
         hasGap ? searchHistory(history, rejected) : Optional.empty();
     recorded.ifPresent(found::add);
-    if (found.isEmpty() || (hasGap && !isLive && recorded.isEmpty())) {
-      kept.addAll(unprotectedCopies(rejected, kept));
+    if (found.isEmpty() || (hasGap && !isLive)) {
+      kept.addAll(unprotectedCopies(rejected, recorded.isPresent(), kept));
     }
     kept.stream()
         .flatMap(stored -> KeptVersion.decode(stored).stream())
@@ -56,19 +57,25 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
   }
 
   /**
-   * The copies of releases up to 0.5.0, unless the history has {@code kept} a version. Any client
-   * can write such a copy, so it is the last resort, and must name the rejected values by their
-   * digest.
+   * The copies of releases up to 0.5.0, unless a complete history has recorded or {@code kept} a
+   * version. Any client can write such a copy, so it is the last resort, and must name the rejected
+   * values by their digest.
    */
-  private List<Bytes> unprotectedCopies(StoredValues rejected, List<Bytes> kept) {
+  private List<Bytes> unprotectedCopies(
+      StoredValues rejected, boolean isRecorded, List<Bytes> kept) {
     Bytes digest = KeptVersion.digest(rejected.content());
     Predicate<Bytes> isCurrent = stored -> KeptVersion.standsInFor(stored, digest);
-    return kept.stream().anyMatch(isCurrent)
+    return (isRecorded || kept.stream().anyMatch(isCurrent)) && doAllMembersRecord()
         ? List.of()
         : readIfPossible(keys.unprotected()).stream()
             .map(KeyValue::value)
             .filter(isCurrent)
             .toList();
+  }
+
+  /** 0.4.0 records no history, so only its copy has the versions from the time of a rollback. */
+  private boolean doAllMembersRecord() {
+    return cluster.rollbackWindow().filter(window -> window.release().equals("0.4.0")).isEmpty();
   }
 
   private List<KeyValue> readIfPossible(KeyRange range) {

@@ -9,6 +9,8 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.NoSpaceException;
@@ -202,8 +204,26 @@ class LastValidTest {
               }
               return Proxies.call(store, method, args);
             });
+    return openThrough(joining);
+  }
+
+  private ConfigView<Limits> openInRollbackWindow(String release) {
+    var window = Optional.of(new RollbackWindow(release, Optional.empty(), List.of(), List.of()));
+    Cluster cluster = returning(Cluster.class, store.cluster(), "rollbackWindow", window);
+    return openThrough(returning(ReplicatedStore.class, store, "cluster", cluster));
+  }
+
+  private static <T> T returning(Class<T> type, T target, String name, Object result) {
+    return Proxies.of(
+        type,
+        target,
+        (method, args) ->
+            method.getName().equals(name) ? result : Proxies.call(target, method, args));
+  }
+
+  private ConfigView<Limits> openThrough(ReplicatedStore proxy) {
     return new StoreConfig<>(
-        joining,
+        proxy,
         Bytes.utf8("/config/"),
         Limits::read,
         ConfigOptions.DEFAULT,
@@ -367,6 +387,26 @@ class LastValidTest {
     compact();
 
     assertThat(open(store).value().rate()).isEqualTo(5);
+  }
+
+  @Test
+  void copyFromARollbackToAReleaseWithoutHistory_isUsed_andOutlastsTheWindow() {
+    try (ConfigView<Limits> config = open(store)) {
+      config.change(edit -> edit.put("rate", "5"));
+      put("rate", "0");
+    }
+    put("rate", "7");
+    put("rate", "0");
+    putUnprotectedCopy("0");
+    compact();
+
+    try (ConfigView<Limits> config = openInRollbackWindow("0.5.0")) {
+      assertThat(config.value().rate()).isEqualTo(5);
+    }
+    try (ConfigView<Limits> config = openInRollbackWindow("0.4.0")) {
+      assertThat(config.value().rate()).isEqualTo(7);
+    }
+    assertThat(open(store).value().rate()).isEqualTo(7);
   }
 
   @Test
