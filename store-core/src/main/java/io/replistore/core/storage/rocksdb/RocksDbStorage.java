@@ -5,6 +5,7 @@ import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.SortedRun;
 import io.replistore.core.storage.StorageBatch;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Checkpoint;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -141,8 +141,8 @@ public final class RocksDbStorage implements OrderedStorage {
   @Override
   public void checkpoint(Path checkpoint) {
     RocksDatabase current = acquire();
-    try (Checkpoint maker = Checkpoint.create(current.db())) {
-      maker.createCheckpoint(NativePaths.of(checkpoint));
+    try {
+      Checkpoints.create(current.db(), checkpoint, FileRetries.SYSTEM);
       DurableFiles.syncTree(checkpoint);
     } catch (RocksDBException e) {
       throw RocksDbFailures.of(root, e);

@@ -1,0 +1,44 @@
+package io.replistore.core.storage.rocksdb;
+
+import io.replistore.core.storage.FileRetries;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Creates checkpoints with {@link FileRetries}. RocksDB fills a staging directory and renames it,
+ * which fails on Windows while a virus scanner or the member's own disk monitor reads that
+ * directory. Each attempt starts by deleting the staging directory.
+ */
+final class Checkpoints {
+  private Checkpoints() {}
+
+  static void create(RocksDB db, Path target, FileRetries retries)
+      throws RocksDBException, IOException {
+    try {
+      retries.run(() -> attempt(db, target));
+    } catch (IOException e) {
+      if (e.getCause() instanceof RocksDBException cause) {
+        throw cause;
+      }
+      throw e;
+    }
+  }
+
+  private static Path attempt(RocksDB db, Path target) throws IOException {
+    try (Checkpoint maker = Checkpoint.create(db)) {
+      maker.createCheckpoint(NativePaths.of(target));
+      return target;
+    } catch (RocksDBException e) {
+      // RocksDB has no status code for a sharing violation, and Windows translates the text.
+      String staging = target.getFileName() + ".tmp";
+      boolean mayBeHeld = String.valueOf(e.getMessage()).contains(staging);
+      IOException failure = mayBeHeld ? new FileSystemException(staging) : new IOException();
+      failure.initCause(e);
+      throw failure;
+    }
+  }
+}
