@@ -85,7 +85,7 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
   }
 
   /** The value of the key that equals the prefix. */
-  Bytes unnamed() {
+  private Bytes unnamed() {
     return values.getOrDefault(Bytes.empty(), Bytes.empty());
   }
 

@@ -4,7 +4,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
-import io.replistore.api.cluster.Cluster;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.StoreException;
@@ -14,9 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the last valid configuration in this member's revisions and in the history. */
-record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigReader<T> reader) {
+record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) {
   /** How many puts to go back at most. */
   private static final int STEPS_MAX = 100;
 
@@ -39,43 +39,38 @@ record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigR
         .filter(own -> isLive || !hasGap || !own.content().isEmpty())
         .ifPresent(found::add);
     List<KeyValue> history = readIfPossible(keys.all());
-    List<Bytes> kept = new ArrayList<>(List.of(rejected.content().unnamed()));
-    history.stream()
-        .filter(entry -> keys.valid().all().contains(entry.key()))
-        .forEach(entry -> kept.add(entry.value()));
+    List<KeyValue> kept = new ArrayList<>();
+    Optional.ofNullable(rejected.entries().get(keys.prefix())).ifPresent(kept::add);
+    history.stream().filter(entry -> keys.valid().all().contains(entry.key())).forEach(kept::add);
     Optional<ValidContent<T>> recorded =
         hasGap ? searchHistory(history, rejected) : Optional.empty();
     recorded.ifPresent(found::add);
     if (found.isEmpty() || (hasGap && !isLive)) {
-      kept.addAll(unprotectedCopies(rejected, recorded.isPresent(), kept));
+      kept.addAll(unprotectedCopies(rejected, recorded, kept));
     }
     kept.stream()
-        .flatMap(stored -> KeptVersion.decode(stored).stream())
+        .flatMap(stored -> KeptVersion.decode(stored.value()).stream())
         .filter(version -> version.revision().isBefore(rejected.revision()))
         .forEach(version -> read(version.content(), version.revision()).ifPresent(found::add));
     return found.stream().max(Comparator.comparing(valid -> valid.version().revision()));
   }
 
   /**
-   * The copies of releases up to 0.5.0, unless a complete history has recorded or {@code kept} a
-   * version. Any client can write such a copy, so it is the last resort, and must name the rejected
-   * values by their digest.
+   * The copies of releases up to 0.5.0. Any client can write such a copy, so it must name the
+   * rejected values by their digest, and counts only if the history has no valid version or has
+   * missed one. The history misses versions during a rollback to 0.4.0, which records none.
    */
-  private List<Bytes> unprotectedCopies(
-      StoredValues rejected, boolean isRecorded, List<Bytes> kept) {
+  private List<KeyValue> unprotectedCopies(
+      StoredValues rejected, Optional<ValidContent<T>> recorded, List<KeyValue> kept) {
     Bytes digest = KeptVersion.digest(rejected.content());
-    Predicate<Bytes> isCurrent = stored -> KeptVersion.standsInFor(stored, digest);
-    return (isRecorded || kept.stream().anyMatch(isCurrent)) && doAllMembersRecord()
-        ? List.of()
-        : readIfPossible(keys.unprotected()).stream()
-            .map(KeyValue::value)
-            .filter(isCurrent)
-            .toList();
-  }
-
-  /** 0.4.0 records no history, so only its copy has the versions from the time of a rollback. */
-  private boolean doAllMembersRecord() {
-    return cluster.rollbackWindow().filter(window -> window.release().equals("0.4.0")).isEmpty();
+    Predicate<KeyValue> isCurrent = stored -> KeptVersion.standsInFor(stored.value(), digest);
+    Stream<Revision> knownToHistory =
+        Stream.concat(
+            recorded.stream().map(valid -> valid.version().revision()),
+            kept.stream().filter(isCurrent).map(KeyValue::modRevision));
+    return knownToHistory.allMatch(rejected::hadAnotherVersionAfter)
+        ? readIfPossible(keys.unprotected()).stream().filter(isCurrent).toList()
+        : List.of();
   }
 
   private List<KeyValue> readIfPossible(KeyRange range) {

@@ -99,7 +99,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.options = options;
     this.reader = Objects.requireNonNull(reader, "reader");
     this.callbacks = context.async().threads();
-    this.lastValid = new LastValid<>(store.kv(), store.cluster(), new HistoryKeys(prefix), reader);
+    this.lastValid = new LastValid<>(store.kv(), new HistoryKeys(prefix), reader);
     this.monitored = RejectedConfigs.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
     StoredValues local = readLocal(store, range);

@@ -82,6 +82,14 @@ record StoredValues(
         .orElse(Revision.ZERO);
   }
 
+  /** Whether the keys prove that there was a put between {@code known} and the newest put. */
+  boolean hadAnotherVersionAfter(Revision known) {
+    Revision newest = newestPut();
+    return entries.values().stream()
+        .map(KeyValue::modRevision)
+        .anyMatch(put -> put.isAfter(known) && put.isBefore(newest));
+  }
+
   /** Zero if {@code key} does not exist. */
   Revision modRevision(Bytes key) {
     KeyValue entry = entries.get(key);

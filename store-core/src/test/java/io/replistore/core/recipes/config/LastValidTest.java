@@ -9,12 +9,11 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.Cluster;
-import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Op;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
@@ -204,26 +203,8 @@ class LastValidTest {
               }
               return Proxies.call(store, method, args);
             });
-    return openThrough(joining);
-  }
-
-  private ConfigView<Limits> openInRollbackWindow(String release) {
-    var window = Optional.of(new RollbackWindow(release, Optional.empty(), List.of(), List.of()));
-    Cluster cluster = returning(Cluster.class, store.cluster(), "rollbackWindow", window);
-    return openThrough(returning(ReplicatedStore.class, store, "cluster", cluster));
-  }
-
-  private static <T> T returning(Class<T> type, T target, String name, Object result) {
-    return Proxies.of(
-        type,
-        target,
-        (method, args) ->
-            method.getName().equals(name) ? result : Proxies.call(target, method, args));
-  }
-
-  private ConfigView<Limits> openThrough(ReplicatedStore proxy) {
     return new StoreConfig<>(
-        proxy,
+        joining,
         Bytes.utf8("/config/"),
         Limits::read,
         ConfigOptions.DEFAULT,
@@ -378,7 +359,7 @@ class LastValidTest {
   }
 
   @Test
-  void unprotectedCopy_neverOverridesTheHistory() {
+  void unprotectedCopy_neverOverridesACompleteHistory() {
     try (ConfigView<Limits> config = open(store)) {
       config.change(edit -> edit.put("rate", "5"));
     }
@@ -389,24 +370,38 @@ class LastValidTest {
     assertThat(open(store).value().rate()).isEqualTo(5);
   }
 
+  /** A validated change as 0.4.0 makes it, which records no history. */
+  private void changeUnrecorded(String rate) {
+    store.txn().then(Op.put("/config/rate", rate), Op.put("/config/", "")).commit();
+  }
+
   @Test
-  void copyFromARollbackToAReleaseWithoutHistory_isUsed_andOutlastsTheWindow() {
+  void copyOfAVersionThatTheHistoryHasMissed_isUsed_andThenKeptInTheHistory() {
     try (ConfigView<Limits> config = open(store)) {
       config.change(edit -> edit.put("rate", "5"));
       put("rate", "0");
     }
-    put("rate", "7");
+    changeUnrecorded("7");
     put("rate", "0");
     putUnprotectedCopy("0");
     compact();
 
-    try (ConfigView<Limits> config = openInRollbackWindow("0.5.0")) {
-      assertThat(config.value().rate()).isEqualTo(5);
-    }
-    try (ConfigView<Limits> config = openInRollbackWindow("0.4.0")) {
-      assertThat(config.value().rate()).isEqualTo(7);
-    }
     assertThat(open(store).value().rate()).isEqualTo(7);
+    store.kv().delete(KEYS.unprotected());
+    assertThat(open(store).value().rate()).isEqualTo(7);
+  }
+
+  @Test
+  void unprotectedCopy_neverOverridesAVersionKeptSinceTheLastPut() {
+    try (ConfigView<Limits> config = open(store)) {
+      config.change(edit -> edit.put("rate", "5"));
+      changeUnrecorded("-1");
+      put("rate", "0");
+    }
+    putUnprotectedCopy("0");
+    compact();
+
+    assertThat(open(store).value().rate()).isEqualTo(5);
   }
 
   @Test
