@@ -4,6 +4,8 @@ import io.replistore.core.storage.FileRetries;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -16,29 +18,27 @@ import org.rocksdb.RocksDBException;
 final class Checkpoints {
   private Checkpoints() {}
 
-  static void create(RocksDB db, Path target, FileRetries retries)
-      throws RocksDBException, IOException {
+  static void create(RocksDB db, Path target, FileRetries retries) throws RocksDBException {
+    List<RocksDBException> failures = new ArrayList<>();
     try {
-      retries.run(() -> attempt(db, target));
+      retries.run(() -> attempt(db, target, failures));
     } catch (IOException e) {
-      if (e.getCause() instanceof RocksDBException cause) {
-        throw cause;
-      }
-      throw e;
+      // Later attempts fail to delete the staging directory, which would hide the cause.
+      throw failures.get(0);
     }
   }
 
-  private static Path attempt(RocksDB db, Path target) throws IOException {
+  private static Path attempt(RocksDB db, Path target, List<RocksDBException> failures)
+      throws IOException {
     try (Checkpoint maker = Checkpoint.create(db)) {
       maker.createCheckpoint(NativePaths.of(target));
       return target;
     } catch (RocksDBException e) {
+      failures.add(e);
       // RocksDB has no status code for a sharing violation, and Windows translates the text.
       String staging = target.getFileName() + ".tmp";
       boolean mayBeHeld = String.valueOf(e.getMessage()).contains(staging);
-      IOException failure = mayBeHeld ? new FileSystemException(staging) : new IOException();
-      failure.initCause(e);
-      throw failure;
+      throw mayBeHeld ? new FileSystemException(staging) : new IOException(e);
     }
   }
 }

@@ -27,7 +27,7 @@ class CheckpointsTest {
     return RocksDB.open(NativePaths.of(directory.resolve(name)));
   }
 
-  private void checkpoint(FileRetries.Pause pause) throws IOException, RocksDBException {
+  private void checkpoint(FileRetries.Pause pause) throws RocksDBException {
     try (RocksDB db = open("live")) {
       db.put(KEY, VALUE);
       Checkpoints.create(db, directory.resolve("copy"), new FileRetries(10, pause));
@@ -51,11 +51,12 @@ class CheckpointsTest {
   }
 
   @Test
-  void create_stagingDirectoryStaysHeld_throwsTheErrorOfRocksDb() throws Exception {
+  void create_retryFailsToo_throwsTheFirstError() throws Exception {
     blockStaging();
 
-    assertThatThrownBy(() -> checkpoint(pauses::add)).isInstanceOf(RocksDBException.class);
-    assertThat(pauses).isNotEmpty();
+    assertThatThrownBy(() -> checkpoint(millis -> Files.createDirectory(directory.resolve("copy"))))
+        .isInstanceOf(RocksDBException.class)
+        .hasMessageContaining("copy.tmp");
   }
 
   @Test
