@@ -46,7 +46,7 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
         hasGap ? searchHistory(history, rejected) : Optional.empty();
     recorded.ifPresent(found::add);
     if (found.isEmpty() || (hasGap && !isLive)) {
-      kept.addAll(unprotectedCopies(rejected, recorded, kept));
+      kept.addAll(unprotectedCopies(rejected, history, recorded, kept));
     }
     kept.stream()
         .flatMap(stored -> KeptVersion.decode(stored.value()).stream())
@@ -57,18 +57,27 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
 
   /**
    * The copies of releases up to 0.5.0. Any client can write such a copy, so it must name the
-   * rejected values by their digest, and counts only if the history has no valid version or has
-   * missed one. The history misses versions during a rollback to 0.4.0, which records none.
+   * rejected values by their digest, and counts only if the history has no valid version or lacks a
+   * later put. That happens while no view is open, and during a rollback to 0.4.0, which records
+   * none.
    */
   private List<KeyValue> unprotectedCopies(
-      StoredValues rejected, Optional<ValidContent<T>> recorded, List<KeyValue> kept) {
+      StoredValues rejected,
+      List<KeyValue> history,
+      Optional<ValidContent<T>> recorded,
+      List<KeyValue> kept) {
     Bytes digest = KeptVersion.digest(rejected.content());
     Predicate<KeyValue> isCurrent = stored -> KeptVersion.standsInFor(stored.value(), digest);
     Stream<Revision> knownToHistory =
         Stream.concat(
             recorded.stream().map(valid -> valid.version().revision()),
             kept.stream().filter(isCurrent).map(KeyValue::modRevision));
-    return knownToHistory.allMatch(rejected::hadAnotherVersionAfter)
+    List<Revision> listed =
+        keys.headIn(history).flatMap(HistoryHead::decode).stream()
+            .flatMap(head -> head.versions().stream())
+            .map(HistoryHead.Version::revision)
+            .toList();
+    return knownToHistory.map(rejected::intermediatePuts).noneMatch(listed::containsAll)
         ? readIfPossible(keys.unprotected()).stream().filter(isCurrent).toList()
         : List.of();
   }

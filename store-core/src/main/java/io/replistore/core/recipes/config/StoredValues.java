@@ -82,12 +82,13 @@ record StoredValues(
         .orElse(Revision.ZERO);
   }
 
-  /** Whether the keys prove that there was a put between {@code known} and the newest put. */
-  boolean hadAnotherVersionAfter(Revision known) {
+  /** The puts between {@code known} and the newest put, as far as the keys still show them. */
+  List<Revision> intermediatePuts(Revision known) {
     Revision newest = newestPut();
     return entries.values().stream()
         .map(KeyValue::modRevision)
-        .anyMatch(put -> put.isAfter(known) && put.isBefore(newest));
+        .filter(put -> put.isAfter(known) && put.isBefore(newest))
+        .toList();
   }
 
   /** Zero if {@code key} does not exist. */

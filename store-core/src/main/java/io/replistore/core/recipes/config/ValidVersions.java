@@ -50,6 +50,8 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
                 found
                         .find()
                         .filter(old -> KeptVersion.standsInFor(old.value(), kept.rejectedDigest()))
+                        // LastValid would take puts of equal values for a gap in the history.
+                        .filter(old -> rejected.intermediatePuts(old.modRevision()).isEmpty())
                         .isPresent()
                     ? completedFuture(null)
                     : commit(rejected, List.of(Op.put(key, kept.encode()))));

@@ -405,6 +405,33 @@ class LastValidTest {
   }
 
   @Test
+  void unprotectedCopy_isIgnoredAfterPutsOfEqualValues() {
+    try (ConfigView<Limits> config = open(store)) {
+      config.change(edit -> edit.put("rate", "5"));
+      put("rate", "0");
+      changeUnrecorded("0");
+      put("rate", "0");
+    }
+    putUnprotectedCopy("0");
+    compact();
+
+    assertThat(open(store).value().rate()).isEqualTo(5);
+  }
+
+  @Test
+  void unprotectedCopy_isIgnoredByAReaderThatRejectsSeveralRecordedVersions() {
+    try (ConfigView<Limits> lenient = openAccepting(10_000)) {
+      lenient.change(edit -> edit.put("rate", "5"));
+      lenient.change(edit -> edit.put("rate", "2000"));
+      put("rate", "3000");
+    }
+    putUnprotectedCopy("3000");
+    compact();
+
+    assertThat(openAccepting(100).value().rate()).isEqualTo(5);
+  }
+
+  @Test
   void copyOfOlderValues_isDeletedAtTheNextTypo() {
     putUnprotectedCopy("0");
     put("rate", "8");
