@@ -12,8 +12,8 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Creates checkpoints with {@link FileRetries}. RocksDB fills a staging directory and renames it,
- * which fails on Windows while a virus scanner or the member's own disk monitor reads that
- * directory. Each attempt starts by deleting the staging directory.
+ * which fails on Windows while a virus scanner reads that directory. Each attempt starts by
+ * deleting the staging directory.
  */
 final class Checkpoints {
   private Checkpoints() {}

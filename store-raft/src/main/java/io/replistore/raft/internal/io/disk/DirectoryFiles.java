@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 final class DirectoryFiles {
   private static final Logger log = LoggerFactory.getLogger(DirectoryFiles.class);
   private static final String TABLE = ".sst";
+  private static final String STAGING = ".tmp";
 
   private final DataDirectory directory;
   private final Path identity;
@@ -137,11 +138,20 @@ final class DirectoryFiles {
       if (!file.isDirectory()) {
         return tree.toString().endsWith(suffix) ? file.size() : 0;
       }
-      try (Stream<Path> children = Files.list(tree)) {
-        return children.mapToLong(child -> bytes(child, suffix, seen)).sum();
-      }
+      return children(tree).stream().mapToLong(child -> bytes(child, suffix, seen)).sum();
     } catch (IOException | UncheckedIOException e) {
       return 0; // Files come and go.
+    }
+  }
+
+  /**
+   * Windows cannot rename a directory while it is listed, so the listing is closed at once. The
+   * staging directory of a checkpoint is never opened: RocksDB discards the checkpoint if that
+   * rename fails, and its tables are links to the state.
+   */
+  private static List<Path> children(Path parent) throws IOException {
+    try (Stream<Path> children = Files.list(parent)) {
+      return children.filter(child -> !child.toString().endsWith(STAGING)).toList();
     }
   }
 

@@ -27,4 +27,17 @@ class DirectoryFilesTest {
       assertThat(files.bytes() - before).isEqualTo(2_000);
     }
   }
+
+  @Test
+  void bytes_stagingDirectoryOfACheckpoint_isNotRead() throws IOException {
+    try (DataDirectory directory = DataDirectory.open(root, "orders", MemberId.of("a"))) {
+      DirectoryFiles files = new DirectoryFiles(directory);
+      long before = files.bytes();
+
+      Path staging = directory.snapshotDirectory().resolve("temp/state.tmp");
+      Files.write(Files.createDirectories(staging).resolve("MANIFEST-000005"), new byte[1_000]);
+
+      assertThat(files.bytes()).isEqualTo(before);
+    }
+  }
 }
