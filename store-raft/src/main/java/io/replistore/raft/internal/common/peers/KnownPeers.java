@@ -254,7 +254,9 @@ public final class KnownPeers {
       // A crash just after the bootstrap has left the table only in the log.
       return own().clusterId().isCertain() && state(id).isWithoutData();
     }
-    boolean isUndecided = state(id).isWithoutData() && get(id).incarnation().isEmpty();
+    // A restored member has a table before its first entry, when its peers may still be empty.
+    boolean isUndecided =
+        own().hasEntries() && state(id).isWithoutData() && get(id).incarnation().isEmpty();
     return members.table().get(id).filter(member -> !isAsKnown(member) || isUndecided).isPresent();
   }
 

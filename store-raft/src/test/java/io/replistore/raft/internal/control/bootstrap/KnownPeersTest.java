@@ -7,6 +7,7 @@ import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
@@ -110,5 +111,21 @@ class KnownPeersTest {
     peers.onSilence(B);
     assertThat(MissingQuorum.explain(members, peers, 0, false).orElseThrow())
         .contains("RaftRecovery");
+  }
+
+  /** A restored member has its table before the other initial members have adopted the backup. */
+  @Test
+  void explain_majorityIsStillEmpty_reportsLostDataOnlyIfTheClusterHasRun() {
+    members.follow(new MemberTableHolder(table));
+    members.begin(Incarnation.FIRST);
+    MessageHeader undecided = new MessageHeader(ClusterId.NONE, false, 0, 0);
+    peers.onHeader(B, undecided, Optional.empty());
+    peers.onHeader(C, undecided, Optional.empty());
+
+    assertThat(MissingQuorum.explain(members, peers, 0, false)).isEmpty();
+
+    guard.onCommitted(1);
+    assertThat(MissingQuorum.explain(members, peers, 1, false).orElseThrow())
+        .contains("has lost its data: [b, c]");
   }
 }
