@@ -163,6 +163,15 @@ public interface KeySpace<K, V> {
    */
   Stream<Entry<K, V>> stream(UnaryOperator<KeyQuery<K>> query);
 
+  /**
+   * Watches with the default options; see {@link #watch(UnaryOperator, KeySpaceWatcher)}.
+   *
+   * @since 0.6.0
+   */
+  default Watcher watch(KeySpaceWatcher<K, V> watcher) {
+    return watch(o -> o, watcher);
+  }
+
   /** Watches all keys of the key space; see {@link io.replistore.api.watch.Watches#watch}. */
   Watcher watch(UnaryOperator<WatchOptions> options, KeySpaceWatcher<K, V> watcher);
 

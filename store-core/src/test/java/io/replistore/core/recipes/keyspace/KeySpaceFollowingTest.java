@@ -89,7 +89,7 @@ class KeySpaceFollowingTest {
 
   @Test
   void watch_reportsOnlyChangesInTheKeySpace() {
-    Watcher watcher = stock.watch(o -> o, recorder);
+    Watcher watcher = stock.watch(recorder);
     Revision put = stock.put("apple", 7L);
     assertThat(recorder.revision).isEqualTo(put);
     store.kv().put("/stock/pear", "many");
