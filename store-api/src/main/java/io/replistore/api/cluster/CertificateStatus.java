@@ -7,7 +7,7 @@ import java.time.Instant;
  *
  * @param use what the certificate is for: {@code peer} for connections between members, {@code
  *     gateway} for the clients of an etcd gateway
- * @param isAuthority whether it is the certificate of a CA, rather than the member's own
+ * @param isAuthority whether the certificate is a CA's, rather than the member's own
  * @param subject the distinguished name of the certificate's subject
  * @param notBefore when the certificate became valid
  * @param notAfter when the certificate expires

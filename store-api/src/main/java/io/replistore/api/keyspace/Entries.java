@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The result of reading entries of a key space.
  *
- * @param header its revision is the store's current revision at the time of the read
- * @param entries in the order of their encoded keys, unless another order was requested
+ * @param header the response header, with the store's current revision at the time of the read
+ * @param entries the entries, ordered by their encoded keys unless another order was requested
  * @param more whether more entries were left out because of the limit
  * @param <K> the type of the keys
  * @param <V> the type of the values

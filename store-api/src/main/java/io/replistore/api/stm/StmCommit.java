@@ -7,8 +7,8 @@ import java.util.Objects;
 /**
  * The commit of a transaction: its revision and the number of attempts.
  *
- * @param header its revision is that of the writes; if nothing was written, it is the revision at
- *     which all reads were valid
+ * @param header the response header, with the revision of the writes; if nothing was written, with
+ *     the revision at which all reads were valid
  * @param attempts the number of times the function was run
  */
 public record StmCommit(Header header, int attempts) implements Result {
