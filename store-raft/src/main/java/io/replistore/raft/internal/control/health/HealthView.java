@@ -20,6 +20,7 @@ import io.replistore.raft.internal.common.peers.Peer;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the cluster's health from the table of peers. */
@@ -151,13 +153,28 @@ public final class HealthView {
     StoreException cause = failure.get();
     Optional<MemberId> leader =
         cause == null ? Optional.ofNullable(view.leader()) : Optional.empty();
-    List<MemberHealth> all = known.stream().map(this::health).toList();
+    List<Member> listed = leader.isPresent() && !view.isLeading() ? withSelf(known) : known;
+    List<MemberHealth> all = listed.stream().map(this::health).toList();
     return new ClusterHealth(
         members.self(),
         leader,
         new Term(view.term()),
         leader.isPresent() ? Optional.empty() : Optional.of(absence(cause)),
         all);
+  }
+
+  /**
+   * A new member follows the leader before it finds itself in the table. A report that omitted this
+   * member would be healthy, although the member does not serve yet.
+   */
+  private List<Member> withSelf(List<Member> known) {
+    if (known.stream().anyMatch(member -> member.id().equals(members.self()))) {
+      return known;
+    }
+    Member self = new Member(members.self(), members.selfAddress(), /* voter= */ false);
+    return Stream.concat(known.stream(), Stream.of(self))
+        .sorted(Comparator.comparing(Member::id))
+        .toList();
   }
 
   private LeaderAbsence absence(@Nullable StoreException cause) {

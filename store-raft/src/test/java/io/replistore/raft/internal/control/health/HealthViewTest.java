@@ -1,7 +1,10 @@
 package io.replistore.raft.internal.control.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.context.FakeContext;
@@ -50,5 +53,20 @@ class HealthViewTest {
         .extracting(MemberHealth::lag)
         .containsExactlyInAnyOrder(0L, 2L);
     assertThat(made).hasValue(1);
+  }
+
+  /** The leader's first heartbeat arrives before the member table. */
+  @Test
+  void health_joiningMemberKnowsOnlyTheLeader_listsItselfAndIsNotHealthy() {
+    FakeContext joining = new FakeContext(Members.joining("c", A, "h:1", Map.of()));
+    joining.leadership.follow(B, 1);
+
+    ClusterHealth health = FakeHealth.view(joining.get()).local();
+
+    assertThat(health.leader()).contains(B);
+    assertThat(health.isHealthy()).isFalse();
+    assertThat(health.members())
+        .extracting(MemberHealth::member, MemberHealth::condition)
+        .containsExactly(tuple(new Member(A, "h:1", false), MemberHealth.Condition.LAGGING));
   }
 }
