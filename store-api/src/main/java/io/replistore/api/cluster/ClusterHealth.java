@@ -20,9 +20,9 @@ import java.util.Optional;
  * @param leader the leader, if {@code reportedBy} knows one
  * @param term the term that {@code reportedBy} is in
  * @param leaderAbsence why there is no leader; empty if there is one
- * @param members all members, sorted by name. There is one exception: a {@link HealthListener} on a
- *     follower only receives that follower and the leader, because a follower does not probe other
- *     members
+ * @param members all members, sorted by name. A {@link HealthListener} on a follower only receives
+ *     that follower and the leader, because a follower does not probe other members. A new member
+ *     that has not received the member list yet reports at most itself and its contacts
  */
 public record ClusterHealth(
     MemberId reportedBy,

@@ -50,7 +50,8 @@ final class InspectionWorkload extends RecipeWorkload {
   }
 
   private void queryLeader(Cluster cluster) {
-    check(!cluster.health().members().isEmpty() || cluster.leader().isEmpty(), "no members");
+    var health = cluster.health();
+    check(!health.members().isEmpty() || health.leader().isEmpty(), "no members: " + health);
     List<Member> members = cluster.membership().autopilotStatus().members();
     check(members.stream().anyMatch(Member::voter), "a leader reports no voter: " + members);
   }

@@ -153,6 +153,7 @@ public final class HealthView {
     StoreException cause = failure.get();
     Optional<MemberId> leader =
         cause == null ? Optional.ofNullable(view.leader()) : Optional.empty();
+    // Peers act on the leader's report, so that lists exactly the members of the table.
     List<Member> listed = leader.isPresent() && !view.isLeading() ? withSelf(known) : known;
     List<MemberHealth> all = listed.stream().map(this::health).toList();
     return new ClusterHealth(
