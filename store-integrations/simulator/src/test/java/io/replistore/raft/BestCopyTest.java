@@ -258,4 +258,33 @@ class BestCopyTest {
     awaitOrder("a", "open");
     assertThat(root.resolve("b/damaged")).as("may hold later writes").doesNotExist();
   }
+
+  @Test
+  void survivorRestarts_besideVotersThatItHasForgotten_stopsAndKeepsItsWrites() throws IOException {
+    List<String> damaged = List.of("b", "c");
+    VOTERS.forEach(this::stop);
+    options = config -> config.voters(3).autopilotGracePeriod(Duration.ofSeconds(10));
+    for (String name : damaged) {
+      Files.delete(root.resolve(name + "/meta/vote"));
+      start(name);
+    }
+    var unused = RaftRecovery.forceNewCluster(names.config("a").build(), root.resolve("a"));
+    start("a");
+    await().atMost(LONG).until(() -> open.get("a").cluster().members().size() == 1);
+    put("a", "paid");
+
+    stop("a");
+    start("a");
+
+    assertThat(awaitReason("a", "separately bootstrapped")).contains("stop all members");
+    assertThat(open.get("a").cluster().isReady()).isFalse();
+
+    VOTERS.forEach(this::stop);
+    start("a");
+    for (String name : damaged) {
+      TestFiles.deleteAll(root.resolve(name));
+      start(name);
+      awaitOrder(name, "paid");
+    }
+  }
 }

@@ -136,6 +136,9 @@ final class Disasters {
           }
 
           operator.shutDown(outdated);
+          if (usesCommand && deployment.plan.gracePeriod().isPresent()) {
+            restartIfStoppedByOldMembers(survivor);
+          }
           outdated.forEach(member -> member.disk().lose());
           outdated.forEach(SimulatedMember::restart);
           changes.expectVoters(voters.size() + (voters.contains(chosen) ? 0 : 1));
@@ -207,11 +210,26 @@ final class Disasters {
           }
         });
     operator.perhapsCrashSoon(() -> survivor);
-    while (!operator.attempt(survivor, ledger::read)) {
-      survivor.restart();
+    startUntilItServes(survivor);
+    return survivor;
+  }
+
+  /** The guide's remedy for a survivor that restarted beside members that it had forgotten. */
+  private void restartIfStoppedByOldMembers(SimulatedMember survivor) {
+    Optional<String> reason =
+        operator.query(survivor, store -> store.cluster().localHealth().reason());
+    if (reason.filter(text -> text.contains("separately bootstrapped")).isPresent()) {
+      simulation.note("operator: restarts " + survivor + " without the old members");
+      operator.shutDown(List.of(survivor));
+      startUntilItServes(survivor);
+    }
+  }
+
+  private void startUntilItServes(SimulatedMember member) {
+    while (!operator.attempt(member, ledger::read)) {
+      member.restart();
       dice.sleepUpTo(1_000);
     }
-    return survivor;
   }
 
   private void loseEverything() {

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  *   <li>the leader admits and promotes each peer that is empty and configured with {@code peers}
  *       itself, unless autopilot does that;
  *   <li>a sole voter stops if a peer has a different cluster ID, because both would accept writes.
+ *       A damaged peer also counts, because the rest of its cluster may be running out of reach.
  * </ul>
  *
  * <p>A larger cluster is never changed: the list may predate its membership changes.
