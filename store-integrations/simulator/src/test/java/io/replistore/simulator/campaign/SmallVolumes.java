@@ -204,6 +204,28 @@ final class SmallVolumes {
     requireNoFullDisk();
   }
 
+  /**
+   * The leader's entries exceed what a small member accepts at once, and the member can apply none
+   * of them before it has them all.
+   */
+  void returnToUncommittedBacklog() {
+    SimulatedMember small = dice.pick(voters);
+    moveToVolumes(member -> member.equals(small) ? SMALL : AMPLE);
+    operator.shutDown(List.of(small));
+    List<SimulatedMember> others = operator.othersThan(List.of(small));
+    for (int i = 0; i < SMALL / 4 / VALUE_BYTES; i++) {
+      operator.inTime(
+          () -> operator.retry(others, store -> store.kv().put(Bytes.utf8(PREFIX), value)));
+    }
+    SimulatedMember leader = cluster.leader();
+    // After a restart, the leader knows of no commit until a majority has an entry of its new term.
+    operator.shutDown(others);
+    leader.restart();
+    small.restart();
+    operator.inTime(() -> operator.retry(List.of(small), store -> store.kv().get(PREFIX)));
+    requireNoFullDisk();
+  }
+
   /** Another program gradually fills one voter's volume. The majority rejects no write for that. */
   void squeezeOneVoter() {
     SimulatedMember squeezed = dice.pick(voters);

@@ -33,6 +33,11 @@ class SmallVolumesTest {
     start(simulation).returnAfterDowntime();
   }
 
+  @Simulated(seeds = 1)
+  void smallMember_isNeededToCommitItsBacklog_catchesUp(Simulation simulation) {
+    start(simulation).returnToUncommittedBacklog();
+  }
+
   @Simulated(seeds = 3)
   void halfFullMember_replaysALongBacklog_doesNotFillItsVolume(Simulation simulation) {
     start(simulation).returnHalfFull();

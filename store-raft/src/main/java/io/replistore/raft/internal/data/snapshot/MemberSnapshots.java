@@ -91,6 +91,12 @@ public final class MemberSnapshots {
     return disk.logBytes();
   }
 
+  /** See {@link NodeProgress#pendingBytes}. */
+  public long pendingLogBytes() {
+    JRaftNode running = node.get();
+    return running == null ? 0 : running.progress().pendingBytes();
+  }
+
   /** Starts a snapshot if one is due. Any thread; does not wait for it. */
   public void check() {
     if (!policy.whenFinished().isDone()) {

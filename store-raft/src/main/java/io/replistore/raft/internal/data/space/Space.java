@@ -53,10 +53,7 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return Math.max(MIB / 4, freeBytes / 32);
   }
 
-  /**
-   * The entries after which a follower waits for the next measurement. A leader sends a backlog
-   * faster than the follower applies it, and only applied entries cause a measurement.
-   */
+  /** The limit of the {@link UnmeasuredLog}, above which a follower rejects entries. */
   long unmeasuredBytesMax() {
     return 4 * intervalBytes();
   }

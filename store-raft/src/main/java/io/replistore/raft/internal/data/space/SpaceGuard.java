@@ -16,7 +16,6 @@ import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Decides from the volumes of all members which writes are admitted, how much history is retained,
@@ -36,13 +35,11 @@ public final class SpaceGuard {
   private final SpaceExchange exchange;
   private final DiskQuota quota = new DiskQuota();
   private final UnreportedLog unreported = new UnreportedLog();
+  private final UnmeasuredLog unmeasured;
 
   private volatile Measured own = new Measured(Space.unknown(0), SpaceReport.Level.AMPLE, false);
   private volatile long stateBytesMax = Space.UNLIMITED;
   private volatile boolean hasRejectedEntries;
-
-  /** The size of the entries that were accepted since the last measurement between snapshots. */
-  private final AtomicLong unmeasuredBytes = new AtomicLong();
 
   /** The attempts to free space that have left this member full. */
   private final AtomicInteger attempts = new AtomicInteger();
@@ -69,6 +66,11 @@ public final class SpaceGuard {
     this.disk = disk;
     this.snapshots = snapshots;
     exchange = new SpaceExchange(context, this::reportFor);
+    unmeasured = new UnmeasuredLog(snapshots::pendingLogBytes, snapshots::whenFinished);
+  }
+
+  void beforeMeasurement() {
+    unmeasured.beforeMeasurement();
   }
 
   void onMeasured(Space space, boolean isReserveReleased, boolean mayBeBrief) {
@@ -78,10 +80,7 @@ public final class SpaceGuard {
       attempts.set(0);
     }
     own = new Measured(space, lacksSpace ? SpaceReport.Level.LIMITED : level, mayBeBrief);
-    // Until a running snapshot has flushed the entries, the free space does not reflect them.
-    if (snapshots.whenFinished().isDone()) {
-      unmeasuredBytes.set(0);
-    }
+    unmeasured.onMeasured();
   }
 
   void onReclaimed(boolean isStillFull) {
@@ -198,13 +197,13 @@ public final class SpaceGuard {
    */
   public boolean admitsEntries(long bytes) {
     Measured measured = own;
-    if (measured.isLimited() && unmeasuredBytes.get() >= measured.space().unmeasuredBytesMax()) {
+    if (measured.isLimited() && !unmeasured.admits(bytes, measured.space())) {
       measure.run();
       return false;
     }
     boolean isAdmitted = admitsLog(measured, bytes);
     if (isAdmitted) {
-      unmeasuredBytes.addAndGet(bytes);
+      unmeasured.onAccepted(bytes);
     }
     return isAdmitted;
   }

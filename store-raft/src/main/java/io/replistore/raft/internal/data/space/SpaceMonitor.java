@@ -129,6 +129,7 @@ public final class SpaceMonitor implements AutoCloseable {
       return;
     }
     try {
+      guard.beforeMeasurement();
       last = measure();
       if (context.lifecycle().isActive()) {
         follow(last);

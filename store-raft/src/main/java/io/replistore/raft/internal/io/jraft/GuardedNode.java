@@ -205,14 +205,15 @@ public final class GuardedNode extends NodeImpl {
       electionTimeout.onHeartbeat(request.getTerm());
     }
     if (request.getEntriesCount() > 0) {
-      if (extendsLog(request) && !hasSpace.test(request.getData().size())) {
+      boolean lacksSpace = extendsLog(request) && !hasSpace.test(request.getData().size());
+      evictEntriesIfStuck(lacksSpace);
+      if (lacksSpace) {
         return RpcFactoryHelper.responseFactory()
             .newResponse(
                 AppendEntriesResponse.getDefaultInstance(),
                 RaftError.EBUSY,
                 "The log does not fit.");
       }
-      evictEntriesIfStuck();
       Message rejection = super.handleAppendEntriesRequest(request, new Acknowledgement(done));
       if (rejection == null) {
         received.onAccepted(request);
@@ -236,13 +237,17 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * A follower rejects appends while its unapplied entries exceed their memory limit. That is
-   * backpressure as long as it has committed entries to apply. Otherwise only another append can
-   * commit or truncate them, so they are evicted and read from disk when needed.
+   * A follower rejects appends while its unapplied entries exceed their share of the memory or of
+   * the free space. That is backpressure as long as it has committed entries to apply. Otherwise
+   * only another append can commit or truncate them, so they are evicted and read from disk when
+   * needed.
+   *
+   * @param lacksSpace whether the append is rejected for space; a needless eviction only costs
+   *     reads
    */
-  private void evictEntriesIfStuck() {
+  private void evictEntriesIfStuck(boolean lacksSpace) {
     LogManagerImpl log = logManager();
-    if (log != null && !log.hasAvailableCapacityToAppendEntries(1)) {
+    if (log != null && (lacksSpace || !log.hasAvailableCapacityToAppendEntries(1))) {
       writeLock.lock();
       try {
         NodeProgress progress = NodeProgress.of(this);

@@ -161,6 +161,14 @@ public record NodeProgress(
         : 0;
   }
 
+  /**
+   * The approximate size of the entries that must still be written to the log or applied. Excludes
+   * those that are only on disk, after a restart or an eviction. Never blocks.
+   */
+  public long pendingBytes() {
+    return log instanceof LogManagerImpl manager ? manager.memoryBytes() : 0;
+  }
+
   boolean hasLogFailed() {
     return log instanceof LogManagerImpl manager && manager.hasError();
   }
