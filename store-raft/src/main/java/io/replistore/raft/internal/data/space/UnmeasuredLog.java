@@ -57,9 +57,10 @@ final class UnmeasuredLog {
     start = snapshot.isDone() ? new Start(stored, snapshot) : null;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each snapshot has its own future.
   void onMeasured() {
     Start begun = start;
-    if (begun != null && begun.snapshot().equals(lastSnapshot.get())) {
+    if (begun != null && begun.snapshot() == lastSnapshot.get()) {
       measuredBytes = begun.storedBytes();
     }
   }
