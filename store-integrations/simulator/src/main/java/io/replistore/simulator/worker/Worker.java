@@ -42,7 +42,7 @@ public final class Worker {
   /** Begins a line with an outcome. The JVM prints to the same stream. */
   static final String OUTCOME = "replistore-outcome ";
 
-  /** How long a thread may run without a thread switch, in real time. */
+  /** How long a thread may run without a thread switch, by the {@link WorkClock}. */
   private static final int STUCK_SECONDS = Integer.getInteger("replistore.simulator.stuck", 60);
 
   private static final int RUN_SECONDS_MAX = 600;
@@ -155,21 +155,23 @@ public final class Worker {
 
   /** Waits for the end of the run, or returns where it is stuck. */
   private @Nullable AssertionError await(Scheduler scheduler) throws InterruptedException {
+    WorkClock clock = new WorkClock(Worker::cpuNanos);
     long switches = -1;
-    int idle = 0;
-    for (int seconds = 0; !scheduler.awaitEnd(1_000); seconds += isDebugged ? 0 : 1) {
-      idle = scheduler.switches() == switches && !isDebugged ? idle + 1 : 0;
+    Duration lastSwitch = Duration.ZERO;
+    while (!scheduler.awaitEnd(WorkClock.TICK.toMillis())) {
+      Duration now = isDebugged ? Duration.ZERO : clock.tick();
+      lastSwitch = scheduler.switches() == switches ? lastSwitch : now;
       switches = scheduler.switches();
-      if (idle >= STUCK_SECONDS) {
+      if (now.minus(lastSwitch).toSeconds() >= STUCK_SECONDS) {
         return Scheduler.whereIsRunning(
             "cannot be simulated: for "
-                + idle
+                + STUCK_SECONDS
                 + " real seconds it has been waiting in native code, for a monitor of the JDK, or"
                 + " in an endless loop");
       }
-      if (seconds >= RUN_SECONDS_MAX) {
+      if (now.toSeconds() >= RUN_SECONDS_MAX) {
         return Scheduler.whereIsRunning(
-            "still runs after " + seconds + " real seconds; does a loop never wait?");
+            "still runs after " + RUN_SECONDS_MAX + " real seconds; does a loop never wait?");
       }
     }
     return null;
