@@ -49,16 +49,16 @@ final class Endpoint implements Connection {
     fabric.add(this);
     fabric.add(peer);
     Hello hello = Hello.of(port.local(), to);
-    transmit(0, () -> peer.onHello(hello));
+    transmit(() -> peer.onHello(hello));
   }
 
   private void onHello(Hello hello) {
     Optional<HandshakeRejection> rejection = hello.rejectedBy(port.local());
     if (rejection.isPresent()) {
-      transmit(0, () -> peer.onRejected(rejection.get()));
+      transmit(() -> peer.onRejected(rejection.get()));
     } else {
       listener = port.accept(hello.from());
-      transmit(0, peer::open);
+      transmit(peer::open);
       open();
     }
   }
@@ -87,7 +87,7 @@ final class Endpoint implements Connection {
     if (fabric.resets(port.machine(), peer.port.machine())) {
       reset();
     } else {
-      transmit(bytes.length, () -> peer.onFrame(bytes));
+      transmit(bytes.length, Fabric.nominalBytes(frame), () -> peer.onFrame(bytes));
     }
     return true;
   }
@@ -102,9 +102,13 @@ final class Endpoint implements Connection {
     }
   }
 
-  private void transmit(int bytes, Runnable arrival) {
+  private void transmit(Runnable step) {
+    transmit(0, 0, step);
+  }
+
+  private void transmit(int bytes, int nominalBytes, Runnable arrival) {
     if (!peer.isEnded) {
-      long transit = fabric.transitNanos(port.machine(), peer.port.machine());
+      long transit = fabric.transitNanos(port.machine(), peer.port.machine(), nominalBytes);
       peer.inbox.add(new Segment(fabric.now() + transit, bytes, arrival));
       peer.unreadBytes += bytes;
       peer.port.schedule(transit, peer::deliver);
@@ -178,7 +182,7 @@ final class Endpoint implements Connection {
       inbox.clear();
       unreadBytes = 0;
       fabric.remove(this);
-      transmit(0, () -> peer.end(ConnectFailure.INCONCLUSIVE, "closed by the other side"));
+      transmit(() -> peer.end(ConnectFailure.INCONCLUSIVE, "closed by the other side"));
     }
   }
 }

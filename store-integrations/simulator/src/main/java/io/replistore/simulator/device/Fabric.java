@@ -1,6 +1,7 @@
 package io.replistore.simulator.device;
 
 import io.replistore.api.error.AddressInUseException;
+import io.replistore.raft.internal.io.transport.Frame;
 import io.replistore.raft.internal.io.transport.LocalMember;
 import io.replistore.raft.internal.io.transport.Network;
 import io.replistore.raft.internal.io.transport.NetworkPort;
@@ -23,6 +24,10 @@ public final class Fabric implements Network {
   private static final long LATENCY_NANOS_MIN = 50_000;
   private static final long LATENCY_NANOS_MAX = 400_000;
   private static final long RETRANSMISSION_NANOS = 200_000_000;
+  private static final int BLOCK_BYTES = 64 << 10;
+
+  /** The frame type of Raft's {@code GetFile}. */
+  private static final int SNAPSHOT_CHUNK = 6;
 
   /** The faults from one machine to another. */
   public static final class Link {
@@ -138,12 +143,19 @@ public final class Fabric implements Network {
   }
 
   /**
-   * How long a frame takes, with retransmissions. Its size does not count, because the files of a
-   * RocksDB snapshot differ by a few bytes between runs.
+   * The size that delays a frame. It must be the same in each run of a seed, but the files of a
+   * RocksDB snapshot differ by a few bytes. So each chunk of a file counts as one block, and other
+   * frames, which may state the size of a snapshot, count in whole blocks.
    */
-  long transitNanos(String from, String to) {
+  static int nominalBytes(Frame frame) {
+    boolean isChunk = frame.kind() == Frame.Kind.RESPONSE && frame.type() == SNAPSHOT_CHUNK;
+    return BLOCK_BYTES * (isChunk ? 1 : frame.length() / BLOCK_BYTES);
+  }
+
+  /** How long a frame takes, at 1 GB/s and with retransmissions. */
+  long transitNanos(String from, String to, int nominalBytes) {
     Link link = link(from, to);
-    long nanos = random.nextLong(link.latencyNanosMin, link.latencyNanosMax);
+    long nanos = nominalBytes + random.nextLong(link.latencyNanosMin, link.latencyNanosMax);
     for (int lost = 0; lost < 8 && link.loss > 0 && random.nextDouble() < link.loss; lost++) {
       nanos += RETRANSMISSION_NANOS << lost;
     }

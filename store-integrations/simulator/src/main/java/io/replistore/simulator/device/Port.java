@@ -79,7 +79,7 @@ final class Port implements NetworkPort {
   public void connect(RemoteMember to, ConnectionListener listener) {
     Endpoint client = new Endpoint(fabric, this, listener);
     String other = fabric.machineAt(to.address());
-    long transit = fabric.transitNanos(machine, other);
+    long transit = fabric.transitNanos(machine, other, 0);
     if (fabric.isLossy(machine, other) && 2 * transit > CONNECT_ATTEMPTS * SECOND) {
       // The connect timeout ends the retransmissions, which could outlast the fault by minutes.
       schedule(CONNECT_ATTEMPTS * SECOND, () -> connect(client, to, CONNECT_ATTEMPTS + 1));
