@@ -108,6 +108,7 @@ final class Extremes {
 
   /** A follower crashes when its files have a part of a transaction. */
   void crashInLargeBatch() {
+    operator.redeploy(config -> {}); // These values would not fit a tiny quota.
     Op[] small = puts(20, 60, Bytes.of(new byte[4 << 10]), o -> o);
     operator.on(cluster.leader(), store -> store.txn().then(small).commit());
     operator.redeploy(

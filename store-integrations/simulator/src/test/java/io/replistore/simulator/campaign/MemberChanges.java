@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
@@ -236,8 +237,14 @@ final class MemberChanges {
   /** A StatefulSet is scaled down while the pods that it stops hold the majority of the votes. */
   void scaleDown() {
     List<SimulatedMember> old = cluster.members();
+    // The ledgers of seven members would fill a tiny quota meanwhile.
+    StoreLimits limits =
+        deployment.plan.tuning().limits().toBuilder()
+            .quotaBytes(StoreLimits.DEFAULT.quotaBytes())
+            .build();
     // Each zone gets a voter, so the autopilot prefers the high ordinals.
-    deployment.setOptions((name, config) -> config.zone(name.matches("n-[34]") ? name : "shared"));
+    deployment.setOptions(
+        (name, config) -> config.limits(limits).zone(name.matches("n-[34]") ? name : "shared"));
     operator.shutDown(old);
     List<SimulatedMember> pods =
         Stream.of("n-3", "n-4", "n-0", "n-1").map(deployment::add).toList();

@@ -82,7 +82,6 @@ class MixedCampaignTest {
         !endsBadly
             && !beginsBadly
             && !plan.hasSmallVolumes()
-            && !plan.tuning().hasTinyQuota() // The ledger would fill it during a long incident.
             && !dice.oneIn(4)
             && hasThreeFounders();
     if (endsBadly) {

@@ -183,7 +183,7 @@ final class PartitionWorkload extends RecipeWorkload {
     List<LeaseId> grown = awaitBalance(all);
     // A full store or an overload can still cost a session, which moves more.
     check(
-        hasSeenLimit || !grown.containsAll(sessions) || assignments - before == count / all.size(),
+        !grown.containsAll(sessions) || isMinimal(assignments - before, count / all.size()),
         "a join has moved "
             + (assignments - before)
             + " of "
@@ -203,7 +203,7 @@ final class PartitionWorkload extends RecipeWorkload {
           return null;
         });
     check(
-        !grown.containsAll(awaitBalance(all)) || hasSeenLimit || assignments - before == share,
+        !grown.containsAll(awaitBalance(all)) || isMinimal(assignments - before, share),
         "the leave of an owner of "
             + share
             + " has moved "
@@ -211,6 +211,10 @@ final class PartitionWorkload extends RecipeWorkload {
             + " partitions");
     verifyBrokenWorker(member, all);
     stop();
+  }
+
+  private boolean isMinimal(int moved, int share) {
+    return moved == share || (hasSeenLimit && moved == share + 1);
   }
 
   /** The others take its share, and it gets that back when it has recovered. */

@@ -36,13 +36,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * Each acknowledged item is either completed once or a dead letter, and has one consumer at a time.
  * Its delivery count increases with each claim up to the limit, and no delay is cut short. A
- * rejected completion has no later effect, and a redrive neither loses nor duplicates an item.
+ * rejected completion has no later effect, a worker never releases an item that its handler has
+ * finished, and a redrive neither loses nor duplicates an item.
  */
 final class QueueWorkload extends RecipeWorkload {
   private static final String NAME = "jobs";
@@ -88,6 +90,9 @@ final class QueueWorkload extends RecipeWorkload {
 
     /** When the delay of a release ends, by the delivery that was released. */
     final Map<Long, Long> delayEnds = new HashMap<>();
+
+    /** The deliveries that a handler has left to its worker, and whether it may be abandoned. */
+    final Map<Long, BooleanSupplier> finished = new HashMap<>();
   }
 
   private final Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
@@ -218,14 +223,14 @@ final class QueueWorkload extends RecipeWorkload {
     check(item != null, "an unknown item: " + claim.utf8());
     item.spared.put(claim.token().value(), mayAbandon::get);
     try {
-      handleItem(store, claim, item);
+      handleItem(store, claim, item, mayAbandon);
     } finally {
       boolean mayBeSpared = claim.isHeld() || mayAbandon.get();
       item.spared.put(claim.token().value(), () -> mayBeSpared);
     }
   }
 
-  private void handleItem(ReplicatedStore store, Claim claim, Item item) {
+  private void handleItem(ReplicatedStore store, Claim claim, Item item, AtomicBoolean mayAbandon) {
     defect.accept(store);
     boolean[] isLeftToWorker = {false};
     attempt(
@@ -240,6 +245,9 @@ final class QueueWorkload extends RecipeWorkload {
         });
     if (isLeftToWorker[0]) {
       item.possibleCompletions++;
+      if (claim.isHeld()) { // so nothing has released it before
+        item.stay(claim).finished.put(claim.deliveries(), mayAbandon::get);
+      }
     } else if (hasDelays) {
       throw new IllegalStateException("the handler fails, unless it has ended the claim");
     } else {
@@ -328,20 +336,24 @@ final class QueueWorkload extends RecipeWorkload {
     }
   }
 
-  /** The end of a session cuts a delay short, so the history decides. */
+  /** The end of a session cuts a delay short and undoes a completion, so the history decides. */
   private void checkPreviousDelivery(ReplicatedStore store, Claim claim, Item item) {
     long previous = claim.deliveries() - 1;
     Stay stay = item.stay(claim);
     long now = System.currentTimeMillis();
     if (now < stay.delayEnds.getOrDefault(previous, 0L)) {
       check(
-          !isDelayedBeyond(now, store, claim),
+          !wasReleased(store, claim, notBefore -> notBefore > now),
           item.name + " was delivered before the end of its delay");
     }
+    check(
+        stay.finished.getOrDefault(previous, () -> true).getAsBoolean()
+            || !wasReleased(store, claim, notBefore -> true),
+        item.name + " was released after its handler had returned");
   }
 
-  /** Whether the previous delivery ended with a release whose delay is not over. */
-  private boolean isDelayedBeyond(long now, ReplicatedStore store, Claim claim) {
+  /** Whether the previous delivery ended with a release whose delay {@code matches}. */
+  private boolean wasReleased(ReplicatedStore store, Claim claim, LongPredicate matches) {
     Revision before = Revision.of(claim.token().value() - 1);
     String released = (claim.deliveries() - 1) + " ";
     try {
@@ -350,7 +362,7 @@ final class QueueWorkload extends RecipeWorkload {
           .filter(key -> key.createRevision().equals(claim.added()))
           .map(key -> key.value().utf8())
           .filter(state -> state.startsWith(released))
-          .anyMatch(state -> Long.parseLong(state.substring(released.length())) > now);
+          .anyMatch(state -> matches.test(Long.parseLong(state.substring(released.length()))));
     } catch (CompactedException e) {
       simulation.note("cannot check the previous delivery of " + claim.utf8());
       return false;
