@@ -67,7 +67,13 @@ public final class Recorder {
 
   /** Uses this JVM's monotonic clock. */
   public Recorder() {
-    this(System::nanoTime);
+    this(strictlyIncreasing());
+  }
+
+  /** The checks order events by their times, but a simulated clock stalls while a thread runs. */
+  private static LongSupplier strictlyIncreasing() {
+    AtomicLong last = new AtomicLong(System.nanoTime());
+    return () -> last.updateAndGet(previous -> Math.max(previous + 1, System.nanoTime()));
   }
 
   /** {@code clock} counts nanoseconds, and is the same for all clients. */

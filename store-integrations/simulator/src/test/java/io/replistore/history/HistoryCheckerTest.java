@@ -1,11 +1,14 @@
 package io.replistore.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.replistore.api.Revision;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.NeedsManySeeds;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,53 +17,35 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The history of a correct store has no violation, and each mutation of that history is detected by
- * the responsible check.
+ * the responsible check. The history is recorded in a simulation, so the seed determines it.
  */
 @NeedsManySeeds
 class HistoryCheckerTest {
-  private static final long SEED = Long.getLong("replistore.seed", 1);
   private static final int OPERATIONS = 2000;
+  private static final int LONGER = 3;
   private static final HistoryChecker CHECKER = new HistoryChecker(Duration.ofSeconds(20));
 
-  private static final int LONGER = 3;
+  private final List<History> good = new ArrayList<>();
 
-  private static final List<History> GOOD = new ArrayList<>();
-
-  @BeforeAll
-  static void record() {
-    recordOneMore();
-  }
-
-  /** Records a history that is longer than the previous one. */
-  private static void recordOneMore() {
-    int operations = OPERATIONS * (1 + GOOD.size());
-    GOOD.add(RecordedHistory.of(SEED + GOOD.size(), operations));
-  }
-
-  @Test
-  void check_storeInMemory_findsNoViolation() {
-    GOOD.forEach(history -> CHECKER.check(history).requireNoViolation());
+  /** One test for all mutations, because each simulated test would record its own history. */
+  @Simulated(seeds = 1)
+  void check_mutatedHistory_isDetectedByItsCheck() {
+    assertAll(mutations().map(mutation -> () -> assertDetected(mutation)));
   }
 
   /**
    * A watch without a start revision may start at any revision that was current during its
    * registration.
    */
-  @ParameterizedTest
-  @CsvSource({"-3,false", "0,true"})
-  void check_newWatchIsOvertakenByACompaction_violatesW10IfItNeededNothing(
-      long registeredAfter, boolean violated) {
-    Report report = CHECKER.check(changed(h -> withOvertakenWatch(h, registeredAfter), 0));
-
-    assertThat(report.violated().contains(Check.W10)).as("%s", report).isEqualTo(violated);
+  @Simulated(seeds = 1)
+  void check_newWatchIsOvertakenByACompaction_violatesW10IfItNeededNothing() {
+    assertThat(CHECKER.check(changed(h -> withOvertakenWatch(h, -3), 0)).violated())
+        .doesNotContain(Check.W10);
+    assertThat(CHECKER.check(changed(h -> withOvertakenWatch(h, 0), 0)).violated())
+        .contains(Check.W10);
   }
 
   private static History withOvertakenWatch(Histories histories, long registeredAfter) {
@@ -90,7 +75,7 @@ class HistoryCheckerTest {
     return compact.revision().value() > 10;
   }
 
-  static Stream<Mutation> mutations() {
+  private static Stream<Mutation> mutations() {
     return Stream.of(
             ResponseMutations.all(),
             LogMutations.all(),
@@ -100,29 +85,29 @@ class HistoryCheckerTest {
         .flatMap(mutations -> mutations);
   }
 
-  @ParameterizedTest
-  @MethodSource("mutations")
-  void check_mutatedHistory_isDetectedByItsCheck(Mutation mutation) {
+  private void assertDetected(Mutation mutation) {
     Report report = CHECKER.check(changed(mutation.change(), 0));
 
     Set<Check> allowed = new TreeSet<>(mutation.also());
     allowed.add(mutation.expected());
     assertThat(report.violated())
-        .as("%s", report)
+        .as("%s: %s", mutation, report)
         .contains(mutation.expected())
         .isSubsetOf(allowed);
   }
 
   /** If the history has nothing that the mutation applies to, a longer history is tried. */
-  private static History changed(Function<Histories, History> mutation, int attempt) {
+  private History changed(Function<Histories, History> mutation, int attempt) {
+    long seed = Simulation.current().seed();
+    if (attempt == good.size()) {
+      good.add(RecordedHistory.of(seed + attempt, OPERATIONS * (1 + attempt)));
+      CHECKER.check(good.get(attempt)).requireNoViolation();
+    }
     try {
-      return mutation.apply(new Histories(GOOD.get(attempt), SEED));
+      return mutation.apply(new Histories(good.get(attempt), seed));
     } catch (NoSuchElementException e) {
       if (attempt == LONGER) {
         throw e;
-      }
-      if (attempt + 1 == GOOD.size()) {
-        recordOneMore();
       }
       return changed(mutation, attempt + 1);
     }
