@@ -51,7 +51,8 @@ class HostilePeerTest {
       String name = cluster.config("a").build().clusterName();
       int id = 0;
       for (Hostile.Body body : Hostile.bodies()) {
-        send(port(cluster, "a"), Hostile.handshake(name, "b", "a"), Hostile.request(id++, body));
+        // The IDs begin at 1, because a request with the ID 0 gets no response.
+        send(port(cluster, "a"), Hostile.handshake(name, "b", "a"), Hostile.request(++id, body));
         store.kv().put("k", "v" + id);
       }
       assertThat(store.kv().get("k").utf8()).isEqualTo("v" + id);
