@@ -7,6 +7,8 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.core.NeedsSockets;
+import io.replistore.raft.internal.RaftMember;
+import io.replistore.raft.internal.RealMembers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Entries that take longer than the election timeout to arrive must not depose the leader. */
+/**
+ * Heartbeats overtake entries that are stuck on their TCP connection. {@code SlowLinkTest} shows in
+ * simulated time that this prevents an election.
+ */
 @NeedsSockets
 class FullLinkTest {
   @TempDir Path root;
@@ -37,16 +42,19 @@ class FullLinkTest {
 
   @Test
   void largeEntryIsStuckOnAllLinks_leaderKeepsItsTermAndServesReads() throws IOException {
-    TcpCluster names = new TcpCluster(root, 3, o -> o);
+    TcpCluster names = new TcpCluster(root, 3, o -> o.electionTimeout(Duration.ofMinutes(1)));
+    List<RaftMember> members = new ArrayList<>();
     for (String name : names.names()) {
       int port = TcpCluster.freePorts(1).get(0);
       links.add(new PortForwarder(names.address(name), "127.0.0.1:" + port));
-      stores.add(RaftStore.open(names.config(name).bindPort(port).build()));
+      RaftMember member = RealMembers.open(names.config(name).bindPort(port).build());
+      members.add(member);
+      stores.add(member.store());
     }
+    members.get(0).campaign(members);
     stores.forEach(store -> store.cluster().awaitReady(Duration.ofMinutes(1)));
-    await().until(() -> stores.get(0).cluster().health().isHealthy());
-    ReplicatedStore leader =
-        stores.stream().filter(one -> one.status().isLeader()).findAny().orElseThrow();
+    ReplicatedStore leader = stores.get(0);
+    await().until(() -> leader.status().isLeader() && leader.cluster().health().isHealthy());
     long term = leader.status().term().value();
     byte[] value = new byte[1_000_000];
     new Random(1).nextBytes(value);
@@ -55,12 +63,24 @@ class FullLinkTest {
     CompletableFuture<?> put =
         leader.async().kv().put(Bytes.utf8("large"), Bytes.of(value), o -> o);
 
-    await().during(Duration.ofSeconds(3)).until(() -> leader.status().isLeader() && !put.isDone());
+    await().until(() -> bulkConnections() == 2);
+
+    // A linearizable read needs a round of heartbeats.
     assertThat(leader.kv().get("large").exists()).isFalse();
-    assertThat(leader.cluster().health().members())
-        .noneMatch(member -> member.condition() == Condition.UNREACHABLE);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(leader.cluster().health().members())
+                    .noneMatch(member -> member.condition() == Condition.UNREACHABLE));
+    assertThat(put).isNotDone();
     drained.complete(null);
     put.join();
     assertThat(stores).allMatch(store -> store.status().term().value() == term);
+    // Heartbeats also get through once the leader gives up a stuck connection, but it then resends.
+    assertThat(bulkConnections()).isEqualTo(2);
+  }
+
+  private int bulkConnections() {
+    return links.stream().mapToInt(PortForwarder::bulkConnections).sum();
   }
 }

@@ -8,7 +8,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Collection;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -19,6 +21,7 @@ final class PortForwarder implements AutoCloseable {
   private final AtomicInteger accepted = new AtomicInteger();
   private final Collection<Socket> sockets = new ConcurrentLinkedQueue<>();
 
+  private final Set<Socket> bulk = ConcurrentHashMap.newKeySet();
   private volatile CompletableFuture<Void> bulkGate = CompletableFuture.completedFuture(null);
 
   PortForwarder(String from, String to) throws IOException {
@@ -35,6 +38,11 @@ final class PortForwarder implements AutoCloseable {
   /** Stalls each connection that has carried 200 kB until {@code gate} completes. */
   void holdBulkUntil(CompletableFuture<Void> gate) {
     bulkGate = gate;
+  }
+
+  /** The number of connections that have carried that much. */
+  int bulkConnections() {
+    return bulk.size();
   }
 
   private interface Work {
@@ -81,6 +89,7 @@ final class PortForwarder implements AutoCloseable {
       for (int read = in.read(buffer); read > 0; read = in.read(buffer)) {
         carried += read;
         if (carried > 200_000) {
+          bulk.add(from);
           bulkGate.join();
         }
         out.write(buffer, 0, read);

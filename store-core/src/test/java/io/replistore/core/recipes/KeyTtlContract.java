@@ -42,13 +42,14 @@ public abstract class KeyTtlContract extends RecipeContract {
 
   @Test
   void put_ttlElapses_deletesTheKey_S2_9() {
+    // In real time, a key with a short TTL may be gone before the next request.
+    assertThat(store().leases().timeToLive(put("kept")).keys()).containsExactly(Bytes.utf8("kept"));
     store().kv().put("token", "1", o -> o.ttl(Duration.ofMillis(1_500)));
-    assertThat(store().leases().timeToLive(leaseOf("token")).keys())
-        .containsExactly(Bytes.utf8("token"));
 
     letPass(Duration.ofSeconds(2));
 
     eventually(() -> !store().kv().get("token").exists());
+    assertThat(store().kv().get("kept").exists()).isTrue();
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.replistore.client;
 
+import static java.lang.Thread.State.TERMINATED;
+import static java.lang.Thread.State.TIMED_WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -31,6 +33,7 @@ import io.replistore.core.util.Closer;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -310,10 +313,15 @@ class RemoteStoreTest {
     Received received = new Received();
     proxy.pause();
 
-    long began = System.nanoTime();
-    var unused = client.watch().key("k", o -> o.from(client.status().revision().next()), received);
+    Thread caller =
+        new Thread(
+            () ->
+                client.watch().key("k", o -> o.from(client.status().revision().next()), received));
+    caller.start();
 
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(2));
+    // A caller that waits for the server gives up after 2 s, and would then look the same.
+    assertThat(await().until(caller::getState, Set.of(TIMED_WAITING, TERMINATED)::contains))
+        .isEqualTo(TERMINATED);
     Revision later = closing(server.client()).kv().put("k", "later").revision();
     proxy.resume();
     received.awaitRevisions(List.of(later.value()));

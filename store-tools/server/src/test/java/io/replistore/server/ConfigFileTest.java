@@ -5,14 +5,15 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.core.CpuTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -158,11 +159,13 @@ class ConfigFileTest {
   }
 
   @Test
-  @Timeout(10)
-  void read_manyMergesOverManySettings_takesLinearTime() throws IOException {
+  void read_manyMergesOverManySettings_takesLinearTime() throws Throwable {
     String text = numbered("x-%d: 1\n", 12_000) + "<<:\n" + "- name: a\n".repeat(8_000);
 
-    assertThat(read(text).values()).containsOnly(entry("name", "a"));
+    Duration cost =
+        CpuTime.of(() -> assertThat(read(text).values()).containsOnly(entry("name", "a")));
+
+    assertThat(cost).isLessThan(Duration.ofSeconds(10));
   }
 
   private static String numbered(String line, int count) {

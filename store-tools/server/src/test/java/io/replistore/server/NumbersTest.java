@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.CpuTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,8 +96,11 @@ class NumbersTest {
   }
 
   @Test
-  @Timeout(value = 15, threadMode = ThreadMode.SEPARATE_THREAD)
-  void values_asLongAsAFileAllows_takeLinearTime() {
+  void values_asLongAsAFileAllows_takeLinearTime() throws Throwable {
+    assertThat(CpuTime.of(NumbersTest::parseLongValues)).isLessThan(Duration.ofSeconds(15));
+  }
+
+  private static void parseLongValues() {
     String digits = "1".repeat(500_000);
     Flags flags = Flags.of(List.of("--cors=a" + " ".repeat(500_000) + "b , c"), Map.of());
 

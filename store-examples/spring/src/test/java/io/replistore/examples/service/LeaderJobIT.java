@@ -1,25 +1,18 @@
 package io.replistore.examples.service;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.api.coordination.SessionOptions;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.Relays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,19 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A leader-only job in three real processes, judged by a journal outside the store. A run takes
  * longer than a shutdown would, so a leader that resigned early would overlap with its successor.
+ * The simulator's {@code FailoverTimeTest} checks how long a failover takes.
  */
 class LeaderJobIT {
   private static final List<String> NAMES = List.of("member-a", "member-b", "member-c");
-  private static final Duration TTL = SessionOptions.DEFAULT.ttl();
-
-  /** A new Raft leader adds two election timeouts to each lease, for its holder to reconnect. */
-  private static final Duration RECONNECT_TIME = Duration.ofMillis(2 * 400);
-
-  /** For a loaded machine to commit the expiry, notify the successor and schedule its job. */
-  private static final Duration SCHEDULING_ALLOWANCE = Duration.ofSeconds(2);
-
-  private static final Pattern RAFT_ELECTION =
-      Pattern.compile("(?m)^(\\S+) .*(?:leader elected|quorum regained) .* term=(\\d+)");
 
   private final List<Integer> ports = LoopbackPorts.free(9);
   private final Relays relays = new Relays(NAMES);
@@ -94,7 +78,6 @@ class LeaderJobIT {
       relays.stall(isolated, other);
       relays.stall(other, isolated);
     }
-    Instant partitioned = Instant.now();
     String successor = awaitRunOtherThan(isolated, beforePartition);
     relays.heal();
     awaitServing(isolated);
@@ -106,43 +89,9 @@ class LeaderJobIT {
     Event takeover = eventsOf(successor, since).get(0);
     assertThat(since.subList(since.indexOf(takeover), since.size()))
         .allMatch(event -> event.member().equals(successor));
-    assertFailoverTimes(partitioned, last(eventsOf(isolated, events())), takeover);
-  }
-
-  /** The last acknowledged renewal was sent before the partition, so the TTL counts from there. */
-  private void assertFailoverTimes(Instant partitioned, Event stop, Event takeover)
-      throws IOException {
-    Duration stopped = Duration.between(partitioned, stop.time());
-    Duration started = Duration.between(partitioned, takeover.time());
-    Duration elected = Duration.between(partitioned, lastRaftElection(takeover.time()));
-    System.out.printf(
-        "after the partition: last Raft election at %d ms, old job stopped (%s) at %d ms,"
-            + " new job started at %d ms%n",
-        elected.toMillis(), stop.kind(), stopped.toMillis(), started.toMillis());
-
+    Event stop = last(eventsOf(isolated, events()));
     assertThat(stop.kind()).isIn("end", "interrupted");
-    assertThat(stopped).as("time until the old job stopped").isLessThan(TTL).isLessThan(started);
-    assertThat(elected).as("time until the majority had a Raft leader").isLessThan(TTL);
-    Duration expired = elected.isNegative() ? TTL : elected.plus(TTL).plus(RECONNECT_TIME);
-    assertThat(started)
-        .as("time until the new job started")
-        .isLessThan(expired.plus(SCHEDULING_ALLOWANCE));
-  }
-
-  /** When a member first logged a leader of the last Raft term that began before {@code limit}. */
-  private Instant lastRaftElection(Instant limit) throws IOException {
-    TreeMap<Long, Instant> byTerm = new TreeMap<>();
-    for (String name : NAMES) {
-      Matcher line = RAFT_ELECTION.matcher(Files.readString(log(name), ISO_8859_1));
-      while (line.find()) {
-        Instant time = OffsetDateTime.parse(line.group(1)).toInstant();
-        if (time.isBefore(limit)) {
-          byTerm.merge(Long.valueOf(line.group(2)), time, (a, b) -> a.isBefore(b) ? a : b);
-        }
-      }
-    }
-    assertThat(byTerm).as("Raft elections in the members' logs").isNotEmpty();
-    return byTerm.lastEntry().getValue();
+    assertThat(stop.time()).isBefore(takeover.time());
   }
 
   private Path log(String name) {

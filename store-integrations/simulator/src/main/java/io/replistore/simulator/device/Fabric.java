@@ -33,6 +33,7 @@ public final class Fabric implements Network {
   public static final class Link {
     private boolean isCut;
     private double loss;
+    private long nanosPerByte = 1;
     private long latencyNanosMin = LATENCY_NANOS_MIN;
     private long latencyNanosMax = LATENCY_NANOS_MAX;
 
@@ -42,6 +43,11 @@ public final class Fabric implements Network {
 
     public void lose(double probability) {
       loss = probability;
+    }
+
+    /** Each connection gets this bandwidth. */
+    public void throttle(long bytesPerSecond) {
+      nanosPerByte = 1_000_000_000 / bytesPerSecond;
     }
 
     public void delay(long nanosMin, long nanosMax) {
@@ -152,10 +158,11 @@ public final class Fabric implements Network {
     return BLOCK_BYTES * (isChunk ? 1 : frame.length() / BLOCK_BYTES);
   }
 
-  /** How long a frame takes, at 1 GB/s and with retransmissions. */
+  /** How long a frame takes, by default at 1 GB/s, and with retransmissions. */
   long transitNanos(String from, String to, int nominalBytes) {
     Link link = link(from, to);
-    long nanos = nominalBytes + random.nextLong(link.latencyNanosMin, link.latencyNanosMax);
+    long nanos = random.nextLong(link.latencyNanosMin, link.latencyNanosMax);
+    nanos += nominalBytes * link.nanosPerByte;
     for (int lost = 0; lost < 8 && link.loss > 0 && random.nextDouble() < link.loss; lost++) {
       nanos += RETRANSMISSION_NANOS << lost;
     }
