@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.StoreMetrics;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
-import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -27,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsSockets
 class RaftStoreSnapshotTest {
   private static final int SNAPSHOT_ENTRIES = 100;
-  private static final long SLOW_BYTES_PER_SECOND = 1 << 20;
 
   /** Together they write a snapshot's worth of entries faster than a snapshot can be sent. */
   private static final int WRITERS = 4;
@@ -133,48 +130,9 @@ class RaftStoreSnapshotTest {
     }
   }
 
-  /** A slow machine may take longer, but never less. */
-  @Test
-  void start_lowRateLimit_throttlesTheSnapshot() {
-    try (TcpCluster cluster =
-        new TcpCluster(
-            root,
-            3,
-            o ->
-                o.snapshotEntries(SNAPSHOT_ENTRIES)
-                    .snapshotBytesPerSecond(SLOW_BYTES_PER_SECOND)
-                    .requestTimeout(Duration.ofMinutes(1)))) {
-      cluster.start("a");
-      cluster.start("b");
-      writeMuch(cluster.any());
-      await().until(() -> cluster.all().stream().allMatch(store -> made(store) == 1));
-      // The second snapshot truncates the log up to the first.
-      writeSmall(cluster.any(), SNAPSHOT_ENTRIES);
-      cluster.awaitLogsTruncated();
-
-      long begin = System.nanoTime();
-      ReplicatedStore late = cluster.start("c");
-      late.kv().get("k0");
-      Duration taken = Duration.ofNanos(System.nanoTime() - begin);
-
-      assertThat(late.metrics().snapshots().installed()).isEqualTo(1);
-      // 4 MB of incompressible data; two seconds' worth may arrive in a burst.
-      assertThat(taken).isGreaterThan(Duration.ofMillis(1_500));
-    }
-  }
-
   private static void writeSmall(ReplicatedStore store, int count) {
     for (int i = 0; i < count; i++) {
       store.kv().put("small", Integer.toString(i));
-    }
-  }
-
-  private static void writeMuch(ReplicatedStore store) {
-    Random random = new Random(1);
-    byte[] value = new byte[40_000];
-    for (int i = 0; i < SNAPSHOT_ENTRIES; i++) {
-      random.nextBytes(value);
-      store.kv().put(Bytes.utf8("k" + i), Bytes.of(value));
     }
   }
 

@@ -13,6 +13,8 @@ import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.NeedsProcesses;
+import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -31,12 +34,16 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
 
-/** Workers and jobs that are beans call the application only while its context runs. */
+/**
+ * Workers and jobs that are beans call the application only while its context runs. An absence is
+ * awaited in simulated time, which passes only when all threads have finished their work.
+ */
 class WorkerBeansTest {
-  private final ReplicatedStore store = InMemoryStore.create();
-  private final SharedQueue queue = store.coordination().queue("q");
-  private final AnnotationConfigApplicationContext context =
-      new AnnotationConfigApplicationContext();
+  private static final Duration QUIET = Duration.ofSeconds(2);
+
+  private ReplicatedStore store;
+  private SharedQueue queue;
+  private AnnotationConfigApplicationContext context;
 
   @Configuration(proxyBeanMethods = false)
   @ImportAutoConfiguration(ReplistoreAutoConfiguration.class)
@@ -78,8 +85,7 @@ class WorkerBeansTest {
 
     @Bean
     SmartInitializingSingleton lastStepOfTheStart(ReplicatedStore store) {
-      return () ->
-          await().during(Duration.ofMillis(200)).until(() -> calls.isEmpty() && !hasWorkers(store));
+      return () -> await().during(QUIET).until(() -> calls.isEmpty() && !hasWorkers(store));
     }
   }
 
@@ -87,6 +93,13 @@ class WorkerBeansTest {
     return store.kv().stream(KeyRange.prefix("/coordination/"))
         .map(KeyValue::keyUtf8)
         .anyMatch(key -> key.contains("/q/line/") || key.contains("/election/"));
+  }
+
+  @BeforeEach
+  void open() {
+    store = InMemoryStore.create();
+    queue = store.coordination().queue("q");
+    context = new AnnotationConfigApplicationContext();
   }
 
   @AfterEach
@@ -106,7 +119,8 @@ class WorkerBeansTest {
     return context.getBean(application);
   }
 
-  @Test
+  @NeedsProcesses
+  @Simulated(seeds = 1)
   void beans_runFromTheStartToTheStop_andAgainAfterARestart() {
     queue.add("early");
     Set<String> calls = start();
@@ -117,12 +131,13 @@ class WorkerBeansTest {
     await().until(() -> !hasWorkers(store));
     calls.clear();
     queue.add("late");
-    await().during(Duration.ofMillis(200)).until(calls::isEmpty);
+    await().during(QUIET).until(calls::isEmpty);
     context.start();
     await().until(() -> calls.equals(Set.of("late", "leader", "job")));
   }
 
-  @Test
+  @NeedsProcesses
+  @Simulated(seeds = 1)
   void beanThatTheApplicationHasClosed_staysClosed() {
     Set<String> calls = start();
     context.getBean(QueueWorker.class).close();
@@ -132,7 +147,7 @@ class WorkerBeansTest {
     queue.add("a");
     context.start();
 
-    await().during(Duration.ofMillis(200)).until(() -> calls.equals(Set.of("leader", "job")));
+    await().during(QUIET).until(() -> calls.equals(Set.of("leader", "job")));
   }
 
   /** Has the default phase, which is the last to start and the first to stop. */
@@ -141,7 +156,7 @@ class WorkerBeansTest {
 
     @Override
     public void start() {
-      await().during(Duration.ofMillis(200)).until(events::isEmpty);
+      await().during(QUIET).until(events::isEmpty);
       events.add("start");
     }
 
@@ -189,7 +204,8 @@ class WorkerBeansTest {
     }
   }
 
-  @Test
+  @NeedsProcesses
+  @Simulated(seeds = 1)
   void worker_runsWithinALifecycleThatItUsesIndirectly() {
     queue.add("a");
     start(WithClient.class);

@@ -10,7 +10,10 @@ import io.replistore.raft.internal.io.memory.MemoryDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.FSMCallerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeMetrics;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.ReplicatorGroupImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
@@ -106,9 +109,13 @@ class LogManagerTest {
   }
 
   private CompletableFuture<Status> append(long index) {
+    return append(index, 1);
+  }
+
+  private CompletableFuture<Status> append(long index, int bytes) {
     LogEntry entry = new LogEntry(EntryType.ENTRY_TYPE_DATA);
     entry.setId(new LogId(index, 1));
-    entry.setData(ByteBuffer.wrap(new byte[1]));
+    entry.setData(ByteBuffer.wrap(new byte[bytes]));
     List<LogEntry> entries = new ArrayList<>(List.of(entry));
     CompletableFuture<Status> written = new CompletableFuture<>();
     log.appendEntries(
@@ -125,6 +132,23 @@ class LogManagerTest {
   private void snapshot(long index) {
     log.setSnapshot(
         SnapshotMeta.newBuilder().setLastIncludedIndex(index).setLastIncludedTerm(1).build());
+  }
+
+  /** A follower on a small volume counts these bytes against its free space. */
+  @Test
+  void pendingBytes_countAnEntryUntilItIsWrittenAndApplied() {
+    NodeProgress progress =
+        new NodeProgress(new BallotBox(), new FSMCallerImpl(), log, new ReplicatorGroupImpl());
+    append(1, 10_000).join();
+    append(2, 10_000).join();
+    await().until(() -> log.diskId().getIndex() == 2);
+    assertThat(progress.pendingBytes()).isBetween(20_000L, 21_000L);
+
+    log.setAppliedId(new LogId(1, 1));
+    assertThat(progress.pendingBytes()).isBetween(10_000L, 11_000L);
+
+    log.setAppliedId(new LogId(2, 1));
+    assertThat(progress.pendingBytes()).isZero();
   }
 
   /** A leader reads the entry for a follower that is far behind. */
