@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class StuckTestGuard
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  private static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("replistore.stuck", 20L));
+  private static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("replistore.stuck", 10L));
 
   /** A simulation has its own watchdog, and a campaign runs for its configured duration. */
   private static final boolean IS_SIMULATION =

@@ -23,14 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsProcesses
 class TtlKeysInSmallHeapTest {
   private static final Duration DAY = Duration.ofDays(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The last delete needs about 20 CPU seconds, and other tests may leave a tenth of a core. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+  /** The test's cost grows with the heap that it must fill. */
+  private static final int HEAP_MIB = 32;
 
   @Test
   void rollbackWindow_warnsAndThenRejects_untilTheUpgradeIsFinalized(@TempDir Path root)
       throws Exception {
-    SmallHeap.run(Member.class, 64, root);
+    SmallHeap.run(Member.class, HEAP_MIB, root);
   }
 
   /** The process with the small heap. */
@@ -88,7 +89,7 @@ class TtlKeysInSmallHeapTest {
     }
 
     private static void exceedTheHeap(ReplicatedStore store) {
-      putWhile(store, () -> store.monitoring().leases() < 300_000);
+      putWhile(store, () -> store.monitoring().leases() < 150_000);
       assertThat(store.status().alarms()).isEmpty();
       assertThatThrownBy(store.leases()::list).isInstanceOf(ResponseTooLargeException.class);
 
