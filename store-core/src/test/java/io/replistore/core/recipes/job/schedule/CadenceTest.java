@@ -108,6 +108,39 @@ class CadenceTest {
     assertThat(again.missed()).isNull();
   }
 
+  /** The new owner's clock is behind that of the previous one, which ran the tick at 01:00. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      textBlock =
+          """
+      # situation,                    released, seconds behind, due in seconds after 01:00
+      hand-over,                      true,     60,             4
+      crash after a checkpoint,       false,    60,             4
+      hand-over to a clock far behind, true,    70,             -68
+      """)
+  void frequentCron_toleratesAMinuteOfSkewForARecordedTick(
+      String situation, boolean isReleased, int secondsBehind, int dueSeconds) {
+    Instant tick = at("01:00");
+    Ticks ticks = time -> Instant.ofEpochSecond(time.getEpochSecond() / 4 * 4 + 4);
+    JobRecord record =
+        JobRecord.first(tick)
+            .withLast(new LastRun(tick, tick, tick, Outcome.SUCCEEDED, "a b"))
+            .withNext(tick.plusSeconds(4), tick);
+    Instant now = tick.minusSeconds(secondsBehind);
+    Takeover takeover =
+        new Takeover(
+            isReleased ? record.released(tick) : record,
+            From.RECORDING,
+            now,
+            false,
+            Instant.EPOCH,
+            isReleased ? NONE : Duration.ofSeconds(10),
+            now);
+
+    assertThat(new CronCadence(ticks, now, NONE).resume(takeover).due())
+        .isEqualTo(tick.plusSeconds(dueSeconds));
+  }
+
   @Test
   void cron_firstDeploymentOrOwnerWithoutRecords_catchesUpOnNothing() {
     Cadence cadence = cron(HOURLY, "UTC", HOUR);

@@ -379,7 +379,9 @@ class RaftProposerTest {
     assertThat(admitted).isCompletedWithValue(OUTCOME);
     assertThat(waiting).isNotDone();
 
-    ticker.advance(TIMEOUT.multipliedBy(2));
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE).minusNanos(1));
+    assertThat(waiting).isNotDone();
+    ticker.advance(Duration.ofNanos(1));
     assertThat(Failure.of(waiting)).isSameAs(full);
   }
 }
