@@ -11,11 +11,13 @@ import io.replistore.api.lease.Lease;
 import io.replistore.core.Backup;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.ReleasedRecipes;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -37,8 +39,9 @@ final class ReleasedBackup {
    */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0]);
-    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
-      fill(store);
+    ManualTicker clock = new ManualTicker();
+    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
+      fill(store, clock);
       store.maintenance().backup(file);
     }
     Files.write(file.resolveSibling(file.getFileName() + ".txt"), content(Backup.open(file)));
@@ -48,7 +51,7 @@ final class ReleasedBackup {
   private static void schedule(Path folder) {
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
-      fill(store);
+      fill(store, clock);
       store
           .maintenance()
           .scheduleBackups(new BackupFolder(folder), o -> o.incrementalEvery(MINUTE));
@@ -58,7 +61,8 @@ final class ReleasedBackup {
     }
   }
 
-  private static void fill(ReplicatedStore store) {
+  private static void fill(ReplicatedStore store, ManualTicker clock) {
+    recipes(store, clock).write(Instant.EPOCH);
     Random random = new Random(7);
     Lease lease = store.leases().grant(Duration.ofHours(1));
     for (int i = 0; i < 300; i++) {
@@ -81,6 +85,10 @@ final class ReleasedBackup {
     // Only its key version has the TTL of a lease that has ended.
     store.kv().put("/ended", "expires", o -> o.ttl(Duration.ofHours(3)));
     store.kv().delete("/ended");
+  }
+
+  static ReleasedRecipes recipes(ReplicatedStore store, ManualTicker clock) {
+    return new ReleasedRecipes(store, () -> clock.advance(Duration.ofSeconds(1)));
   }
 
   private static void addDeadLetter(ReplicatedStore store) {

@@ -11,6 +11,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.Backup;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.Releases;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserListRequest;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
@@ -23,8 +24,9 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Today's gateway serves the users, roles and member records that released gateways stored. */
 class ReleasedUsersTest {
@@ -32,25 +34,25 @@ class ReleasedUsersTest {
   private static final GatewayAuth AUTH =
       GatewayAuth.DEFAULT.withPasswordRounds(20).withTokenLifetime(Duration.ofDays(36_500));
 
-  private static InputStream resource(String name) {
-    return ReleasedUsersTest.class.getResourceAsStream("/released/" + name);
+  static Stream<String> releases() {
+    return Releases.since("0.2.0");
   }
 
   private static ReplicatedStore restore(String release) {
     String name = "users-" + release + ".backup";
-    return InMemoryStore.restore(Backup.open(name, () -> resource(name)));
+    return InMemoryStore.restore(Backup.open(name, Releases.record(name)::openStream));
   }
 
   private static String recorded(String release, String name) throws IOException {
     Properties facts = new Properties();
-    try (InputStream in = resource("users-" + release + ".backup.properties")) {
+    try (InputStream in = Releases.record("users-" + release + ".backup.properties").openStream()) {
       facts.load(in);
     }
     return facts.getProperty(name);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+  @MethodSource("releases")
   void passwordsAndTokens_authenticate(String release) throws IOException {
     try (Served served = Served.open(restore(release), o -> o.auth(AUTH))) {
       Channel channel = served.channel();
@@ -69,7 +71,7 @@ class ReleasedUsersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+  @MethodSource("releases")
   void roles_authorize_andCanBeChanged(String release) {
     try (Served served = Served.open(restore(release), o -> o.auth(AUTH))) {
       Login user = Login.of(served.channel(), "u", "p");
@@ -89,7 +91,7 @@ class ReleasedUsersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+  @MethodSource("releases")
   void memberRecords_areRead(String release) throws IOException {
     ReplicatedStore store = restore(release);
     try (Served served = Served.open(withMember(store, "d"), o -> o.auth(AUTH))) {

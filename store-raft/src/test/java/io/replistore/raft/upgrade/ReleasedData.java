@@ -20,6 +20,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.ReleasedRecipes;
 import io.replistore.core.recipes.job.Failures;
 import io.replistore.core.recipes.job.JobKeys;
 import io.replistore.core.recipes.job.JobRecord;
@@ -70,6 +71,7 @@ public final class ReleasedData {
       changeConfig(store);
       recordJob(store, "a");
       store.coordination().admin().rerun(JOB, Instant.ofEpochSecond(10));
+      new ReleasedRecipes(store, () -> {}).write(Instant.now());
       fill(store);
       writeConditionally(store);
       store.kv().put(TTL_IN_LOG, "expires", o -> o.ttl(CENTURY));

@@ -14,6 +14,8 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.ReleasedRecipes;
+import io.replistore.core.Releases;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
@@ -27,14 +29,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** One member of each of these clusters was killed, the others were closed. */
 class ReleasedDataTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+  @MethodSource("io.replistore.core.Releases#all")
   void open_dataOfARelease_isCompleteAndWritable(String version) throws IOException {
     unpack(version);
     List<String> written = Files.readAllLines(directory.resolve("content.txt"));
@@ -50,16 +52,18 @@ class ReleasedDataTest {
         assertThat(ReleasedData.content(member.store(), revisions)).isEqualTo(written);
       }
       assertRecipesResume(leader);
-      if (written.stream()
-          .anyMatch(line -> line.contains(ReleasedData.TTL_IN_LOG))) { // since 0.4.0
+      if (Releases.isAtLeast(version, "0.4.0")) {
         assertOwnsItsLease(leader, ReleasedData.TTL_IN_SNAPSHOT);
         assertOwnsItsLease(leader, ReleasedData.TTL_IN_LOG);
         assertDeliveriesResume(leader);
       }
-      if (written.stream().anyMatch(line -> line.contains(ReleasedData.CONFIG))) { // since 0.5.0
+      if (Releases.isAtLeast(version, "0.5.0")) {
         assertJobResumes(leader.coordination().admin());
         assertConfigReverts(leader);
         assertThat(leader.cluster().rollbackWindow()).isEmpty();
+      }
+      if (Releases.isAtLeast(version, ReleasedRecipes.SINCE)) {
+        new ReleasedRecipes(leader, () -> {}).assertUsable();
       }
     }
     try (TestCluster again = ReleasedData.open(directory)) {
@@ -106,6 +110,7 @@ class ReleasedDataTest {
   private static void assertJobResumes(Admin admin) {
     JobSummary job = admin.jobs(o -> o).items().get(0);
 
+    assertThat(job.id()).isEqualTo(ReleasedData.JOB);
     assertThat(job.lastRun().map(JobSummary.Run::due)).contains(Instant.ofEpochSecond(30));
     assertThat(job.lastSuccess()).contains(Instant.ofEpochSecond(32));
     assertThat(job.nextRun()).contains(Instant.ofEpochSecond(40));
@@ -126,7 +131,7 @@ class ReleasedDataTest {
   }
 
   private void unpack(String version) throws IOException {
-    try (InputStream file = getClass().getResourceAsStream("/released/" + version + ".zip");
+    try (InputStream file = Releases.record(version + ".zip").openStream();
         ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path path = directory.resolve(entry.getName());
