@@ -30,7 +30,14 @@ final class MemberProcess implements AutoCloseable {
   private static final Duration READY_MAX = Duration.ofMinutes(5);
   private static final Duration RESPONSE_SLACK = Duration.ofSeconds(10);
   private static final List<String> JVM_ARGUMENTS =
-      List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto");
+      List.of(
+          "-Xmx192m",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-Xshare:auto",
+          // By default the JVM prints its warnings to stdout, where they would break the protocol.
+          "-Xlog:all=off:stdout",
+          "-Xlog:all=warning:stderr");
 
   private static final int LOG_LINES_REPORTED = 40;
 
@@ -43,6 +50,7 @@ final class MemberProcess implements AutoCloseable {
   private final Map<String, Consumer<JsonNode>> watches = new ConcurrentHashMap<>();
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
   private volatile boolean over;
+  private volatile IOException unreadable;
 
   /** Starts the process with {@code classPath}, and its log in {@code log}. */
   MemberProcess(String classPath, ObjectNode config, Path directory, Path log) {
@@ -71,7 +79,8 @@ final class MemberProcess implements AutoCloseable {
   void awaitReady() {
     await("a member process").atMost(READY_MAX).until(() -> ready.isDone() || over);
     if (!ready.isDone()) {
-      throw new IllegalStateException("the process of a member has ended: " + lastLogged());
+      throw new IllegalStateException(
+          "the output of a member has ended: " + process + "\n" + lastLogged(), unreadable);
     }
   }
 
@@ -91,7 +100,7 @@ final class MemberProcess implements AutoCloseable {
         accept(json.readTree(line));
       }
     } catch (IOException e) {
-      // The last line of a killed process may be truncated.
+      unreadable = e; // The last line of a killed process may be truncated.
     } finally {
       over = true;
       waiting.values().forEach(each -> each.completeExceptionally(new IOException("ended")));
