@@ -1,4 +1,4 @@
-// Not compiled by the build: RollingUpgradeTest runs it on the internals of 0.4.0 and 0.5.0.
+// Not compiled by the build: RollingUpgradeTest runs it on the internals of 0.4.0 and later.
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.apply.LeaseListener;

@@ -21,6 +21,7 @@ import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.upgrade.Application;
 import io.replistore.raft.upgrade.Application.Step;
+import io.replistore.raft.upgrade.Release;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -57,7 +58,7 @@ public final class FaultDriver {
   private final LockRequests locks;
   private final Map<String, ExecutorService> clients = new ConcurrentHashMap<>();
   private final Map<String, Watcher> watchers = new ConcurrentHashMap<>();
-  private final boolean upgraded;
+  private final Release release;
 
   /** Created on first use, because the earliest releases lack its API. */
   private Application application;
@@ -65,7 +66,7 @@ public final class FaultDriver {
   private FaultDriver(PrintStream out, JsonNode config) {
     this.out = out;
     this.store = RaftStore.open(configOf(config));
-    upgraded = config.path("upgraded").asBoolean();
+    release = new Release(config.path("previous").asText(), config.path("upgraded").asBoolean());
     locks = new LockRequests(store, wire);
     replacing = new Replacing(store);
     replacing.start();
@@ -222,7 +223,7 @@ public final class FaultDriver {
   private synchronized ObjectNode runApplication(JsonNode request) {
     try {
       if (application == null) {
-        application = new Application(store, upgraded);
+        application = new Application(store, release);
       }
       application.run(
           Step.valueOf(request.get("step").asText()),
@@ -231,7 +232,6 @@ public final class FaultDriver {
       return status();
     } catch (RuntimeException | AssertionError | LinkageError e) {
       // Only the message reaches the test.
-      String release = upgraded ? "this version" : "the previous release";
       throw new IllegalStateException("with " + release + ": " + Throwables.getStackTrace(e), e);
     }
   }

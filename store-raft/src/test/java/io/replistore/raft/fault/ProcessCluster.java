@@ -34,6 +34,7 @@ final class ProcessCluster implements FaultCluster {
   private final Path root;
   private final FaultRun run;
   private final Map<String, LoopDisk> disks;
+  private final String previous;
   private final String released;
   private final Set<String> onRelease = new HashSet<>();
   private final Map<String, Integer> ports = new TreeMap<>();
@@ -41,25 +42,30 @@ final class ProcessCluster implements FaultCluster {
   private int incarnations;
 
   ProcessCluster(Path root, FaultRun run) {
-    this(root, run, Map.of(), "");
+    this(root, run, Map.of(), "", "");
   }
 
   /**
    * @param disks the members' disks; if there are any, faults are power failures
    */
   ProcessCluster(Path root, FaultRun run, Map<String, LoopDisk> disks) {
-    this(root, run, disks, "");
+    this(root, run, disks, "", "");
   }
 
-  /** Members that run the jars {@code released} until they are upgraded. */
-  static ProcessCluster ofRelease(Path root, FaultRun run, String released) {
-    return new ProcessCluster(root, run, Map.of(), released);
+  /**
+   * Members that run the jars {@code released}, of the version {@code previous}, until they are
+   * upgraded.
+   */
+  static ProcessCluster ofRelease(Path root, FaultRun run, String previous, String released) {
+    return new ProcessCluster(root, run, Map.of(), previous, released);
   }
 
-  private ProcessCluster(Path root, FaultRun run, Map<String, LoopDisk> disks, String released) {
+  private ProcessCluster(
+      Path root, FaultRun run, Map<String, LoopDisk> disks, String previous, String released) {
     this.root = root;
     this.run = run;
     this.disks = disks;
+    this.previous = previous;
     this.released = released;
     List<Integer> free = LoopbackPorts.free(SIZE);
     for (int i = 0; i < SIZE; i++) {
@@ -86,7 +92,7 @@ final class ProcessCluster implements FaultCluster {
     if (!released.isEmpty()) {
       // The application does not retry, so its requests must outlast the stalls of a busy machine.
       config.put("request_ms", 60_000).put("election_ms", 2_000);
-      config.put("upgraded", !onRelease.contains(name));
+      config.put("previous", previous).put("upgraded", !onRelease.contains(name));
     }
     ArrayNode peers = config.putArray("peers");
     ports.keySet().forEach(peer -> peers.add(peer(peer)));

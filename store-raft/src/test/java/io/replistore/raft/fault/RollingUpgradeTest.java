@@ -9,6 +9,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.NeedsPrograms;
+import io.replistore.core.Releases;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.RequestId;
 import io.replistore.history.Check;
@@ -16,6 +17,7 @@ import io.replistore.history.Neighbors;
 import io.replistore.history.Report;
 import io.replistore.raft.internal.common.wire.CommandCodec;
 import io.replistore.raft.upgrade.Application;
+import io.replistore.raft.upgrade.Release;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,8 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("rolling-upgrade")
 @EnabledIfSystemProperty(named = "replistore.released", matches = ".+")
 class RollingUpgradeTest {
-  /** An upgrade from these releases raises the format at once, so there is no rollback to them. */
-  private static final Pattern UPWARD_ONLY = Pattern.compile("store-raft-0\\.[123]\\.");
+  private static final Pattern RAFT_JAR = Pattern.compile("store-raft-(\\d+\\.\\d+\\.\\d+)");
 
   private static final Neighbors APPLICATION =
       new Neighbors(key -> key.startsWith(Bytes.utf8(Application.PREFIX)), false, false);
@@ -62,20 +64,23 @@ class RollingUpgradeTest {
   @ParameterizedTest
   @MethodSource("releases")
   void run_membersChangeTheirReleaseUnderLoad_allChecksHold(Path release) throws Exception {
-    String jars = jars(release);
-
     // The longer run has slower clients, which leaves CPU time for the application.
     Report report =
-        UPWARD_ONLY.matcher(jars).find()
-            ? run(jars, Duration.ofMillis(4), Neighbors.NONE, Rollout::up)
-            : run(jars, Duration.ofMillis(400), APPLICATION, Rollout::upBackAndUp);
+        hasRollback(release)
+            ? run(release, Duration.ofMillis(400), APPLICATION, Rollout::upBackAndUp)
+            : run(release, Duration.ofMillis(4), Neighbors.NONE, Rollout::up);
 
     assertThat(report.violated()).as("from %s: %s", release, report).isEmpty();
     assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
   }
 
   static Stream<Path> releasesWithRollback() throws IOException {
-    return releases().filter(release -> !UPWARD_ONLY.matcher(jars(release)).find());
+    return releases().filter(RollingUpgradeTest::hasRollback);
+  }
+
+  /** An upgrade from earlier releases raises the format at once. */
+  private static boolean hasRollback(Path release) {
+    return Releases.isAtLeast(version(release), Release.OLDEST_FOR_ROLLBACK);
   }
 
   /** A member sends a command again when leadership changes before the response. */
@@ -129,15 +134,22 @@ class RollingUpgradeTest {
         Command.noOp());
   }
 
-  private Report run(String jars, Duration pause, Neighbors neighbors, Consumer<Rollout> script)
+  private Report run(Path release, Duration pause, Neighbors neighbors, Consumer<Rollout> script)
       throws InterruptedException {
     FaultRun run =
         new FaultRun(
             1, new FaultRun.Plan(0, Duration.ofMillis(500), pause, Duration.ofMillis(600), true));
     return run.on(
-        opening -> ProcessCluster.ofRelease(directory, opening, jars),
+        opening -> ProcessCluster.ofRelease(directory, opening, version(release), jars(release)),
         neighbors,
         cluster -> script.accept(new Rollout(run, cluster, directory)));
+  }
+
+  /** From the name of a jar, so that a mislabeled folder cannot turn checks off. */
+  private static String version(Path release) {
+    Matcher jar = RAFT_JAR.matcher(jars(release));
+    assertThat(jar.find()).as("a jar of store-raft in %s", release).isTrue();
+    return jar.group(1);
   }
 
   private static String jars(Path release) {

@@ -49,6 +49,7 @@ final class Rollout {
     }
     switchAll();
     switchAll();
+    request(members.get(0), Step.FINISH);
   }
 
   private void switchAll() {

@@ -1,5 +1,7 @@
 package io.replistore.raft.upgrade;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.core.Backup;
@@ -26,28 +28,35 @@ public final class Application {
   /** The prefix of all its keys. */
   public static final String PREFIX = "/application/";
 
+  /** Whether the holder runs this version. */
+  private static final String HOLDER = PREFIX + "holder";
+
+  private static final String CONTENDED = PREFIX + "contended/";
+
   /** What a test can request. */
   public enum Step {
-    /** Takes a turn at each {@link StoredState}. */
+    /** Takes a turn at each {@link StoredState} that this member's release has. */
     ADVANCE,
-    /** Holds each {@link HeldState} until {@link #RELEASE}. */
+    /** Holds each {@link HeldState} that this member's release has, until {@link #RELEASE}. */
     HOLD,
-    /** Contends for what another member holds. */
+    /** Contends for what another member holds, if both releases have it. */
     CONTEND,
     /** Schedules full and incremental backups to the folder until {@link #RELEASE}. */
     SCHEDULE_BACKUPS,
     RELEASE,
     /** Verifies the backups in the folder, restores them to a new cluster, and advances that. */
-    RESTORE
+    RESTORE,
+    /** Checks that members have contended for each {@link HeldState}. */
+    FINISH
   }
 
   private final ReplicatedStore store;
-  private final boolean upgraded;
-  private final List<Runnable> releases = new CopyOnWriteArrayList<>();
+  private final Release release;
+  private final List<Runnable> held = new CopyOnWriteArrayList<>();
 
-  public Application(ReplicatedStore store, boolean upgraded) {
+  public Application(ReplicatedStore store, Release release) {
     this.store = store;
-    this.upgraded = upgraded;
+    this.release = release;
     Awaitility.doNotCatchUncaughtExceptionsByDefault();
     Awaitility.setDefaultTimeout(Turn.TIMEOUT);
     Awaitility.setDefaultPollDelay(Duration.ZERO);
@@ -63,6 +72,7 @@ public final class Application {
       case SCHEDULE_BACKUPS -> scheduleBackups(backups);
       case RELEASE -> release();
       case RESTORE -> restore(backups, turn);
+      case FINISH -> finish();
     }
   }
 
@@ -73,12 +83,12 @@ public final class Application {
   }
 
   private Turn turn(ReplicatedStore member, Enum<?> feature, int number) {
-    return new Turn(member.namespace(PREFIX + feature + "/"), number, upgraded);
+    return new Turn(member.namespace(PREFIX + feature + "/"), number, release);
   }
 
   private void advance(ReplicatedStore member, int number) {
     concurrently(
-        StoredState.values(),
+        Stream.of(StoredState.values()).filter(state -> release.isAtLeast(state.since)),
         state -> {
           try (Turn turn = turn(member, state, number)) {
             state.advance(turn);
@@ -87,32 +97,47 @@ public final class Application {
   }
 
   private void hold(int number) {
+    store.kv().put(HOLDER, Boolean.toString(release.isThisVersion()));
     concurrently(
-        HeldState.values(),
+        heldBy(release),
         state -> {
           Turn turn = turn(store, state, number);
-          releases.add(turn::close);
+          held.add(turn::close);
           state.hold(turn);
         });
   }
 
   private void contend(int number) {
+    boolean isHolderUpgraded = Boolean.parseBoolean(store.kv().get(HOLDER).utf8());
+    Release older = isHolderUpgraded ? release : new Release(release.previous(), false);
     concurrently(
-        HeldState.values(),
+        heldBy(older),
         state -> {
           try (Turn turn = turn(store, state, number)) {
             state.contend(turn);
           }
+          store.kv().put(CONTENDED + state, "");
         });
   }
 
-  private void release() {
-    concurrently(releases.toArray(Runnable[]::new), Runnable::run);
-    releases.clear();
+  private static Stream<HeldState> heldBy(Release release) {
+    return Stream.of(HeldState.values()).filter(state -> release.isAtLeast(state.since));
   }
 
-  private static <T> void concurrently(T[] items, Consumer<T> action) {
-    Stream.of(items)
+  private void finish() {
+    assertThat(HeldState.values())
+        .filteredOn(state -> !store.kv().get(CONTENDED + state).exists())
+        .as("never contended for")
+        .isEmpty();
+  }
+
+  private void release() {
+    concurrently(held.stream(), Runnable::run);
+    held.clear();
+  }
+
+  private static <T> void concurrently(Stream<T> items, Consumer<T> action) {
+    items
         .map(
             item ->
                 CompletableFuture.runAsync(
@@ -127,7 +152,7 @@ public final class Application {
             .maintenance()
             .scheduleBackups(
                 new BackupFolder(folder), o -> o.incrementalEvery(Duration.ofMillis(500)));
-    releases.add(backups::close);
+    held.add(backups::close);
   }
 
   private void restore(Path folder, int turn) {

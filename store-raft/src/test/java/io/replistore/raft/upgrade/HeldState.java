@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.KeyRange;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.LockKind;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.DoubleBarrier;
 import io.replistore.api.coordination.FencedReadWriteLock;
 import io.replistore.api.coordination.FencedSemaphore;
 import io.replistore.api.coordination.HeldPartition;
+import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.PartitionGroup;
 import io.replistore.api.coordination.PartitionListener;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
+import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.error.StoreException;
@@ -147,22 +153,16 @@ enum HeldState {
     }
   },
   /** Workers of different releases divide the items differently, and must still get each once. */
-  WORKER {
+  WORKER("0.5.0") {
     private static final int ITEMS = 12;
 
     @Override
     void hold(Turn turn) {
-      if (turn.hasAdmin()) {
-        work(turn);
-        turn.store().kv().put("working/" + turn.value(), "");
-      }
+      work(turn);
     }
 
     @Override
     void contend(Turn turn) {
-      if (!turn.hasAdmin() || !turn.store().kv().get("working/" + turn.value()).exists()) {
-        return;
-      }
       addAndAwait(turn, "for-the-holder");
       work(turn);
       addAndAwait(turn, "for-both");
@@ -181,6 +181,49 @@ enum HeldState {
       assertThat(turn.store().kv().range(KeyRange.prefix(prefix)).keyValues())
           .hasSize(ITEMS)
           .allMatch(done -> done.version() == 1, "was delivered once");
+    }
+  },
+  /** The holder owns the job until the contender requests it, and then hands it over. */
+  JOB("0.6.0") {
+    @Override
+    void hold(Turn turn) {
+      CompletableFuture<ScheduledJob> job = new CompletableFuture<>();
+      job.complete(
+          schedule(
+              turn,
+              run -> {
+                runs(turn, "holder").incrementAndGet();
+                if (turn.store().kv().get("requested/" + turn.value()).exists()) {
+                  job.join().close();
+                }
+              }));
+      await().until(() -> runs(turn, "holder").get().value() > 0);
+    }
+
+    @Override
+    void contend(Turn turn) {
+      SharedCounter holder = runs(turn, "holder");
+      SharedCounter contender = runs(turn, "contender");
+      Admin admin = turn.recipes().admin();
+      schedule(turn, run -> contender.incrementAndGet());
+      await().until(() -> admin.lock(LockKind.ELECTION, "job:j").orElseThrow().waiterCount() == 1);
+      long before = holder.get().value();
+      await().until(() -> holder.get().value() >= before + 2);
+      assertThat(contender.get().value()).as("runs beside the owner").isZero();
+
+      turn.store().kv().put("requested/" + turn.value(), "");
+
+      await().until(() -> contender.get().value() > 0);
+    }
+
+    private ScheduledJob schedule(Turn turn, JobHandler handler) {
+      ScheduledJob job = turn.session().schedule("j", Schedule.every(Turn.OFTEN), handler);
+      turn.keep(job::close);
+      return job;
+    }
+
+    private SharedCounter runs(Turn turn, String side) {
+      return turn.recipes().counter(side + "-" + turn.value());
     }
   },
   REGISTRATION {
@@ -209,6 +252,17 @@ enum HeldState {
           .isInstanceOf(KeyExistsException.class);
     }
   };
+
+  /** The first release that has the feature. */
+  final String since;
+
+  HeldState() {
+    this(Release.OLDEST_FOR_ROLLBACK);
+  }
+
+  HeldState(String since) {
+    this.since = since;
+  }
 
   abstract void hold(Turn turn);
 

@@ -8,13 +8,20 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.admin.JobSummary.FailedRuns;
+import io.replistore.api.admin.JobSummary.Outcome;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.ItemQueue;
+import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SharedBarrier;
+import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedLatch;
 import io.replistore.api.coordination.SharedPriorityQueue;
@@ -30,7 +37,10 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.topic.TopicSubscription;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -40,8 +50,9 @@ import java.util.stream.IntStream;
  * were restored from their backups, take turns: each checks what the previous turn left, and leaves
  * something for the next.
  *
- * <p>Add a constant for each feature that stores something new. The previous release runs this code
- * too, so call newer API only if {@link Turn#upgraded}.
+ * <p>Add a constant for each feature that stores something new, with the release that introduces
+ * it. Earlier releases skip their turns. To call newer API within a turn, check {@link
+ * Turn#release}.
  */
 enum StoredState {
   KEY_TTL {
@@ -166,38 +177,38 @@ enum StoredState {
 
         long changed = view.change(edit -> edit.put("turn", turn.value())).revision().value();
         kv.put("c/turn", "invalid");
+        boolean isInHistory = turn.release().isAtLeast("0.6.0");
         String copies =
-            turn.upgraded() ? "/coordination-history/config/c%2F/valid/" : "/coordination/config/";
+            isInHistory ? "/coordination-history/config/c%2F/valid/" : "/coordination/config/";
         await()
             .until(
                 () ->
                     kv.range(KeyRange.prefix(copies)).keyValues().stream()
                         .anyMatch(copy -> copy.modRevision().value() > changed));
-        if (turn.upgraded()) {
-          // A step of the rollback: earlier releases look for that copy where all clients can read
-          // it.
+        if (isInHistory && !turn.release().bothAreAtLeast("0.6.0")) {
+          // A step of the rollback: earlier releases do not find that copy in the history.
           kv.put("c/turn", turn.value());
         }
       }
     }
   },
-  /** Leaves 0 as the value, and the turn's number plus 1 only in the history. */
-  CONFIG_HISTORY {
+  /** Leaves 0 as the value, and the turn's number plus 1 and its author only in the history. */
+  CONFIG_HISTORY("0.5.0") {
     @Override
     void advance(Turn turn) {
-      if (!turn.hasAdmin()) {
-        return;
-      }
       KeyValueStore kv = turn.store().kv();
-      Admin admin = turn.recipes().admin();
+      String author = turn.release().isAtLeast("0.6.0") ? "Zoë " + turn.value() : "";
+      Admin admin = turn.recipes().admin(o -> o.user(author));
       Bytes prefix = Bytes.utf8(ReleasedData.CONFIG);
       String limit = Integer.toString(turn.number() + 1);
       try (ConfigView<Integer> view = ReleasedData.config(turn.store())) {
         if (kv.get("last").exists()) {
-          admin.revert(prefix, admin.history(prefix).get(1).revision());
+          ConfigChange previous = admin.history(prefix).get(1);
+          assertThat(previous.user()).isEqualTo(kv.get("author").utf8());
+          admin.revert(prefix, previous.revision());
           assertThat(kv.get(ReleasedData.CONFIG + "limit").utf8()).isEqualTo(kv.get("last").utf8());
         }
-        if (turn.upgraded()) {
+        if (turn.release().isAtLeast("0.6.0")) {
           admin.change(prefix, admin.values(prefix).revision(), edit -> edit.put("limit", limit));
         } else {
           view.change(edit -> edit.put("limit", limit));
@@ -205,21 +216,74 @@ enum StoredState {
         view.change(edit -> edit.put("limit", "0"));
       }
       kv.put("last", limit);
+      kv.put("author", author);
+      if (turn.release().bothAreAtLeast("0.6.0")) {
+        assertThat(kv.get("/coordination-history/config/%2Fconfig%2F/head.txt").exists())
+            .as("a text history")
+            .isTrue();
+      }
     }
   },
   /** Only this version writes, because that takes internal classes. */
-  JOB_RECORD {
+  JOB_RECORD("0.5.0") {
     @Override
     void advance(Turn turn) {
       KeyValueStore kv = turn.store().kv();
-      if (turn.hasAdmin() && kv.get("last").exists()) {
-        JobSummary job = turn.recipes().admin().jobs(o -> o).items().get(0);
+      if (kv.get("last").exists()) {
+        JobSummary job = job(turn).orElseThrow();
         assertThat(job.lastFailure().orElseThrow().instance()).isEqualTo(kv.get("last").utf8());
       }
-      if (turn.upgraded()) {
+      if (turn.release().isThisVersion()) {
         ReleasedData.recordJob(turn.store(), turn.value());
         kv.put("last", turn.value());
       }
+    }
+  },
+  /** The job runs only once. Each later owner counts a longer interval from that run. */
+  JOB_INTERVAL("0.6.0") {
+    @Override
+    void advance(Turn turn) {
+      SharedCounter runs = turn.recipes().counter("runs");
+      Duration interval = Turn.NEVER.plusHours(turn.number());
+      try (ScheduledJob unused =
+          turn.session().schedule("j", Schedule.every(interval), run -> runs.incrementAndGet())) {
+        await().untilAsserted(() -> assertThat(recordedInterval(turn)).contains(interval));
+      }
+      assertThat(runs.get().value()).as("runs").isEqualTo(1);
+    }
+
+    private Optional<Duration> recordedInterval(Turn turn) {
+      return job(turn)
+          .flatMap(
+              job ->
+                  job.lastRun()
+                      .flatMap(JobSummary.Run::end)
+                      .map(end -> Duration.between(end, job.nextRun().orElseThrow())));
+    }
+  },
+  /** Each turn dismisses the failed run of the previous turn, and leaves another. */
+  JOB_FAILURES("0.6.0") {
+    @Override
+    void advance(Turn turn) {
+      KeyValueStore kv = turn.store().kv();
+      if (kv.get("last").exists()) {
+        Instant due = Instant.parse(kv.get("last").utf8());
+        JobSummary job = job(turn).orElseThrow();
+        assertThat(job.failures()).containsExactly(new FailedRuns(due, due, 1, Outcome.FAILED));
+        assertThat(turn.recipes().admin().dismiss(job.id(), due, due)).isTrue();
+      }
+      CompletableFuture<Instant> failed = new CompletableFuture<>();
+      JobHandler failsOnce =
+          run -> {
+            if (failed.complete(run.dueTime())) {
+              throw new IllegalStateException("fails on purpose");
+            }
+          };
+      try (ScheduledJob unused =
+          turn.session().schedule("j", Schedule.every(Turn.OFTEN), failsOnce)) {
+        await().until(failed::isDone);
+      }
+      kv.put("last", failed.join().toString());
     }
   },
   TOPIC {
@@ -248,7 +312,22 @@ enum StoredState {
     }
   };
 
+  /** The first release that has the feature. */
+  final String since;
+
+  StoredState() {
+    this(Release.OLDEST_FOR_ROLLBACK);
+  }
+
+  StoredState(String since) {
+    this.since = since;
+  }
+
   abstract void advance(Turn turn);
+
+  private static Optional<JobSummary> job(Turn turn) {
+    return turn.recipes().admin().jobs(o -> o).items().stream().findFirst();
+  }
 
   private static void completePrevious(ItemQueue queue, Turn turn) {
     if (!turn.isFirst()) {

@@ -6,7 +6,6 @@ import io.replistore.api.coordination.Session;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.stream.Stream;
 
 /** One use of a feature by one member. Turns are numbered from 0 across all members. */
 final class Turn implements AutoCloseable {
@@ -15,16 +14,19 @@ final class Turn implements AutoCloseable {
   /** A TTL or delay that outlasts the test. */
   static final Duration NEVER = Duration.ofDays(1);
 
+  /** The interval of a job whose runs a turn waits for. */
+  static final Duration OFTEN = Duration.ofMillis(250);
+
   private final ReplicatedStore store;
   private final int number;
-  private final boolean upgraded;
-  private final Deque<Runnable> releases = new ConcurrentLinkedDeque<>();
+  private final Release release;
+  private final Deque<Runnable> resources = new ConcurrentLinkedDeque<>();
   private Session session;
 
-  Turn(ReplicatedStore store, int number, boolean upgraded) {
+  Turn(ReplicatedStore store, int number, Release release) {
     this.store = store;
     this.number = number;
-    this.upgraded = upgraded;
+    this.release = release;
   }
 
   /** The feature's own namespace. */
@@ -40,19 +42,14 @@ final class Turn implements AutoCloseable {
   synchronized Session session() {
     if (session == null) {
       session = recipes().openSession(o -> o.ttl(NEVER));
-      releases.addLast(session::close);
+      resources.addLast(session::close);
     }
     return session;
   }
 
-  /** Whether the member runs this version, rather than the previous release. */
-  boolean upgraded() {
-    return upgraded;
-  }
-
-  /** Whether the member runs at least 0.5.0. */
-  boolean hasAdmin() {
-    return Stream.of(Coordination.class.getMethods()).anyMatch(m -> m.getName().equals("admin"));
+  /** What the member runs. */
+  Release release() {
+    return release;
   }
 
   int number() {
@@ -72,12 +69,12 @@ final class Turn implements AutoCloseable {
   }
 
   /** Keeps a resource until this turn ends. Resources are released in reverse order. */
-  void keep(Runnable release) {
-    releases.addFirst(release);
+  void keep(Runnable close) {
+    resources.addFirst(close);
   }
 
   @Override
   public void close() {
-    releases.forEach(Runnable::run);
+    resources.forEach(Runnable::run);
   }
 }
