@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -20,7 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 class DeploymentIT {
   private static final String[] VOTERS = {"orders-0", "orders-1", "orders-2"};
 
+  private static ClassArchive archive;
+
   @TempDir Path root;
+
+  @BeforeAll
+  static void prepareArchive(@TempDir Path directory) {
+    archive = new ClassArchive(directory);
+  }
 
   /** A scenario for running pods. */
   private interface Events {
@@ -31,12 +39,7 @@ class DeploymentIT {
   private static ProcessBuilder process(
       Map<String, String> environment, Path volume, Path certificates, Path etc) {
     ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Djdk.net.hosts.file=" + etc.resolve("hosts"),
-            "-cp",
-            System.getProperty("java.class.path"),
-            OrderService.class.getName());
+        archive.java("-Djdk.net.hosts.file=" + etc.resolve("hosts"), OrderService.class.getName());
     builder.environment().putAll(environment);
     builder.environment().put("REPLISTORE_DATA_DIRECTORY", volume.toString());
     builder
@@ -50,6 +53,7 @@ class DeploymentIT {
     try (SmallKubernetes kubernetes = new SmallKubernetes(root, DeploymentIT::process)) {
       try {
         kubernetes.startVoters(VOTERS);
+        archive.buildOnce();
         try (Orders orders = new Orders(kubernetes)) {
           orders.awaitMore();
           events.happen(kubernetes, orders);

@@ -51,6 +51,7 @@ final class Image {
     int output = command.indexOf("--output") + 1;
     command.set(output, root + command.get(output));
     command.add(0, Path.of(System.getProperty("java.home"), "bin", "jlink").toString());
+    command.add("-J-XX:TieredStopAtLevel=1");
     assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
   }
 

@@ -13,7 +13,7 @@ final class Orders implements AutoCloseable {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
 
   /** Leaves the pods CPU time for other work. */
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final SmallKubernetes kubernetes;
   private final Thread thread = new Thread(this::run, "orders");

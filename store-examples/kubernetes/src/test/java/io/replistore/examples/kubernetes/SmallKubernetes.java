@@ -127,8 +127,16 @@ final class SmallKubernetes implements AutoCloseable {
   /** The JVM sees no more memory than the pod has, and looks up moved pods at once. */
   private static String options(Manifest manifest) {
     String memory = manifest.container().text("resources", "limits", "memory").replace("Mi", "m");
-    // Unlike DNS, the JDK's hosts file is case-sensitive, so members cannot bypass its cache.
-    return "-XX:MaxRAM=" + memory + " -XX:TieredStopAtLevel=1 -Dsun.net.inetaddr.ttl=1";
+    return String.join(
+        " ",
+        "-XX:MaxRAM=" + memory,
+        "-XX:TieredStopAtLevel=1",
+        // The JDK encrypts the PEM key for a key store that is only in memory.
+        "-Dkeystore.pkcs12.keyPbeIterationCount=1",
+        // Otherwise each response with a body waits 40 ms for a delayed ACK.
+        "-Dsun.net.httpserver.nodelay=true",
+        // Unlike DNS, the JDK's hosts file is case-sensitive, so members cannot bypass its cache.
+        "-Dsun.net.inetaddr.ttl=1");
   }
 
   /** Only the records that Kubernetes specifies: one for each pod of a StatefulSet. */
