@@ -51,7 +51,9 @@ import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Authorization of requests other than single-key reads and writes. */
@@ -306,18 +308,33 @@ class AuthRulesTest {
     }
   }
 
+  /** The time of a hash varies 10x with the JIT, so the rounds grow until one is slow enough. */
   @Test
   void passwordChecks_doNotBlockOtherRequests() {
-    try (Served served =
-        Served.open(o -> o.auth(GatewayAuth.DEFAULT.withPasswordRounds(2_000_000)))) {
+    assertThat(IntStream.of(125_000, 500_000, 2_000_000).anyMatch(AuthRulesTest::putsOvertakeAHash))
+        .as("10 puts complete while a password is hashed")
+        .isTrue();
+  }
+
+  private static boolean putsOvertakeAHash(int rounds) {
+    try (Served served = Served.open(o -> o.auth(GatewayAuth.DEFAULT.withPasswordRounds(rounds)))) {
       Login anonymous = Login.anonymous(served.channel());
       var adding = CompletableFuture.runAsync(() -> anonymous.addUser("slow", "p"));
+      await().until(() -> isHashing() || adding.isDone());
       for (int i = 0; i < 10; i++) {
         anonymous.put("k" + i);
       }
-      assertThat(adding).isNotDone();
+      boolean isOvertaken = isHashing();
       adding.join();
+      return isOvertaken;
     }
+  }
+
+  /** A pending response would not show this, because the user is stored after the hash. */
+  private static boolean isHashing() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(frame -> frame.getClassName().endsWith(".auth.Passwords"));
   }
 
   @Test
