@@ -56,9 +56,11 @@ public interface Server extends AutoCloseable {
 
   /** Serves {@code store}, and closes it with the server. */
   static Server gateway(ReplicatedStore store, UnaryOperator<GatewayConfig.Builder> options) {
-    EtcdGateway gateway =
-        EtcdGateway.open(
-            store, options.apply(GatewayConfig.builder().listen("127.0.0.1:0")).build());
+    GatewayConfig.Builder config =
+        GatewayConfig.builder()
+            .listen("127.0.0.1:0")
+            .auth(GatewayAuth.DEFAULT.withPasswordRounds(1_000));
+    EtcdGateway gateway = EtcdGateway.open(store, options.apply(config).build());
     int port = gateway.addresses().get(0).getPort();
     return new Server() {
       @Override

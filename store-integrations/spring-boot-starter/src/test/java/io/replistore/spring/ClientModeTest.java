@@ -15,6 +15,7 @@ import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
+import io.replistore.gateway.GatewayAuth;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayTls;
 import io.replistore.gateway.shaded.etcd.AuthGrpc;
@@ -47,6 +48,11 @@ class ClientModeTest {
   private final ReplicatedStore server = InMemoryStore.create();
   private EtcdGateway gateway;
 
+  private void openGateway(GatewayConfig.Builder config) {
+    GatewayAuth auth = GatewayAuth.DEFAULT.withPasswordRounds(10);
+    gateway = EtcdGateway.open(server, config.listen("127.0.0.1:0").auth(auth).build());
+  }
+
   @AfterEach
   void stop() {
     gateway.close();
@@ -54,7 +60,7 @@ class ClientModeTest {
   }
 
   private ApplicationContextRunner clientOf(GatewayConfig.Builder config) {
-    gateway = EtcdGateway.open(server, config.listen("127.0.0.1:0").build());
+    openGateway(config);
     return RUNNER.withPropertyValues(
         "replistore.mode=client",
         "replistore.client.endpoints=127.0.0.1:" + gateway.addresses().get(0).getPort());
@@ -226,7 +232,7 @@ class ClientModeTest {
   @Test
   void roleWithoutTheHistory_startsWithTheStoredProperties() {
     server.kv().put("/app/title", "sales");
-    gateway = EtcdGateway.open(server, GatewayConfig.builder().listen("127.0.0.1:0").build());
+    openGateway(GatewayConfig.builder());
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(gateway.addresses().get(0)).usePlaintext().build();
     try {

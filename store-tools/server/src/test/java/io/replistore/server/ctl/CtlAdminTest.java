@@ -17,6 +17,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.gateway.EtcdGateway;
+import io.replistore.gateway.GatewayAuth;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayTls;
 import io.replistore.gateway.shaded.etcd.AuthGrpc;
@@ -56,7 +57,8 @@ class CtlAdminTest {
 
   private EtcdGateway open(GatewayConfig.Builder config) {
     GatewayTls tls = new GatewayTls(TlsConfig.pemFiles(CERT, KEY, CA)::sslContext, true);
-    return EtcdGateway.open(store, config.listen("127.0.0.1:0").tls(tls).build());
+    GatewayAuth auth = GatewayAuth.DEFAULT.withPasswordRounds(10);
+    return EtcdGateway.open(store, config.listen("127.0.0.1:0").tls(tls).auth(auth).build());
   }
 
   private static String address(EtcdGateway gateway) {

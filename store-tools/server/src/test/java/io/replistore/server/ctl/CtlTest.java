@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
+import io.replistore.gateway.GatewayAuth;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.shaded.etcd.AuthGrpc;
 import io.replistore.gateway.shaded.etcd.AuthGrpc.AuthBlockingStub;
@@ -31,7 +32,12 @@ import org.junit.jupiter.api.io.TempDir;
 class CtlTest {
   private final ReplicatedStore store = InMemoryStore.create();
   private final EtcdGateway gateway =
-      EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build());
+      EtcdGateway.open(
+          store,
+          GatewayConfig.builder()
+              .listen("127.0.0.1:0")
+              .auth(GatewayAuth.DEFAULT.withPasswordRounds(10))
+              .build());
 
   @AfterEach
   void close() {
