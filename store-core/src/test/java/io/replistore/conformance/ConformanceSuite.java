@@ -48,6 +48,11 @@ public abstract class ConformanceSuite {
     return List.of("mixed-1");
   }
 
+  /** For a suite that runs beside one that replays the {@link #sample}. */
+  protected static List<String> withoutSample(List<String> names) {
+    return names.stream().filter(name -> !sample().contains(name)).toList();
+  }
+
   /** The recordings to replay through the asynchronous API as well: two of each kind. */
   protected List<String> asyncTranscripts() {
     return transcripts().stream().filter(name -> name.matches(".*-[12]")).toList();

@@ -17,7 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The engine on RocksDB conforms to etcd's recordings. */
 class RocksDbConformanceTest {
   @Nested
-  class All extends OnRocksDb {}
+  class All extends OnRocksDb {
+    @Override
+    protected List<String> transcripts() {
+      return withoutSample(super.transcripts());
+    }
+  }
 
   @Nested
   class Sample extends OnRocksDb {

@@ -25,6 +25,11 @@ class ClusterConformanceTest {
     TestMember choose(TestCluster cluster) {
       return cluster.followers().get(0);
     }
+
+    @Override
+    protected List<String> transcripts() {
+      return withoutSample(super.transcripts());
+    }
   }
 
   @Nested

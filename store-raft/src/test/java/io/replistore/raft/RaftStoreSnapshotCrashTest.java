@@ -24,14 +24,21 @@ class RaftStoreSnapshotCrashTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final List<String> LOADING_STEPS = List.of("VERIFY", "RESTORE", "RESTORED");
 
+  /** The steps that have tests of their own. */
+  private static final String SAVING_SAMPLE = "LISTED";
+
+  private static final String LOADING_SAMPLE = "RESTORED";
+
   @TempDir Path root;
 
   static Stream<String> savingSteps() {
-    return DyingMember.steps().stream().filter(step -> !LOADING_STEPS.contains(step));
+    return DyingMember.steps().stream()
+        .filter(step -> !LOADING_STEPS.contains(step) && !step.equals(SAVING_SAMPLE));
   }
 
   static Stream<String> loadingSteps() {
-    return Stream.concat(Stream.of(DyingProcess.TRANSFER), LOADING_STEPS.stream());
+    return Stream.concat(Stream.of(DyingProcess.TRANSFER), LOADING_STEPS.stream())
+        .filter(step -> !step.equals(LOADING_SAMPLE));
   }
 
   private void runUntilItDies(RaftStoreConfig config, String step) throws Exception {
@@ -48,7 +55,7 @@ class RaftStoreSnapshotCrashTest {
   @Test
   @NeedsProcesses
   void open_killedWhileSavingASnapshot_keepsAcknowledgedWrites() throws Exception {
-    open_killedAtAnyStepOfSavingASnapshot_keepsAcknowledgedWrites("LISTED");
+    open_killedAtAnyStepOfSavingASnapshot_keepsAcknowledgedWrites(SAVING_SAMPLE);
   }
 
   @ParameterizedTest
@@ -78,7 +85,7 @@ class RaftStoreSnapshotCrashTest {
   @Test
   @NeedsProcesses
   void open_killedWhileReceivingASnapshot_catchesUp() throws Exception {
-    open_killedAtAnyStepOfReceivingASnapshot_catchesUp("RESTORED");
+    open_killedAtAnyStepOfReceivingASnapshot_catchesUp(LOADING_SAMPLE);
   }
 
   @ParameterizedTest

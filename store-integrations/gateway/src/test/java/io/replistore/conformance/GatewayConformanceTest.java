@@ -25,6 +25,8 @@ import org.junit.jupiter.api.TestFactory;
  * are counted.
  */
 class GatewayConformanceTest {
+  private static final Predicate<String> IN_SAMPLE = name -> name.endsWith("-1");
+
   /** The outcomes of the 2,300 steps in the first recording of each kind. */
   private static final Map<WireOutcome, Long> SAMPLE_OUTCOMES =
       Map.of(
@@ -47,13 +49,16 @@ class GatewayConformanceTest {
   @TestFactory
   @NeedsSockets
   Stream<DynamicTest> replay_firstRecordingOfEachKind_respondsLikeEtcd() {
-    return replayAll(name -> name.endsWith("-1"), SAMPLE_OUTCOMES);
+    return replayAll(IN_SAMPLE, SAMPLE_OUTCOMES);
   }
 
   @TestFactory
   @NeedsSockets
-  Stream<DynamicTest> replay_allRecordings_respondsLikeEtcd() {
-    return replayAll(name -> true, ALL_OUTCOMES);
+  Stream<DynamicTest> replay_otherRecordings_respondsLikeEtcd() {
+    Map<WireOutcome, Long> others = new EnumMap<>(ALL_OUTCOMES);
+    SAMPLE_OUTCOMES.forEach((outcome, count) -> others.merge(outcome, -count, Long::sum));
+    others.values().removeIf(count -> count == 0);
+    return replayAll(IN_SAMPLE.negate(), others);
   }
 
   private static Stream<DynamicTest> replayAll(
@@ -78,7 +83,10 @@ class GatewayConformanceTest {
         EtcdGateway gateway =
             EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build())) {
       ManagedChannel channel =
-          NettyChannelBuilder.forAddress(gateway.addresses().get(0)).usePlaintext().build();
+          NettyChannelBuilder.forAddress(gateway.addresses().get(0))
+              .usePlaintext()
+              .directExecutor()
+              .build();
       try {
         return new WireReplayer(transcript, channel, store).replay();
       } finally {
