@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -86,7 +87,7 @@ final class DyingProcess {
         new Thread(
             () -> {
               while (!hasFiles(snapshots)) {
-                Thread.onSpinWait();
+                LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
               }
               DyingMember.die(TRANSFER);
             });

@@ -31,7 +31,7 @@ final class OutboxWorker implements PartitionListener, AutoCloseable {
 
   @Override
   public void onAssigned(HeldPartition held) {
-    tasks.put(held.number(), thread.scheduleWithFixedDelay(() -> poll(held), 0, 50, MILLISECONDS));
+    tasks.put(held.number(), thread.scheduleWithFixedDelay(() -> poll(held), 0, 200, MILLISECONDS));
   }
 
   @Override

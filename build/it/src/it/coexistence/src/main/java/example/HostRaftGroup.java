@@ -23,6 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class HostRaftGroup implements AutoCloseable {
   private static final int LONG_MILLIS = 30_000;
 
+  /** Between writes, which would otherwise use all idle CPU time. */
+  private static final int PAUSE_MILLIS = 50;
+
   private final List<RaftGroupService> services = new ArrayList<>();
   private final AtomicLong written = new AtomicLong();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -95,6 +98,7 @@ final class HostRaftGroup implements AutoCloseable {
         Status status = result.get(10, TimeUnit.SECONDS);
         Check.that(status.isOk(), "write: " + status);
         written.incrementAndGet();
+        Thread.sleep(PAUSE_MILLIS);
       }
     } catch (Exception e) {
       e.printStackTrace();
