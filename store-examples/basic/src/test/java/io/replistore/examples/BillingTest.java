@@ -56,6 +56,7 @@ class BillingTest {
   private Process start(int number) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
             Billing.class.getName(),

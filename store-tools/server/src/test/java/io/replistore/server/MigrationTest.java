@@ -41,6 +41,9 @@ class MigrationTest {
       ctl() { etcdctl --endpoints "$ENDPOINT" "$@"; }
       """;
 
+  /** Shared, so that the CLI builds its class-data archive only once. */
+  @TempDir static Path cache;
+
   @TempDir Path root;
   private final Map<String, String> environment = new HashMap<>();
   private final List<String> tlsFlags = new ArrayList<>();
@@ -74,7 +77,8 @@ class MigrationTest {
     builder.environment().putAll(environment);
     builder.environment().put("REPLISTORE", CLI.toString());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().put("XDG_CACHE_HOME", root.resolve("cache").toString());
+    builder.environment().put("XDG_CACHE_HOME", cache.toString());
+    builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     builder.environment().put("ENDPOINT", scheme + "://" + client);
     builder.environment().put("ETCDCTL_DIAL_TIMEOUT", "30s");
     builder.environment().put("ETCDCTL_COMMAND_TIMEOUT", "30s");

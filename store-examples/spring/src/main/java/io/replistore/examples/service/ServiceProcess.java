@@ -24,7 +24,8 @@ final class ServiceProcess {
   ServiceProcess(Path log, List<String> arguments) throws IOException {
     this.log = log;
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx160m", "-XX:TieredStopAtLevel=1")); // the latter starts sooner
+    command.addAll(List.of("-Xms160m", "-Xmx160m"));
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // for a faster start
     command.add("--enable-native-access=ALL-UNNAMED");
     String jar = System.getProperty("service.jar");
     command.addAll(

@@ -75,7 +75,7 @@ class PackagedServiceIT {
     List<Integer> ports = LoopbackPorts.free(2);
     int http = ports.get(0);
     List<String> command = jdk.java();
-    command.add("-XX:TieredStopAtLevel=1");
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(packing.options(jdk, directory));
     command.addAll(
         List.of(
