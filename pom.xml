@@ -144,15 +144,19 @@
          to package. A comparison with the latest release covers the earlier ones, because each
          release has passed the same check. .ci/record-api sets api.release. -->
     <api.phase>none</api.phase>
-    <api.release>0.5.0</api.release>
+    <api.release>0.6.0</api.release>
     <!-- A module that bundles libraries sets a phase before its shading, and the group IDs that it
          leaves out; see build/bundling/README.md. -->
     <bundle.phase>none</bundle.phase>
     <bundle.excluded></bundle.excluded>
+    <!-- Failsafe does not read skipTests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
     <test.excluded>sockets,processes,seeds,lincheck,programs,stress</test.excluded>
     <!-- Whether the starter's tests run a second time, with Spring Boot 4: none or test. -->
     <test.boot4.phase>none</test.boot4.phase>
+    <test.boot4.excluded>${test.excluded}</test.boot4.excluded>
     <!-- Many tests provoke errors on purpose, so their output goes to target/*-reports/*-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
@@ -160,8 +164,8 @@
     <!-- The transport logs an error for each connection that a stopped member refuses. -->
     <test.transport.log.level>off</test.transport.log.level>
     <!-- RocksDB is native code, and Lincheck loads an agent; newer JDKs warn about both without
-         these flags. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:off ${test.jvm.quick}</test.jvm.args>
+         these flags. Reading a PEM key encrypts it in memory, which is slow without the optimizing JIT. -->
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:off -Dkeystore.pkcs12.keyPbeIterationCount=1 ${test.jvm.quick}</test.jvm.args>
     <!-- Most tests finish before the optimizing JIT pays off. -Dtest.jvm.quick= runs them with
          the default JIT, as .ci/run does on its second JDK. -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.quick>
@@ -186,7 +190,7 @@
         <version>${project.version}</version>
         <classifier>testkit</classifier>
       </dependency>
-      <!-- Within one build, Maven passes a kernel's pom to other modules, not the reduced one. They
+      <!-- Within one build, Maven passes a kernel's pom to other modules, not the published one. They
            must not see the original libraries beside the relocated classes. -->
       <dependency>
         <groupId>io.replistore</groupId>
@@ -341,6 +345,77 @@
 
     <pluginManagement>
       <plugins>
+        <!-- The kernels bind these executions to phases; see build/bundling/README.md. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>${antrun-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>find-kernel</id>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target name="find" xmlns:unless="ant:unless">
+                  <echo file="target/settings.txt" message="${java.runtime.version} ${project.build.outputTimestamp} ${toString:maven.compile.classpath}" />
+                  <checksum algorithm="SHA-256" totalproperty="hash" todir="target/checksums" forceoverwrite="true">
+                    <fileset dir="." includes="pom.xml src/** target/settings.txt" />
+                    <fileset dir="../bundling" excludes="README.md" />
+                    <fileset dir="../.." includes="LICENSE NOTICE pom.xml" />
+                  </checksum>
+                  <available property="isSame" file="target/cache/${hash}.inputs" />
+                  <!-- Also the classes: the compiler plugin would not notice other options or another JDK. -->
+                  <delete unless:set="isSame" dir="target" includes="cache/** classes/**" />
+                  <touch unless:set="isSame" file="target/cache/${hash}.inputs" mkdirs="true" verbose="false" />
+                  <delete file="target/shaded.jar" />
+                </target>
+              </configuration>
+            </execution>
+            <execution>
+              <id>provide-kernel</id>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target name="provide">
+                  <move file="target/shaded.jar" tofile="target/cache/kernel.jar" failonerror="false" quiet="true" />
+                  <!-- A new file time would recompile the modules that depend on the kernel. -->
+                  <copy file="target/cache/kernel.jar" tofile="target/${project.build.finalName}.jar" overwrite="true" preservelastmodified="true" />
+                </target>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>${build-helper-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>kernel-is-cached</id>
+              <phase>none</phase>
+              <goals>
+                <goal>uptodate-property</goal>
+              </goals>
+              <configuration>
+                <name>kernel.isCached</name>
+                <else>false</else>
+                <fileSet>
+                  <directory>${project.build.directory}/cache</directory>
+                  <outputDirectory>${project.build.directory}/cache</outputDirectory>
+                  <includes>
+                    <include>*.inputs</include>
+                  </includes>
+                  <mapper>
+                    <type>merge</type>
+                    <to>kernel.jar</to>
+                  </mapper>
+                </fileSet>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
@@ -720,7 +795,7 @@
                 <goal>exec</goal>
               </goals>
               <configuration>
-                <skip>false</skip>
+                <skip>${kernel.isCached}</skip>
                 <executable>${java.home}/bin/java</executable>
                 <commandlineArgs>-XX:TieredStopAtLevel=1 ../../build/bundling/DescribeBundle.java ../.. ${project.groupId}:${project.artifactId}:${project.version} target/bundle.txt target/bundle.zip</commandlineArgs>
               </configuration>

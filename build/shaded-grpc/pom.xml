@@ -73,34 +73,6 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-
-    <!-- Bundled. None may be optional, because the enforcer would ignore it. -->
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty</artifactId>
-      <version>${grpc.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-protobuf</artifactId>
-      <version>${grpc.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-stub</artifactId>
-      <version>${grpc.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-      <version>${protobuf.version}</version>
-    </dependency>
-    <!-- Reads and writes messages as JSON. -->
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
-      <version>${protobuf.version}</version>
-    </dependency>
   </dependencies>
 
   <build>
@@ -123,6 +95,15 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <pomElements>
+            <profiles>remove</profiles>
+          </pomElements>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -153,8 +134,11 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>${build-helper-plugin.version}</version>
         <executions>
+          <execution>
+            <id>kernel-is-cached</id>
+            <phase>generate-sources</phase>
+          </execution>
           <execution>
             <!-- Attaches nothing. IntelliJ IDEA reads it, and resolves the relocated classes of this module
                  from the jar, which each build makes. -->
@@ -228,7 +212,9 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <createDependencyReducedPom>true</createDependencyReducedPom>
+              <skip>${kernel.isCached}</skip>
+              <outputFile>${project.build.directory}/shaded.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <excludes>${bundle.excluded}</excludes>
@@ -338,13 +324,68 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>false</skip>
+              <skip>${kernel.isCached}</skip>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>-XX:TieredStopAtLevel=1 ../bundling/CheckRelocation.java target/${project.build.finalName}.jar</commandlineArgs>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 ../bundling/CheckRelocation.java target/shaded.jar</commandlineArgs>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Last, so that it provides the jar after the plugins above have made and checked it. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>find-kernel</id>
+            <phase>initialize</phase>
+          </execution>
+          <execution>
+            <id>provide-kernel</id>
+            <phase>compile</phase>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Always active, and removed from the published pom. No dependency may be optional, because
+         the enforcer would ignore it. -->
+    <profile>
+      <id>bundled-libraries</id>
+      <activation>
+        <file>
+          <exists>${basedir}/pom.xml</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-netty</artifactId>
+          <version>${grpc.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-protobuf</artifactId>
+          <version>${grpc.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-stub</artifactId>
+          <version>${grpc.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>protobuf-java</artifactId>
+          <version>${protobuf.version}</version>
+        </dependency>
+        <!-- Reads and writes messages as JSON. -->
+        <dependency>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>protobuf-java-util</artifactId>
+          <version>${protobuf.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

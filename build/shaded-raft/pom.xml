@@ -66,81 +66,6 @@
       <version>${jsr305.version}</version>
       <scope>provided</scope>
     </dependency>
-
-    <!-- Bundled. None may be optional, because the enforcer would ignore it. -->
-    <dependency>
-      <groupId>com.alipay.sofa</groupId>
-      <artifactId>jraft-core</artifactId>
-      <version>${jraft.version}</version>
-      <!-- Each dependency of jraft is excluded or declared in this pom, so that jraft's parent pom
-           has no effect on the jar. -->
-      <exclusions>
-        <exclusion>
-          <groupId>com.alipay.sofa</groupId>
-          <artifactId>bolt</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>net.java.dev.jna</groupId>
-          <artifactId>jna</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.openjdk.jmh</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.ow2.asm</groupId>
-          <artifactId>asm</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.lmax</groupId>
-      <artifactId>disruptor</artifactId>
-      <version>${disruptor.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>commons-io</groupId>
-      <artifactId>commons-io</artifactId>
-      <version>${commons-io.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.dropwizard.metrics</groupId>
-      <artifactId>metrics-core</artifactId>
-      <version>${metrics-core.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-lang3</artifactId>
-      <version>${commons-lang3.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jctools</groupId>
-      <artifactId>jctools-core</artifactId>
-      <version>${jctools-core.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.alipay.sofa</groupId>
-      <artifactId>hessian</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-base</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-      <version>${protobuf.version}</version>
-    </dependency>
   </dependencies>
 
   <build>
@@ -158,6 +83,15 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <pomElements>
+            <profiles>remove</profiles>
+          </pomElements>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -200,8 +134,22 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>${build-helper-plugin.version}</version>
         <executions>
+          <execution>
+            <id>kernel-is-cached</id>
+            <phase>generate-sources</phase>
+          </execution>
+          <execution>
+            <id>patched-sources</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${project.build.directory}/generated-sources/patched</source>
+              </sources>
+            </configuration>
+          </execution>
           <execution>
             <!-- Attaches nothing. IntelliJ IDEA reads it, and resolves the relocated classes of this module
                  from the jar, which each build makes. -->
@@ -277,10 +225,9 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <!-- Written beside this pom: Maven uses it from then on, and its relative paths
-                   (parent and sources) must still resolve when a second phase follows in the
-                   same invocation. -->
-              <createDependencyReducedPom>true</createDependencyReducedPom>
+              <skip>${kernel.isCached}</skip>
+              <outputFile>${project.build.directory}/shaded.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <excludes>${bundle.excluded}</excludes>
@@ -479,11 +426,10 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>false</skip>
+              <skip>${kernel.isCached}</skip>
               <executable>${java.home}/bin/java</executable>
               <!-- Not arguments: -Dexec.args, which the examples take, would replace those. -->
               <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/ApplyPatches.java src/patches target/jraft-${jraft.version} target/generated-sources/patched</commandlineArgs>
-              <sourceRoot>${project.build.directory}/generated-sources/patched</sourceRoot>
             </configuration>
           </execution>
           <execution>
@@ -494,9 +440,9 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>false</skip>
+              <skip>${kernel.isCached}</skip>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/Uncompress.java target/${project.build.finalName}.jar</commandlineArgs>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/Uncompress.java target/shaded.jar</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -506,13 +452,115 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>false</skip>
+              <skip>${kernel.isCached}</skip>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>-XX:TieredStopAtLevel=1 ../bundling/CheckRelocation.java target/${project.build.finalName}.jar</commandlineArgs>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 ../bundling/CheckRelocation.java target/shaded.jar</commandlineArgs>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Last, so that it provides the jar after the plugins above have made and checked it. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>find-kernel</id>
+            <phase>initialize</phase>
+          </execution>
+          <execution>
+            <id>provide-kernel</id>
+            <phase>compile</phase>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Always active, and removed from the published pom. No dependency may be optional, because
+         the enforcer would ignore it. -->
+    <profile>
+      <id>bundled-libraries</id>
+      <activation>
+        <file>
+          <exists>${basedir}/pom.xml</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.alipay.sofa</groupId>
+          <artifactId>jraft-core</artifactId>
+          <version>${jraft.version}</version>
+          <!-- Each dependency of jraft is excluded or declared in this pom, so that jraft's parent pom
+               has no effect on the jar. -->
+          <exclusions>
+            <exclusion>
+              <groupId>com.alipay.sofa</groupId>
+              <artifactId>bolt</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>net.java.dev.jna</groupId>
+              <artifactId>jna</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.openjdk.jmh</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.ow2.asm</groupId>
+              <artifactId>asm</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.lmax</groupId>
+          <artifactId>disruptor</artifactId>
+          <version>${disruptor.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>commons-io</groupId>
+          <artifactId>commons-io</artifactId>
+          <version>${commons-io.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>io.dropwizard.metrics</groupId>
+          <artifactId>metrics-core</artifactId>
+          <version>${metrics-core.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-lang3</artifactId>
+          <version>${commons-lang3.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.jctools</groupId>
+          <artifactId>jctools-core</artifactId>
+          <version>${jctools-core.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.alipay.sofa</groupId>
+          <artifactId>hessian</artifactId>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-handler</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-base</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>protobuf-java</artifactId>
+          <version>${protobuf.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

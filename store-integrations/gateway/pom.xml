@@ -166,7 +166,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>${build-helper-plugin.version}</version>
             <executions>
               <execution>
                 <id>browser-tests</id>

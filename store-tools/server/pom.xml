@@ -206,7 +206,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>${antrun-plugin.version}</version>
         <executions>
           <execution>
             <id>program</id>

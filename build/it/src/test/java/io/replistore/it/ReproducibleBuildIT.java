@@ -3,15 +3,11 @@ package io.replistore.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ReproducibleBuildIT {
   private static final List<String> MODULES =
       List.of("store-api", "store-core", "build/shaded-raft", "store-raft", "build/bom");
-  private static final Set<String> NOT_SOURCES = Set.of(".git", "target");
 
   private static final Map<String, String> OTHER_ENVIRONMENT =
       Map.of(
@@ -39,21 +34,10 @@ class ReproducibleBuildIT {
 
   @Test
   void package_inAnotherDirectory_givesTheSameBytes() throws Exception {
-    Path root = Path.of(System.getProperty("it.root"));
-    copySources(root, elsewhere);
-    Programs.run(
-        List.of(
-            Path.of(System.getProperty("it.maven"), "bin", "mvn").toString(),
-            "-B",
-            "-Dmaven.repo.local=" + System.getProperty("it.local.repository"),
-            "-DskipTests",
-            "-pl",
-            String.join(",", MODULES),
-            "package"),
-        elsewhere,
-        OTHER_ENVIRONMENT);
+    Checkout.copyTo(elsewhere)
+        .maven(OTHER_ENVIRONMENT, "-DskipTests", "-pl", String.join(",", MODULES), "package");
     for (String module : MODULES) {
-      Map<String, Path> first = published(root.resolve(module));
+      Map<String, Path> first = published(Checkout.ORIGINAL.resolve(module));
       Map<String, Path> second = published(elsewhere.resolve(module));
       assertThat(second.keySet()).as(module).isNotEmpty().isEqualTo(first.keySet());
       for (String name : first.keySet()) {
@@ -73,7 +57,7 @@ class ReproducibleBuildIT {
     }
     for (Path file : all) {
       String name = file.getFileName().toString();
-      boolean isJar = name.endsWith(".jar") && !name.startsWith("original-");
+      boolean isJar = name.endsWith(".jar") && !isGeneratedJavadoc(name);
       if (isJar || name.equals("flattened-pom.xml")) {
         files.put(module.getFileName() + "/" + name, file);
       }
@@ -81,28 +65,8 @@ class ReproducibleBuildIT {
     return files;
   }
 
-  private static void copySources(Path from, Path to) throws IOException {
-    Files.walkFileTree(
-        from,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes ignored)
-              throws IOException {
-            if (NOT_SOURCES.contains(directory.getFileName().toString())) {
-              return FileVisitResult.SKIP_SUBTREE;
-            }
-            Files.createDirectories(to.resolve(from.relativize(directory)));
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes ignored)
-              throws IOException {
-            if (!file.getFileName().toString().equals(".git")) {
-              Files.copy(file, to.resolve(from.relativize(file)));
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
+  /** Only a build with the static checks has these. */
+  private static boolean isGeneratedJavadoc(String name) {
+    return name.endsWith("-javadoc.jar") && !name.contains("-kernel-");
   }
 }
