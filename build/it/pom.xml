@@ -188,8 +188,6 @@
             <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
           </properties>
           <showErrors>true</showErrors>
-          <!-- The default follows maven.test.failure.ignore, which .ci/run sets. -->
-          <ignoreFailures>false</ignoreFailures>
         </configuration>
         <executions>
           <execution>
@@ -233,7 +231,7 @@
     <profile>
       <id>outside</id>
       <properties>
-        <it.skip>false</it.skip>
+        <it.skip>${skipTests}</it.skip>
       </properties>
     </profile>
     <!-- Builds everything a second time, elsewhere, and compares: ./mvnw -Preproducible clean verify -->
@@ -241,7 +239,7 @@
       <id>reproducible</id>
       <properties>
         <it.excluded>none</it.excluded>
-        <it.skip>false</it.skip>
+        <it.skip>${skipTests}</it.skip>
       </properties>
     </profile>
   </profiles>

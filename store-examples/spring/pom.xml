@@ -83,7 +83,7 @@
     <profile>
       <id>outside</id>
       <properties>
-        <skipITs>false</skipITs>
+        <skipITs>${skipTests}</skipITs>
       </properties>
       <build>
         <plugins>

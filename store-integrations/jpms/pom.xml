@@ -69,7 +69,7 @@
     <profile>
       <id>outside</id>
       <properties>
-        <skipITs>false</skipITs>
+        <skipITs>${skipTests}</skipITs>
       </properties>
     </profile>
   </profiles>
