@@ -52,6 +52,7 @@ class MixedCampaignTest {
 
   @Simulated(seeds = 1, minutesMax = 30)
   void sampleForTheDefaultBuild(Simulation started) throws Exception {
+    started.random().nextLong(); // Otherwise it would repeat the first seed of the campaign.
     anyDeployment_underAnyIncidents_keepsAllGuarantees(started);
   }
 
@@ -107,10 +108,13 @@ class MixedCampaignTest {
     ledger = new WriteLedger(simulation);
     history = new HistoryLoad(simulation, deployment);
     ReadWorkload reads = new ReadWorkload(simulation);
+    OperationBudget budget = new OperationBudget(dice);
+    simulation.note(budget.toString());
     Executor injector =
         change ->
             history.inBurst(
                 () -> {
+                  budget.renew();
                   reads.readEverywhere();
                   dice.sleepUpTo(1);
                   change.run();
@@ -123,7 +127,7 @@ class MixedCampaignTest {
     changes = new MemberChanges(operator);
     mishaps = new Mishaps(operator, changes);
     disasters = new Disasters(operator, changes, ledger);
-    recipes = RecipeWorkload.draw(simulation, deployment, reads);
+    recipes = RecipeWorkload.draw(simulation, deployment, reads, budget);
     recipes.forEach(recipe -> operator.exclude(recipe.excludedFaults()));
   }
 

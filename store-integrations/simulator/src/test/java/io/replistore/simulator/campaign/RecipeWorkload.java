@@ -77,6 +77,7 @@ abstract class RecipeWorkload {
   Clocks clocks = Clocks.EXACT;
 
   private Clients clients;
+  private OperationBudget budget;
 
   /** From then on, the workload causes no trouble itself. */
   boolean areFaultsOver;
@@ -100,7 +101,7 @@ abstract class RecipeWorkload {
    * The workloads that every seed has, and some of the others. All their keys begin with a slash.
    */
   static List<RecipeWorkload> draw(
-      Simulation simulation, Deployment deployment, ReadWorkload reads) {
+      Simulation simulation, Deployment deployment, ReadWorkload reads, OperationBudget budget) {
     Plan plan = deployment.plan;
     Dice dice = new Dice(simulation);
     List<Function<Simulation, RecipeWorkload>> common =
@@ -136,6 +137,7 @@ abstract class RecipeWorkload {
     for (RecipeWorkload workload : drawn) {
       workload.clocks = plan.tuning().clocks();
       workload.clients = deployment.clients;
+      workload.budget = budget;
     }
     simulation.note(
         "recipes: "
@@ -251,12 +253,17 @@ abstract class RecipeWorkload {
         .orElseThrow();
   }
 
-  /** Starts a thread that runs {@code step} after random pauses, until {@link #stop}. */
+  /**
+   * Starts a thread that runs {@code step} after random pauses, until {@link #stop}. A trap and the
+   * final checks need its steps, so the budget does not apply to those.
+   */
   final Thread repeat(int pauseMillisMax, Runnable step) {
     return startThread(
         () -> {
           for (rest(pauseMillisMax); !isStopping; rest(pauseMillisMax)) {
-            attempt(step);
+            if (areFaultsOver || trap != null || budget.allowsStep()) {
+              attempt(step);
+            }
           }
         });
   }
