@@ -104,6 +104,8 @@
           <forkCount>${test.forks}</forkCount>
           <!-- Starts the cluster tests first, so that no JVM waits for timers alone at the end. -->
           <runOrder>alphabetical</runOrder>
+          <!-- Beside other modules, the tests can outlast any fixed limit; StuckTestGuard watches each. -->
+          <forkedProcessTimeoutInSeconds>0</forkedProcessTimeoutInSeconds>
         </configuration>
       </plugin>
       <plugin>

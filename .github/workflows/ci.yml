@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [lint, jdk17, compatibility, upgrades, jdk25, reproducible, stress, soak, windows]
+        job: [lint, jdk17, boot4, compatibility, upgrades, planted-bugs, reproducible, stress, soak, windows, jdk25]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.
@@ -58,6 +58,7 @@ jobs:
           name: reports-${{ matrix.job }}
           path: |
             **/target/*-reports
+            target/ci/*/*.log
             target/compatibility/*/logs
 
   # The jobs of .ci/run need Linux, so the other systems run the default build.

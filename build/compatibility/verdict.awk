@@ -1,7 +1,9 @@
 # Compares the results of RunTests with a release's file, which is the first input; see README.md.
 # With -v partial=1, only some classes have run, so absent tests are no failure.
+# The file that -v verdict names gets a line per result, which .ci/run counts.
 function fail(text) {
   print text
+  print "failed" >verdict
   failures++
 }
 
@@ -12,7 +14,7 @@ FILENAME == ARGV[1] {
   else if ($1 == "fails" || $1 == "skip") {
     excluded[$2] = $1
     if (reason == "") fail("the exclusion of " $2 " has no reason: add a comment above it")
-  } else if ($1 !~ /^(commit|omit|copy)$/) fail(FILENAME " has an unknown line: " $0)
+  } else if ($1 !~ /^(omit|copy)$/) fail(FILENAME " has an unknown line: " $0)
   next
 }
 
@@ -29,6 +31,7 @@ $1 == "SUCCESSFUL" {
   gsub(/.*\/results\/|\/[^\/]*$/, "", module)
   passed[module]++
   total++
+  print "passed" >verdict
 }
 
 END {
@@ -47,7 +50,6 @@ END {
     }
   }
   if (!total) fail("no test passed")
-  # In Maven's format, for the summary of .ci/run.
-  printf "[INFO] Tests run: %d, Failures: %d, Errors: 0, Skipped: 0\n", total + failures, failures
+  printf "%d passed, %d failed\n", total, failures
   exit (failures > 0)
 }

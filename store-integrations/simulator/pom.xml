@@ -99,6 +99,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- A simulation uses one CPU. -->
+          <forkCount>2</forkCount>
           <!-- A campaign runs for as long as it was asked to; each seed has a watchdog. -->
           <forkedProcessTimeoutInSeconds>0</forkedProcessTimeoutInSeconds>
         </configuration>

@@ -233,6 +233,7 @@
             </goals>
             <configuration>
               <reportNameSuffix>spring-boot-4</reportNameSuffix>
+              <excludedGroups>${test.boot4.excluded}</excludedGroups>
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
                 <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>

@@ -43,6 +43,11 @@ public record PlantedBug(String name, List<String> lines) {
     return bugs;
   }
 
+  /** The name of its file. */
+  public String area() {
+    return name.substring(0, name.indexOf('/'));
+  }
+
   /** Writes the changed classes into {@code directory}. */
   public void compile(Path directory) throws IOException {
     List<JavaFileObject> units = new ArrayList<>();

@@ -82,14 +82,19 @@ public final class StuckTestGuard
     if (IS_SIMULATION) {
       return;
     }
-    String name = context.getUniqueId();
     synchronized (StuckTestGuard.class) {
-      alarm.cancel(false);
       if (isSimulated(context)) {
-        return;
+        alarm.cancel(false);
+      } else {
+        onProgress(context.getUniqueId());
       }
-      alarm = CLOCK.schedule(() -> end(name), TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
+  }
+
+  /** A test with many long steps calls this for each, and so gets the full timeout for it. */
+  public static synchronized void onProgress(String step) {
+    alarm.cancel(false);
+    alarm = CLOCK.schedule(() -> end(step), TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static void end(String name) {

@@ -41,8 +41,7 @@ class ReleaseScriptIT {
         """);
     repository.write("README.md", "implementation(\"io.replistore:store-api:1.2.3-SNAPSHOT\")\n");
     repository.write("CHANGELOG.md", "## 1.2.3 (unreleased)\n");
-    repository.stub(
-        ".ci/run", "echo ran $1; mkdir -p target; git rev-parse HEAD >target/strict-run");
+    repository.stub(".ci/run", "echo ran $*");
     repository.stub("bin/gpg", "true");
     repository.stub("mvnw", BUILD);
   }
@@ -68,15 +67,6 @@ class ReleaseScriptIT {
 
   @Test
   void release_strictRunFails_isRejected() throws Exception {
-    repository.stub(".ci/run", "exit 1");
-
-    assertNothingIsReleased(RELEASE, "--strict has not passed");
-  }
-
-  @Test
-  void release_strictRunPassedOnAnEarlierCommit_isRejected() throws Exception {
-    repository.commit();
-    repository.shell(".ci/run --strict");
     repository.stub(".ci/run", "exit 1");
 
     assertNothingIsReleased(RELEASE, "--strict has not passed");

@@ -2,7 +2,6 @@ package io.replistore.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -10,49 +9,89 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code .ci/run} counts as a failure. Maven is a stub. */
+/** What {@code .ci/run} counts as a failure, and what it records. Maven is a stub. */
 @EnabledOnOs(OS.LINUX)
 class RunScriptIT {
+  /** Reports one passed test for each module, and then runs {@code $TESTS} or {@code $BUILD}. */
+  private static final String MAVEN =
+      """
+      [[ $* =~ -pl\\ ([^ ]+) ]] || { eval "${BUILD:-}"; exit; }
+      module=${BASH_REMATCH[1]}
+      report() {
+        mkdir -p $module/target/$1-reports
+        echo "<testsuite time=\\"7.5\\"><testcase name=\\"$3\\">$4</testcase></testsuite>" \\
+          >"$module/target/$1-reports/TEST-io.$2.xml"
+      }
+      report surefire PutTest puts
+      eval "${TESTS:-}"
+      """;
+
   private ScriptRepository repository;
 
   @BeforeEach
   void createRepository(@TempDir Path directory) throws Exception {
     repository = new ScriptRepository(directory);
     repository.stub("jdk17/bin/javac", "echo javac 17");
+    repository.stub("mvnw", MAVEN);
+    repository.write(
+        ".ci/lib/programs.sh", "programs=; install_programs() { :; }; newer_etcd_path() { :; }");
+    repository.write("build/compatibility/releases.txt", "0.1.0 abcdef0\n");
+    repository.write("build/compatibility/0.1.0.txt", "");
+    for (String module : new String[] {"core", "tools/cli"}) {
+      repository.write(module + "/pom.xml", "");
+      repository.write(module + "/src/test/PutTest.java", "@Tag(\"stress\")");
+    }
+  }
+
+  @Test
+  void run_allPass_testsEachModuleAndShowsTheSlowestClasses() throws Exception {
+    assertThat(repository.run(".ci/run"))
+        .contains("core is done", "tools/cli is done", "jdk17: passed")
+        .containsPattern("\\d+ +- +io.PutTest")
+        .endsWith("2 passed, 0 failed\nexit 0");
   }
 
   @Test
   void run_testIsSkipped_namesItAndFailsOnlyIfStrict() throws Exception {
-    stubBuildThatSkips("no browser");
+    String skips = tests("report surefire ConsoleTest login '<skipped message=\"no browser\"/>'");
     String named = "stress: skipped ConsoleTest login: no browser";
 
-    assertThat(repository.run(".ci/run stress")).contains(named).endsWith("exit 0");
-    assertThat(repository.run(".ci/run --strict stress")).contains(named).endsWith("exit 1");
+    assertThat(repository.run(skips + ".ci/run stress")).contains(named).endsWith("exit 0");
+    assertThat(repository.run(skips + ".ci/run --strict stress"))
+        .contains(named)
+        .endsWith("exit 1");
   }
 
   @Test
   void strict_testIsForAnotherJdk_passes() throws Exception {
-    stubBuildThatSkips("Disabled on JRE version: 17");
+    String skips =
+        tests("report surefire T t '<skipped message=\"Disabled on JRE version: 17\"/>'");
 
-    assertThat(repository.run(".ci/run --strict stress")).endsWith("exit 0");
+    assertThat(repository.run(skips + ".ci/run --strict stress")).endsWith("exit 0");
   }
 
   @Test
   void run_releaseIsNotInTheClone_namesItAndFailsOnlyIfStrict() throws Exception {
-    repository.stub("mvnw", "echo '[INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0'");
-    repository.stub(".ci/compatibility", "exit 0");
-
-    assertThat(repository.run(".ci/run upgrades"))
-        .contains("not in this clone", "1 passed, 0 failed")
-        .endsWith("exit 0");
-    assertThat(repository.run(".ci/run --strict upgrades")).endsWith("exit 1");
+    assertThat(repository.run(".ci/run")).contains("not in this clone").endsWith("exit 0");
+    assertThat(repository.run(".ci/run --strict jdk17")).endsWith("exit 1");
   }
 
   @Test
   void run_testsOfAReleaseFail_fails() throws Exception {
     repository.stub(".ci/compatibility", "exit 1");
+    repository.commit();
+    repository.shell(
+        """
+        commit=$(git rev-parse HEAD)
+        echo 0.1.0 $commit >build/compatibility/releases.txt
+        mkdir -p target/ci/releases/$commit
+        """);
 
-    assertThat(repository.run(".ci/run compatibility")).contains(": FAILED").endsWith("exit 1");
+    for (String job : new String[] {"jdk17", "compatibility"}) {
+      assertThat(repository.run(".ci/run " + job))
+          .contains(job + ": tests-of-0.1.0 has FAILED")
+          .endsWith("exit 1");
+    }
   }
 
   @Test
@@ -65,86 +104,113 @@ class RunScriptIT {
 
   @Test
   void run_buildFails_fails() throws Exception {
-    repository.stub("mvnw", "echo 'Tests run: 1'; exit 1");
-
-    assertThat(repository.run(".ci/run stress")).contains("stress: FAILED").endsWith("exit 1");
+    assertThat(repository.run("BUILD=false .ci/run")).contains("jdk17: FAILED").endsWith("exit 1");
   }
 
   @Test
   void run_testsFailInTwoModules_listsThemWithTheRerunCommand() throws Exception {
-    repository.stub(
-        "mvnw",
-        """
-        report() {
-          mkdir -p "${1%/*}"
-          echo "<testcase name=\\"passes\\"/><testcase name=\\"$2\\"> <$3/></testcase>" >"$1"
-          touch -d '1 second' "$1"
-          echo '[ERROR] Tests run: 2, Failures: 1, Errors: 0, Skipped: 0'
-        }
-        report 'core/target/surefire-reports/TEST-io.LockTest$Fair-boot-4.xml' waits failure
-        [[ $* == *-Dmaven.test.failure.ignore=true* ]] || exit 1
-        report tools/cli/target/failsafe-reports/TEST-io.CliIT.xml starts error
-        """);
+    String fails =
+        tests(
+            """
+            [ $module != core ] || report surefire 'LockTest$Fair-boot-4' waits '<failure/>'
+            [ $module = core ] || report failsafe CliIT starts '<error/>'
+            """);
 
-    assertThat(repository.run(".ci/run stress"))
+    assertThat(repository.run(fails + ".ci/run stress"))
         .contains(
             "stress: FAILED",
             "stress: failed in core: LockTest waits",
             "stress: failed in tools/cli: CliIT starts",
-            "./mvnw -pl core,tools/cli -am -Dtest=LockTest ",
+            "./mvnw -pl core -am -Dtest=LockTest ",
             " -Dit.test=CliIT ")
-        .doesNotContain("passes")
+        .doesNotContain("puts")
         .endsWith("2 passed, 2 failed\nexit 1");
   }
 
   @Test
-  void run_mavenIgnoresAForkThatTimedOut_fails() throws Exception {
-    repository.stub("mvnw", "echo 'Tests run: 1'; echo '[ERROR] There was a timeout in the fork'");
+  void run_logAndOutputLookLikeFailures_passes() throws Exception {
+    String prints =
+        tests(
+            """
+            echo '[ERROR] Tests run: 2, Failures: 1, Errors: 0, Skipped: 0'
+            report surefire LogTest logs '<system-out><![CDATA[<failure/>]]></system-out>'
+            """);
 
-    assertThat(repository.run(".ci/run stress")).contains("timed out").endsWith("exit 1");
+    assertThat(repository.run(prints + ".ci/run stress")).endsWith("4 passed, 0 failed\nexit 0");
+  }
+
+  @Test
+  void run_forkCrashesAfterPassedTests_fails() throws Exception {
+    assertThat(repository.run(tests("exit 1") + ".ci/run stress"))
+        .contains("core has FAILED")
+        .endsWith("exit 1");
+  }
+
+  @Test
+  void run_taskIsKilled_fails() throws Exception {
+    assertThat(repository.run(tests("[ $module != core ] || kill -9 $PPID") + ".ci/run stress"))
+        .contains("stress: FAILED")
+        .endsWith("exit 1");
   }
 
   @Test
   void lint_runsNoTest_failsOnlyIfTheBuildFails() throws Exception {
-    repository.stub("mvnw", "exit ${BUILD_STATUS:-0}");
-
     assertThat(repository.run(".ci/run lint")).contains("lint: passed").endsWith("exit 0");
-    assertThat(repository.run("BUILD_STATUS=1 .ci/run lint"))
+    assertThat(repository.run("BUILD=false .ci/run lint"))
         .contains("lint: FAILED")
         .endsWith("exit 1");
   }
 
   @Test
   void run_buildRunsNoTest_fails() throws Exception {
-    repository.stub("mvnw", "echo 'BUILD SUCCESS'");
-
-    assertThat(repository.run(".ci/run stress")).contains("stress: FAILED").endsWith("exit 1");
-  }
-
-  @Test
-  void strict_singleJob_doesNotPermitARelease() throws Exception {
+    repository.shell(".ci/run stress");
     repository.stub("mvnw", "echo 'Tests run: 1'");
-    repository.commit();
 
-    assertThat(repository.run(".ci/run --strict stress"))
-        .contains("jdk17: not part of this run")
-        .endsWith("exit 0");
-    assertThat(repository.run("test -e target/strict-run")).isEqualTo("exit 1");
+    assertThat(repository.run(".ci/run stress")).contains("no test has run").endsWith("exit 1");
   }
 
   @Test
-  void strict_allJobs_permitsAReleaseOnlyOfACleanCommitThatPassed() throws Exception {
-    // The other jobs install programs.
-    repository.shell("sed -i 's/^all_jobs=.*/all_jobs=(stress)/' .ci/run");
-    repository.stub("mvnw", "echo 'Tests run: 1'; exit ${BUILD_STATUS:-0}");
-    repository.commit();
-    String permits = ".ci/run --strict; grep -sx $(git rev-parse HEAD) target/strict-run";
+  void run_twoJobs_packagesOnce() throws Exception {
+    repository.shell("BUILD='echo >>target/builds' .ci/run jdk17 stress");
 
-    assertThat(repository.run(permits)).endsWith("exit 0");
-    assertThat(repository.run("BUILD_STATUS=1 " + permits)).contains("FAILED").endsWith("exit 2");
-    assertThat(repository.run("touch uncommitted; " + permits))
-        .contains("stress: passed")
-        .endsWith("exit 2");
+    assertThat(repository.shell("wc -l <target/builds")).isEqualTo("1");
+  }
+
+  @Test
+  void strict_afterSeparateCommands_runsOnlyTheOtherJobs() throws Exception {
+    reduceTheJobs();
+
+    assertThat(repository.run(".ci/run stress")).contains("not yet passed on this tree: windows\n");
+    repository.commit();
+    assertThat(repository.run(".ci/run --strict"))
+        .contains("== windows", "all jobs have passed")
+        .doesNotContain("== stress")
+        .endsWith("exit 0");
+    assertThat(repository.run("rm -r target; .ci/run --strict"))
+        .doesNotContain("== windows")
+        .endsWith("exit 0");
+    assertThat(repository.run("touch changed; .ci/run --strict"))
+        .contains("== stress", "== windows");
+  }
+
+  @Test
+  void strict_jobFailedOrWasIncompleteOnItsLastRun_runsItAgain() throws Exception {
+    reduceTheJobs();
+    repository.shell(".ci/run --strict");
+
+    assertThat(repository.run("BUILD=false .ci/run stress; WINE=2 .ci/run windows"))
+        .contains("not yet passed on this tree: stress windows\n");
+    assertThat(repository.run("WINE=2 .ci/run --strict")).contains("== stress").endsWith("exit 1");
+  }
+
+  @Test
+  void strict_treeChangesDuringAJob_fails() throws Exception {
+    reduceTheJobs();
+
+    assertThat(repository.run(tests("touch edited") + ".ci/run --strict"))
+        .contains("stress: passed", "not yet passed on this tree: stress\n")
+        .endsWith("exit 1");
+    assertThat(repository.run("rm edited; .ci/run --strict")).contains("== stress");
   }
 
   @Test
@@ -154,20 +220,13 @@ class RunScriptIT {
         .endsWith("exit 2");
   }
 
-  private void stubBuildThatSkips(String reason) throws IOException {
-    // The script reads only reports that are newer than its start, and file times are coarse.
-    repository.stub(
-        "mvnw",
-        """
-        mkdir -p target/surefire-reports
-        cat >target/surefire-reports/TEST-ConsoleTest.xml <<END
-          <testcase name="login" classname="ConsoleTest" time="0.0">
-            <skipped message="%s"/>
-          </testcase>
-        END
-        touch -d '1 second' target/surefire-reports/*
-        echo '[WARNING] Tests run: 2, Failures: 0, Errors: 0, Skipped: 1'
-        """
-            .formatted(reason));
+  private void reduceTheJobs() throws Exception {
+    repository.shell("sed -i 's/^all_jobs=.*/all_jobs=(stress windows)/' .ci/run");
+    repository.stub(".ci/windows", "exit ${WINE:-0}");
+  }
+
+  /** The prefix of a command whose Maven runs {@code script} as the tests of each module. */
+  private static String tests(String script) {
+    return "TESTS='" + script.replace("'", "'\\''") + "' ";
   }
 }

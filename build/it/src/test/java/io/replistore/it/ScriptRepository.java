@@ -15,7 +15,15 @@ final class ScriptRepository {
   ScriptRepository(Path root) throws IOException, InterruptedException {
     this.root = root;
     Path scripts = Path.of(System.getProperty("it.root"), ".ci");
-    for (String name : List.of("run", "release", "version")) {
+    for (String name :
+        List.of(
+            "run",
+            "release",
+            "version",
+            "lib/build.sh",
+            "lib/releases.sh",
+            "lib/report.sh",
+            "lib/reports.pl")) {
       writeExecutable(".ci/" + name, Files.readString(scripts.resolve(name)));
     }
     write(".gitignore", "target\n");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.StuckTestGuard;
 import io.replistore.raft.upgrade.Application;
 import io.replistore.raft.upgrade.Application.Step;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ final class Rollout {
   }
 
   private void switchAll() {
+    StuckTestGuard.onProgress("the rollout of turn " + turn);
     run.withoutCompaction(this::backUp);
     int turnOfBackups = turn;
     for (int i = 0; i < members.size(); i++) {

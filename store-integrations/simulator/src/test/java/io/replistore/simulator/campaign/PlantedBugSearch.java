@@ -1,5 +1,6 @@
 package io.replistore.simulator.campaign;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.PlantedBug;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +41,8 @@ class PlantedBugSearch {
 
   private final Set<Long> controlledSeeds = new HashSet<>();
 
+  private final LongAdder cpuNanos = new LongAdder();
+
   @TempDir Path directory;
 
   @Test
@@ -47,8 +51,24 @@ class PlantedBugSearch {
     List<PlantedBug> bugs =
         PlantedBug.all().stream().filter(bug -> wanted.matcher(bug.name()).find()).toList();
     assertThat(bugs).as("the bugs whose names contain %s", wanted).isNotEmpty();
-    System.out.println("seeds until each bug is found, from seed " + firstSeed + ":");
 
+    assertThat(100 * search(bugs) / bugs.size())
+        .as("percent found")
+        .isGreaterThanOrEqualTo(FOUND_PERCENT_MIN);
+  }
+
+  /** Each file of the catalogue begins with a bug that takes few seeds. */
+  @Test
+  void campaign_findsTheFirstBugOfEachArea() throws Exception {
+    Set<String> areas = new HashSet<>();
+    List<PlantedBug> bugs = PlantedBug.all().stream().filter(bug -> areas.add(bug.area())).toList();
+
+    assertThat(search(bugs)).as("bugs found").isEqualTo(bugs.size());
+  }
+
+  /** Returns how many of {@code bugs} the campaign finds. */
+  private int search(List<PlantedBug> bugs) throws Exception {
+    System.out.println("seeds until each bug is found, from seed " + firstSeed + ":");
     ExecutorService threads =
         Executors.newFixedThreadPool(
             Integer.getInteger("replistore.workers", Runtime.getRuntime().availableProcessors()));
@@ -62,10 +82,10 @@ class PlantedBugSearch {
       threads.shutdownNow();
     }
 
-    System.out.println("found " + found + " of " + bugs.size() + " within " + seedsMax + " seeds");
-    assertThat(100 * found / bugs.size())
-        .as("percent found")
-        .isGreaterThanOrEqualTo(FOUND_PERCENT_MIN);
+    System.out.printf(
+        "found %d of %d within %d seeds, in %d CPU s for each bug found%n",
+        found, bugs.size(), seedsMax, NANOSECONDS.toSeconds(cpuNanos.sum()) / Math.max(1, found));
+    return found;
   }
 
   private boolean isFound(PlantedBug bug, WorkerProcess control) throws IOException {
@@ -75,6 +95,7 @@ class PlantedBugSearch {
         Outcome outcome;
         do {
           outcome = worker.run(CAMPAIGN, firstSeed + seeds++, MINUTES_MAX);
+          cpuNanos.add(outcome.cpuNanos());
         } while (outcome.failure() == null && !outcome.endsWorker() && seeds < seedsMax);
         if (outcome.failure() != null) {
           requirePassWithoutBug(control, outcome.seed());

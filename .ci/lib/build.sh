@@ -1,0 +1,98 @@
+# shellcheck shell=bash disable=SC2154 # .ci/run sets the variables of the run
+# Builds all modules once, and then tests them side by side. In one reactor, Maven would start a
+# module only after the tests of its dependencies, which leaves a CPU idle for much of the time.
+
+# Each module's Maven takes the others from this repository. It precedes the user's, which may have
+# an older build of this version, and stays unchanged. Several processes download into it at once.
+maven=(./mvnw -B -Dmaven.repo.local.head="$work/repository"
+  -Daether.syncContext.named.factory=file-lock -Daether.syncContext.named.nameMapper=file-gav)
+
+# These take longest, so they start first, and the small modules fill the gaps at the end.
+slowest=(store-integrations/simulator store-raft store-integrations/spring-boot-starter store-core
+  store-integrations/gateway store-tools/server store-examples/kubernetes store-examples/spring
+  store-integrations/client)
+
+# Prints each module that has tests.
+tested_modules() {
+  local module
+  for module in "${slowest[@]}" $(find ./* \( -name src -o -name target \) -prune -o -name pom.xml -printf '%h\n' | cut -c 3-); do
+    [ ! -d "$module/src/test" ] || echo "$module"
+  done | awk '!seen[$0]++'
+}
+
+# modules_with TEXT: prints the modules whose tests contain that text.
+modules_with() {
+  local module
+  for module in $(tested_modules); do
+    ! grep -rqF "$1" "$module/src/test" || echo "$module"
+  done
+}
+
+# task NAME COMMAND...: runs the command with a log of its own, and fails the job if the command fails.
+task() {
+  local name=${1##*/} code TIMEFORMAT='%0R %0U %0S'
+  { time "${@:2}" >"$out/$name.log" 2>&1; } 2>"$out/$name.time"
+  code=$?
+  if [ "$code" -eq 0 ]; then
+    echo "[$SECONDS s] $job: $1 is done"
+  else
+    failure "$1 has FAILED; see ${out#"$PWD"/}/$name.log"
+    printf '%s\n' "[$SECONDS s] $job: $1 has FAILED" "$(tail -n 150 "$out/$name.log")"
+  fi
+  return "$code"
+}
+
+# Waits until fewer than $lanes background tasks run. Most modules have several test JVMs, some of
+# which wait for timers, so one lane more than CPUs keeps those busy.
+lanes=$(($(getconf _NPROCESSORS_ONLN) + 1))
+await_lane() {
+  while [ "$(jobs -rp | wc -l)" -ge "$lanes" ]; do wait -n; done
+}
+
+# Maven does not recompile for another compiler or other options, and so would skip their checks.
+delete_build_output() {
+  rm -f "$work/built"
+  find . -path ./target -prune -o -path './*/target/*classes' -prune -exec rm -r {} +
+}
+
+# package OPTION...: builds and installs all modules, unless this command has already done so.
+package() {
+  local settings="${JAVA_HOME:-} $*"
+  [ "$(cat "$scratch/packaged" 2>/dev/null)" != "$settings" ] || return 0
+  rm -f "$scratch/packaged"
+  [ "$(cat "$work/built" 2>/dev/null)" = "$settings" ] || delete_build_output
+  rm -rf "$work/repository/io/replistore"
+  task package "${maven[@]}" --fail-at-end install dependency:build-classpath -DskipTests \
+    -Dmdep.outputFile=target/dependencies.path "$@" || return
+  echo "$settings" | tee "$work/built" >"$scratch/packaged"
+}
+
+# goals_of MODULE: prints the goals that run its tests. A phase would repeat the packaging.
+goals_of() {
+  if [ "$1" = build/it ]; then
+    echo verify # It has no jar, and prepares its projects in earlier phases.
+    return
+  fi
+  echo surefire:test
+  ! grep -q '<id>spring-boot-4<' "$1/pom.xml" || echo surefire:test@spring-boot-4
+  # The jar is up to date, so its goal only tells Failsafe where it is.
+  [ -z "$(find "$1/src/test" -name '*IT.java')" ] || echo jar:jar@default-jar failsafe:integration-test failsafe:verify
+}
+
+# test_module MODULE OPTION...: runs the tests of a module that has been packaged, or else $goals.
+goals=
+test_module() {
+  rm -rf "$1"/target/*-reports
+  # shellcheck disable=SC2046,SC2086 # they are several words
+  task "$1" "${maven[@]}" -pl "$1" ${goals:-$(goals_of "$1")} -Dtest.cpu.file="$out/${1##*/}.cpu" "${@:2}"
+  read_reports "${1##*/}" "$1"
+}
+
+# test_modules 'MODULE...' OPTION...: starts their tests in the background.
+test_modules() {
+  local module
+  for module in $1; do
+    await_lane
+    test_module "$module" "${@:2}" &
+  done
+}
