@@ -2,6 +2,7 @@ package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
@@ -22,6 +23,7 @@ import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,8 +43,13 @@ class WriteIdTest {
     store.close();
   }
 
+  /** A new cluster has no IDs until its first leader has stored the cluster's own ID. */
   private static WriteId newId(ReplicatedStore of) {
-    return MemberExtensions.of(of.async()).writeId(UUID.randomUUID()).orElseThrow();
+    MemberExtensions extensions = MemberExtensions.of(of.async());
+    return extensions
+        .writeId(UUID.randomUUID())
+        .or(() -> await().until(() -> extensions.writeId(UUID.randomUUID()), Optional::isPresent))
+        .orElseThrow();
   }
 
   private AsyncStore once() {

@@ -1,32 +1,28 @@
 package io.replistore.core.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** A listener exits the JVM while a shutdown hook closes the store. This must not deadlock. */
 class ExitInListenerTest {
-  /** A close that waits for the listener takes at least this long, on any machine. */
-  private static final long LISTENER_WAIT_MILLIS = 5_000;
+  /** A close polls its threads. One that waited for the listener would do so far more often. */
+  private static final long WAITS_MAX = 25;
 
-  /** One fast close proves it: on a busy machine any single attempt may be slow. */
   @Test
-  void close_inAShutdownHook_doesNotWaitForTheListenerThatExits() {
-    await().until(ExitInListenerTest::closeMillis, millis -> millis < LISTENER_WAIT_MILLIS);
-  }
-
-  private static long closeMillis() throws IOException, InterruptedException {
+  void close_inAShutdownHook_doesNotWaitForTheListenerThatExits() throws Exception {
     Process process = start();
-    String millis = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+
+    String waits = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+
     assertThat(process.waitFor()).isEqualTo(3);
-    return Long.parseLong(millis);
+    assertThat(Long.parseLong(waits)).isLessThan(WAITS_MAX);
   }
 
   private static Process start() throws IOException {
@@ -60,10 +56,11 @@ class ExitInListenerTest {
       store.kv().put("k", "v");
     }
 
+    @SuppressWarnings("deprecation") // Its replacement needs JDK 19.
     private static void close(ReplicatedStore store) {
-      long begin = System.nanoTime();
       store.close();
-      System.out.println(NANOSECONDS.toMillis(System.nanoTime() - begin));
+      long id = Thread.currentThread().getId();
+      System.out.println(ManagementFactory.getThreadMXBean().getThreadInfo(id).getWaitedCount());
     }
   }
 }

@@ -20,13 +20,11 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.NeedsSockets;
 import io.replistore.raft.testing.TestMember;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -82,9 +80,9 @@ class FailoverTest {
 
   @Test
   void endpointIsPaused_requestsMove_sessionAndWatchSurvive() {
+    Duration ttl = Duration.ofSeconds(30); // A busy machine has time for the failover.
     ReplicatedStore client =
-        served.client(
-            o -> o.requestTimeout(Duration.ofMinutes(1)).sessionTtl(Duration.ofSeconds(30)));
+        served.client(o -> o.requestTimeout(Duration.ofMinutes(1)).sessionTtl(ttl));
     HeldLock lock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
     Received received = new Received();
     var unused = client.watch().prefix("/k/", received);
@@ -96,8 +94,7 @@ class FailoverTest {
 
     assertThat(served.memberOf(client)).isNotSameAs(used);
     received.awaitRevisions(List.of(first, missed, putOnce(client, "/k/3")));
-    awaitRenewal(used.store());
-    assertThat(lock.isHeld()).isTrue();
+    await().during(ttl).until(lock::isHeld);
     await()
         .untilAsserted(
             () ->
@@ -105,17 +102,6 @@ class FailoverTest {
                     .filteredOn(member -> member.condition() == MemberHealth.Condition.UNREACHABLE)
                     .singleElement()
                     .matches(member -> member.member().id().name().equals(used.name())));
-  }
-
-  /** Waits until the remaining TTL of the only lease has increased. */
-  private static void awaitRenewal(ReplicatedStore member) {
-    LeaseId lease = member.leases().list().leases().get(0);
-    AtomicReference<Duration> last = new AtomicReference<>(ChronoUnit.FOREVER.getDuration());
-    await()
-        .pollInterval(Duration.ofMillis(200))
-        .until(
-            () -> member.leases().timeToLive(lease).remaining(),
-            left -> left.compareTo(last.getAndSet(left)) > 0);
   }
 
   @Test

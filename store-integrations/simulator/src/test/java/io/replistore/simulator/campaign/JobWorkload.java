@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A scheduled job and a leader worker run on one instance at a time, although one instance may keep
- * failing. A tick whose success is recorded never runs again. After the faults, healthy instances
- * do all the work.
+ * failing. A tick whose success is recorded never runs again, and no tick kills more than three
+ * instances. After the faults, healthy instances do all the work.
  */
 final class JobWorkload extends RecipeWorkload {
   private static final String NAME = "job";
@@ -52,6 +52,7 @@ final class JobWorkload extends RecipeWorkload {
   private final Holders leaders = newHolders("the worker's election", 1);
   private final Set<Instant> recordedSuccesses = new TreeSet<>();
   private final Set<Instant> reruns = new TreeSet<>();
+  private final Map<Instant, Integer> unfinished = new TreeMap<>();
   private final Set<Integer> succeeded = new TreeSet<>();
   private boolean hasLed;
 
@@ -162,8 +163,13 @@ final class JobWorkload extends RecipeWorkload {
         owner.observe() && isExact && !reruns.contains(due) && !clocks.allowOverlap();
     if (isChecked) {
       check(!recordedSuccesses.contains(due), "the tick " + due + " runs after its success");
+      check(unfinished.merge(due, 1, Integer::sum) <= 3, "the tick " + due + " kills a 4th time");
     }
-    misbehave(store);
+    try {
+      misbehave(store);
+    } finally {
+      unfinished.remove(due); // not in a killed process
+    }
     criticalStep(store);
     Thread.sleep(random.nextInt(areFaultsOver ? 20 : oneIn(12) ? 3_000 : 100));
     owner.observe();
