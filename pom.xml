@@ -156,7 +156,7 @@
     <test.excluded>sockets,processes,seeds,lincheck,programs,stress</test.excluded>
     <!-- Whether the starter's tests run a second time, with Spring Boot 4: none or test. -->
     <test.boot4.phase>none</test.boot4.phase>
-    <test.boot4.excluded>${test.excluded}</test.boot4.excluded>
+    <test.boot4.classes>*Test</test.boot4.classes>
     <!-- Many tests provoke errors on purpose, so their output goes to target/*-reports/*-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
@@ -165,10 +165,12 @@
     <test.transport.log.level>off</test.transport.log.level>
     <!-- RocksDB is native code, and Lincheck loads an agent; newer JDKs warn about both without
          these flags. Reading a PEM key encrypts it in memory, which is slow without the optimizing JIT. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:off -Dkeystore.pkcs12.keyPbeIterationCount=1 ${test.jvm.quick}</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:off -Dkeystore.pkcs12.keyPbeIterationCount=1 ${test.jvm.quick} ${test.jvm.pages}</test.jvm.args>
     <!-- Most tests finish before the optimizing JIT pays off. -Dtest.jvm.quick= runs them with
          the default JIT, as .ci/run does on its second JDK. -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.quick>
+    <!-- .ci/run requests huge pages with this, where Linux offers them. -->
+    <test.jvm.pages></test.jvm.pages>
   </properties>
 
   <dependencyManagement>

@@ -11,6 +11,15 @@ maven=(./mvnw -B -Dmaven.repo.local.head="$work/repository"
 slowest=(store-integrations/simulator store-raft store-integrations/spring-boot-starter store-core
   store-integrations/gateway store-tools/server store-examples/kubernetes store-examples/spring
   store-integrations/client)
+# shellcheck disable=SC2034 # for .ci/run
+heavy=${#slowest[@]}
+
+# Huge pages save a JVM about a tenth of its CPU time in a virtual machine. In this mode, Linux
+# provides them only on request.
+if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
+  export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
+  maven+=(-Dtest.jvm.pages=-XX:+UseTransparentHugePages)
+fi
 
 # Prints each module that has tests.
 tested_modules() {
@@ -24,7 +33,7 @@ tested_modules() {
 modules_with() {
   local module
   for module in $(tested_modules); do
-    ! grep -rqF "$1" "$module/src/test" || echo "$module"
+    ! grep -rqF --include='*.java' "$1" "$module/src" || echo "$module"
   done
 }
 
@@ -51,20 +60,32 @@ await_lane() {
 
 # Maven does not recompile for another compiler or other options, and so would skip their checks.
 delete_build_output() {
-  rm -f "$work/built"
-  find . -path ./target -prune -o -path './*/target/*classes' -prune -exec rm -r {} +
+  find . \( -path ./target -o -path '*/target/cache' \) -prune -o \
+    -path './*/target/*' \( -name '*classes' -o -name '*.jar' \) -prune -exec rm -r {} +
 }
 
-# package OPTION...: builds and installs all modules, unless this command has already done so.
+# package OPTION...: builds and installs all modules, unless this command has already done so for this tree
+# and JDK.
 package() {
-  local settings="${JAVA_HOME:-} $*"
+  local settings="${JAVA_HOME:-} $record"
   [ "$(cat "$scratch/packaged" 2>/dev/null)" != "$settings" ] || return 0
   rm -f "$scratch/packaged"
-  [ "$(cat "$work/built" 2>/dev/null)" = "$settings" ] || delete_build_output
+  delete_build_output
   rm -rf "$work/repository/io/replistore"
   task package "${maven[@]}" --fail-at-end install dependency:build-classpath -DskipTests \
     -Dmdep.outputFile=target/dependencies.path "$@" || return
-  echo "$settings" | tee "$work/built" >"$scratch/packaged"
+  echo "$settings" >"$scratch/packaged"
+}
+
+# Only this build is long enough for the optimizing JIT to pay off.
+package_with_checks() {
+  rm -f "$scratch/packaged"
+  MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" package -Poutside
+}
+
+# The same classes and jars, without the time for the static checks.
+package_without_checks() {
+  package -Poutside -Derrorprone.main= -Derrorprone.tests= -Dformat.phase=none -Dmaven.javadoc.skip
 }
 
 # goals_of MODULE: prints the goals that run its tests. A phase would repeat the packaging.

@@ -52,6 +52,7 @@ newer_etcd_path() {
   ! "$etcd" --version >/dev/null 2>&1 || echo "$etcd"
 }
 
+# For the default job, which has a sample of the third-party programs.
 install_programs() {
   program 'a C compiler, for disks that fail' command -v cc
   program 'disks that are full or lose their power' \
@@ -61,6 +62,10 @@ install_programs() {
   program 'etcd, for migrations' etcd --version -- unpack etcd-server
   program 'promtool, for the alert rules' promtool --version -- eval 'unpack promtool || unpack prometheus'
   install_etcd
+}
+
+install_third_party_programs() {
+  install_programs
   program Patroni /usr/bin/python3 -c 'import patroni.dcs.etcd3' -- debian patroni
   program etcd3gw /usr/bin/python3 -c 'import etcd3gw' -- debian python3-etcd3gw
   program 'etcd3 for Node' env NODE_PATH="$programs/node/node_modules" node -e 'require("etcd3")' -- \

@@ -17,7 +17,8 @@ is_in_clone() {
 # it was released, so only the main sources are compiled, without checks.
 build_release() (
   source=$scratch/$1 kernel=build/shaded-raft
-  mkdir -p "$source/jars"
+  shopt -u nullglob # A missing jar must fail the copy.
+  mkdir -p "$source" "$2.tmp"
   git archive "$1" -- . ':(exclude,glob)**/src/test/**' | tar -x -C "$source" &&
     cd "$source" && sed -i '/-Xplugin:/d' pom.xml || exit
   # Up to 0.4.0, the kernel's libraries depend on a stand-in for jraft's parent pom. It must take
@@ -28,7 +29,7 @@ build_release() (
     -Dmaven.javadoc.skip -Dmaven.source.skip -Djapicmp.skip || exit
   version=$(sed -n 's/^  <version>\(.*\)<\/version>$/\1/p' pom.xml)
   [ -d "$kernel" ] || kernel=store-raft/kernel # its place up to 0.2.0
-  cp {store-{api,core,raft},"$kernel"}/target/store-*-"$version".jar jars && mv jars "$2"
+  cp {store-{api,core,raft},"$kernel"}/target/store-*-"$version".jar "$2.tmp" && mv "$2.tmp" "$2"
 )
 
 # provide_release VERSION: adds its jars to $out/released. A commit is built only once.

@@ -17,7 +17,8 @@ cpu_seconds() {
 # read_reports TASK MODULE: takes the task's results from the module's XML reports.
 read_reports() {
   local status plugin class test reason rerun unit=() integration=()
-  find "$2/target" -path '*-reports/TEST-*.xml' -exec perl .ci/lib/reports.pl {} + >"$out/$1.tests" 2>/dev/null
+  find "$2/target" -path '*-reports/TEST-*.xml' -exec perl .ci/lib/reports.pl {} + >"$out/$1.tests" ||
+    failure "cannot read the reports of $2"
   while IFS=$'\t' read -r status plugin class test reason; do
     if [ "$status" = failed ]; then
       failure "failed in $2: ${class##*.} $test"

@@ -233,7 +233,9 @@
             </goals>
             <configuration>
               <reportNameSuffix>spring-boot-4</reportNameSuffix>
-              <excludedGroups>${test.boot4.excluded}</excludedGroups>
+              <includes>
+                <include>${test.boot4.classes}</include>
+              </includes>
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
                 <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>

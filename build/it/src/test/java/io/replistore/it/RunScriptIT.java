@@ -170,6 +170,21 @@ class RunScriptIT {
   }
 
   @Test
+  void run_oneModuleRunsNoTest_fails() throws Exception {
+    assertThat(
+            repository.run(tests("[ $module != core ] || rm -r core/target/*-reports") + ".ci/run"))
+        .contains("no test has run in core")
+        .endsWith("exit 1");
+  }
+
+  @Test
+  void run_treeChangesDuringAJob_theNextJobPackagesAgain() throws Exception {
+    repository.shell(tests("touch edited") + "BUILD='echo >>target/builds' .ci/run jdk17 stress");
+
+    assertThat(repository.shell("wc -l <target/builds")).isEqualTo("2");
+  }
+
+  @Test
   void run_twoJobs_packagesOnce() throws Exception {
     repository.shell("BUILD='echo >>target/builds' .ci/run jdk17 stress");
 

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -38,6 +39,7 @@ import org.openqa.selenium.logging.LogType;
 
 /** The console's pages for recipes. Pictures of them are left in {@code target/console}. */
 @Execution(ExecutionMode.SAME_THREAD) // There is one browser.
+@Tag("third-party")
 class ApplicationBrowserTest {
   private static final String IMAGE = "<img src=x onerror=window.ran=1>";
   private static final String HOSTILE = IMAGE + "\"'/../%2F?kind=x&a;b#+ é\n" + (char) 0x202e;

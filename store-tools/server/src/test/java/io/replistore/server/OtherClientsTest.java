@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Each runs a script in {@code src/test/clients}, which also passes with etcd.
  */
 @NeedsPrograms
+@Tag("third-party")
 class OtherClientsTest {
   /** The system's Python, which sees the system's packages. */
   private static final String PYTHON = "/usr/bin/python3";

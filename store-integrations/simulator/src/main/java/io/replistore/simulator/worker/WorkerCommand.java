@@ -44,7 +44,7 @@ final class WorkerCommand {
 
   private static final Pattern INHERITED_OPTION =
       Pattern.compile(
-          "-D.*|-(ea|da|enableassertions|disableassertions)(:.*)?|-XX:Tier.*|--add-(opens|exports)=(java|jdk)\\..*|--enable-preview");
+          "-D.*|-(ea|da|enableassertions|disableassertions)(:.*)?|-XX:Tier.*|-XX:.UseTransparentHugePages|--add-(opens|exports)=(java|jdk)\\..*|--enable-preview");
 
   /** Properties that the JVM sets itself. */
   private static final Pattern OWN_PROPERTY =
