@@ -10,15 +10,16 @@ maven=(./mvnw -B -Dmaven.repo.local.head="$work/repository"
 # These take longest, so they start first, and the small modules fill the gaps at the end.
 slowest=(store-integrations/simulator store-raft store-integrations/spring-boot-starter store-core
   store-integrations/gateway store-tools/server store-examples/kubernetes store-examples/spring
-  store-integrations/client)
+  store-integrations/client build/it store-tools/cli store-examples/advanced store-examples/basic)
 # shellcheck disable=SC2034 # for .ci/run
 heavy=${#slowest[@]}
 
 # Huge pages save a JVM about a tenth of its CPU time in a virtual machine. In this mode, Linux
 # provides them only on request.
 if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
-  export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
-  maven+=(-Dtest.jvm.pages=-XX:+UseTransparentHugePages)
+  export HUGE_PAGES=-XX:+UseTransparentHugePages
+  export MAVEN_OPTS="$HUGE_PAGES ${MAVEN_OPTS:-}"
+  maven+=(-Dtest.jvm.pages="$HUGE_PAGES")
 fi
 
 # Prints each module that has tests.
@@ -77,10 +78,12 @@ package() {
   echo "$settings" >"$scratch/packaged"
 }
 
-# Only this build is long enough for the optimizing JIT to pay off.
+# Only this build is long enough for the optimizing JIT to pay off. With little inlining, the
+# JIT itself costs less.
 package_with_checks() {
   rm -f "$scratch/packaged"
-  MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" package -Poutside
+  local jit='-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=70 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8'
+  MAVEN_OPTS="$jit ${MAVEN_OPTS:-}" package -Poutside
 }
 
 # The same classes and jars, without the time for the static checks.
