@@ -46,5 +46,8 @@ public final class ExtensionNames {
    */
   public static final String STOPPING = "stopping";
 
+  /** In a probe, asks for this reply if the gateway's member is not ready. */
+  public static final String UNREADY = "unready";
+
   private ExtensionNames() {}
 }

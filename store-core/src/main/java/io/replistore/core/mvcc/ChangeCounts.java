@@ -6,6 +6,11 @@ import java.util.concurrent.atomic.LongAdder;
 public final class ChangeCounts {
   private final LongAdder puts = new LongAdder();
   private final LongAdder deletes = new LongAdder();
+  private final LongAdder steps = new LongAdder();
+
+  void onStep() {
+    steps.increment();
+  }
 
   void onPut() {
     puts.increment();
@@ -13,6 +18,11 @@ public final class ChangeCounts {
 
   void onDelete() {
     deletes.increment();
+  }
+
+  /** Increases with each key or lease that changes, and so shows progress within one request. */
+  public long steps() {
+    return steps.sum();
   }
 
   /** How many times a key was put. */

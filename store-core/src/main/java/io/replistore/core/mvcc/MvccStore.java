@@ -286,7 +286,7 @@ public final class MvccStore implements AutoCloseable {
   void dropUndoRecords() {
     locked(
         () -> {
-          PartialBatchRollback.settleLeases(storage, revision());
+          PartialBatchRollback.settleLeases(storage, revision(), counts::onStep);
           published.publish(meta());
         });
   }

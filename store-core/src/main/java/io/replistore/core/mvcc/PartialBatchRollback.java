@@ -40,14 +40,14 @@ final class PartialBatchRollback {
     try (StorageSnapshot before = storage.snapshot()) {
       new PartialBatchRollback(storage, before, revision).undo();
     }
-    settleLeases(storage, revision);
+    settleLeases(storage, revision, () -> {});
   }
 
   /**
    * Restores the leases that parts after {@code revision} have deleted, and drops all undo records.
    * Only the last request of a batch has such records, and none outlasts the next commit.
    */
-  static void settleLeases(OrderedStorage storage, long revision) {
+  static void settleLeases(OrderedStorage storage, long revision, Runnable onStep) {
     byte[] uncommitted = ScheduleCodec.undoKey(revision + 1, 0);
     try (StorageSnapshot before = storage.snapshot();
         StorageIterator records =
@@ -59,6 +59,7 @@ final class PartialBatchRollback {
           batch -> {
             byte[] key = records.key();
             batch.delete(Table.LEASES, key);
+            onStep.run();
             if (Arrays.compareUnsigned(key, uncommitted) >= 0) {
               StoredLeases.put(
                   batch, ScheduleCodec.undoId(key), LeaseCodec.decode(records.value()));

@@ -123,6 +123,13 @@ final class WriterBatch implements AutoCloseable {
     StoredLeases.delete(part, id, lease);
     put(Table.LEASES, ScheduleCodec.undoKey(main, id), LeaseCodec.encode(lease));
     hasUndoRecords = true;
+    countStep();
+  }
+
+  private void countStep() {
+    if (isKept) {
+      store.counts().onStep();
+    }
   }
 
   boolean hasUndoRecords() {
@@ -194,6 +201,7 @@ final class WriterBatch implements AutoCloseable {
 
   /** Ends the change of one key. A new part may start here. */
   private void endChange() {
+    countStep();
     if (partBytes >= store.partBytesMax() && !isWhole) {
       if (!hasParts) {
         isWhole = !store.mayWriteParts();

@@ -75,6 +75,12 @@ public final class SimulatedDisk {
     onFault("fails one sync after " + stall.toMillis() + " ms");
   }
 
+  /** Makes each write to a database take up to {@code max}, also one that needs no sync. */
+  void slowDownWrites(Duration max) {
+    drive.setWriteNanosMax(max.toNanos());
+    onFault("takes up to " + max.toMillis() + " ms per write");
+  }
+
   private void onFault(String event) {
     isFaulty = true;
     note(event);
@@ -87,6 +93,7 @@ public final class SimulatedDisk {
       drive.setSyncNanosMax(Drive.SYNC_NANOS_MAX);
       drive.setFailure(null);
       drive.setReadNanosMax(0);
+      drive.setWriteNanosMax(0);
       drive.failOneSync(Drive.NEVER);
       note("works again");
     }

@@ -40,6 +40,11 @@ public final class Internals {
     process.disk().drive().setSize(process.disk().directory(), bytes, foreignBytes);
   }
 
+  /** Delays each write to the log and to the state, and so the apply thread. */
+  public static void slowDownWrites(SimulatedProcess process, Duration max) {
+    process.disk().slowDownWrites(max);
+  }
+
   /** How many writes to its disk have failed since {@code process} started. */
   public static int failedWrites(SimulatedProcess process) {
     return process.disk().drive().allFailedWrites();

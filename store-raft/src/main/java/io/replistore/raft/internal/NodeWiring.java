@@ -118,7 +118,13 @@ record NodeWiring(
     created.guardHistory(history);
     created.guardSpace(space::admitsEntries);
     created.refreshSnapshotsBy(snapshots::refresh);
+    created.reportFitness(node.fitness()::expectedNanos);
     client.guardHistory(history);
+    client.observeHeartbeats(
+        (from, response) -> {
+          created.onHeartbeatResponse(from, response);
+          control.resignation().check();
+        });
     clusterId.onLoaded(
         loaded.bootstrapLog(created::currentTerm, base.disk().baseIndex()),
         !context.members().founders().isEmpty());

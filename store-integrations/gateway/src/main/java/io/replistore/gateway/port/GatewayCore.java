@@ -76,7 +76,9 @@ public final class GatewayCore implements AutoCloseable {
       counts = new CallCounts(calls);
       LeaderAbsence absence = new LeaderAbsence(store.cluster(), threads.timer(), ABSENCE_MAX);
       own(absence::close);
-      limiter = new CallLimiter(limits.callsMax(), absence, counts, new Authorizer(context));
+      limiter =
+          new CallLimiter(
+              limits.callsMax(), absence, counts, new Authorizer(context), cluster::isReady);
       budget =
           new SendBudget(limits.responseBytesMax(), memory.revisionBytesMax(), threads.responses());
       Future<?> unused =

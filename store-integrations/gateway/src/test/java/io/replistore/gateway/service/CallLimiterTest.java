@@ -23,7 +23,8 @@ class CallLimiterTest {
     Duration timeout = Duration.ofSeconds(5);
     try (ReplicatedStore store = InMemoryStore.create();
         LeaderAbsence absence = new LeaderAbsence(store.cluster(), timer, timeout)) {
-      CallLimiter limiter = new CallLimiter(10, absence, new CallCounts(List.of()), null);
+      CallLimiter limiter =
+          new CallLimiter(10, absence, new CallCounts(List.of()), null, () -> true);
       Caller caller =
           new CallerFactory(shown -> store, Runnable::run, timeout)
               .of(

@@ -76,6 +76,7 @@ public final class Drive implements TaskGroup.Disk {
   private @Nullable Failure failure;
   private @Nullable Volume volume;
   private long readNanosMax;
+  private long writeNanosMax;
   private long hangNanos = NEVER;
   private @Nullable Task hanging;
   private int failedWrites;
@@ -152,6 +153,10 @@ public final class Drive implements TaskGroup.Disk {
     readNanosMax = nanos;
   }
 
+  public void setWriteNanosMax(long nanos) {
+    writeNanosMax = nanos;
+  }
+
   /** The next sync to end hangs for {@code nanos} and fails, unless this is called again first. */
   public void failOneSync(long nanos) {
     hangNanos = nanos;
@@ -223,9 +228,18 @@ public final class Drive implements TaskGroup.Disk {
   }
 
   void awaitRead() {
+    await(readNanosMax);
+  }
+
+  /** Delays a write that only reaches memory, as when the page cache or a write buffer is full. */
+  void awaitWrite() {
+    await(writeNanosMax);
+  }
+
+  private void await(long nanosMax) {
     Task me = Task.active();
-    if (me != null && readNanosMax > 0) {
-      me.delay(random.nextLong(readNanosMax));
+    if (me != null && nanosMax > 0) {
+      me.delay(random.nextLong(nanosMax));
     }
   }
 

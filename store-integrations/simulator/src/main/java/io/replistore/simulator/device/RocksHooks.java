@@ -79,8 +79,11 @@ public final class RocksHooks {
   @Hook(value = BEFORE, type = DB)
   public static void write(RocksDB db, WriteOptions options, WriteBatch batch)
       throws RocksDBException {
-    if (SystemHooks.disk() instanceof Drive drive && !options.disableWAL()) {
-      drive.checkNativeWrite();
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.awaitWrite();
+      if (!options.disableWAL()) {
+        drive.checkNativeWrite();
+      }
     }
   }
 

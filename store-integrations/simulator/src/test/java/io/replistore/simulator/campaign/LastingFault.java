@@ -2,6 +2,7 @@ package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedNetwork;
@@ -24,6 +25,9 @@ enum LastingFault {
   HUNG_DISK,
   FULL_DISK,
   SLOW_READS,
+  HUNG_READS,
+  SLOW_WRITES,
+  HUNG_WRITES,
   STALLS,
   LOSS,
   DELAY;
@@ -46,7 +50,7 @@ enum LastingFault {
       LastingFault fault = dice.pick(List.of(values()));
       operator.simulation.note(member + " stays " + fault);
       fault.inject(operator.simulation.network(), member, healthy);
-      if (fault == HUNG_DISK) {
+      if (fault.hangs()) {
         hung.add(member);
       }
     }
@@ -57,7 +61,7 @@ enum LastingFault {
       restarted.forEach(SimulatedMember::restart);
       awaitService(operator, healthy, ledger);
     }
-    // A sync that hangs for hours ends only with its process.
+    // An operation that hangs for hours ends only with its process.
     hung.forEach(SimulatedMember::kill);
     cluster.heal();
     cluster.awaitHealthy();
@@ -95,9 +99,13 @@ enum LastingFault {
     }
   }
 
-  private void inject(
-      SimulatedNetwork network, SimulatedMember broken, List<SimulatedMember> others) {
+  boolean hangs() {
+    return this == HUNG_DISK || this == HUNG_READS || this == HUNG_WRITES;
+  }
+
+  void inject(SimulatedNetwork network, SimulatedMember broken, List<SimulatedMember> others) {
     Duration slow = Duration.ofSeconds(3);
+    Duration forever = Duration.ofHours(10);
     switch (this) {
       case ISOLATED -> network.isolate(broken);
       case CANNOT_SEND -> others.forEach(other -> network.cut(broken, other));
@@ -105,9 +113,12 @@ enum LastingFault {
       case PAUSED -> broken.pause();
       case KILLED -> broken.kill();
       case SLOW_DISK -> broken.disk().slowDown(slow);
-      case HUNG_DISK -> broken.disk().slowDown(Duration.ofHours(10));
+      case HUNG_DISK -> broken.disk().slowDown(forever);
       case FULL_DISK -> broken.disk().fill();
       case SLOW_READS -> broken.disk().slowDownReads(slow);
+      case HUNG_READS -> broken.disk().slowDownReads(forever);
+      case SLOW_WRITES -> Internals.slowDownWrites(broken, slow);
+      case HUNG_WRITES -> Internals.slowDownWrites(broken, forever);
       case STALLS -> broken.stallThreads(slow);
       case LOSS -> inBothDirections(broken, others, (from, to) -> network.drop(from, to, 0.1));
       case DELAY ->

@@ -33,8 +33,8 @@ import io.replistore.raft.internal.control.corruption.CorruptionCheck;
 import io.replistore.raft.internal.control.health.HealthView;
 import io.replistore.raft.internal.control.health.Readiness;
 import io.replistore.raft.internal.control.health.ReplicationWatchdog;
+import io.replistore.raft.internal.control.health.Resignation;
 import io.replistore.raft.internal.control.health.SlowDiskCheck;
-import io.replistore.raft.internal.control.health.SlowLeaderCheck;
 import io.replistore.raft.internal.control.health.SlowNetworkCheck;
 import io.replistore.raft.internal.control.health.StallDetector;
 import io.replistore.raft.internal.control.loop.ControlLoop;
@@ -104,7 +104,7 @@ public final class ControlPlane implements ControlLoop.Round {
   private final ConfiguredPeers configured;
   private final SplitBrainGuard splitBrain;
   private final ReplicationWatchdog watchdog;
-  private final SlowLeaderCheck slowLeader;
+  private final Resignation resignation;
   private final AddressUpdates addresses;
   private final AddressLookup lookup;
   private final SettingsReporter reporter;
@@ -165,9 +165,7 @@ public final class ControlPlane implements ControlLoop.Round {
     configured = new ConfiguredPeers(context, peers, state::fail);
     splitBrain = new SplitBrainGuard(context, peers);
     watchdog = new ReplicationWatchdog(context, prober, replication);
-    slowLeader =
-        new SlowLeaderCheck(
-            context, prober, replication, node::stateIndex, node::takeSlowestReadNanos);
+    resignation = new Resignation(context, node, requests.transfer());
     addresses = new AddressUpdates(context, prober);
     lookup = new AddressLookup(context, base.storeThreads().events(), loop::react);
     reporter = new SettingsReporter(context, loop);
@@ -180,8 +178,8 @@ public final class ControlPlane implements ControlLoop.Round {
             clones,
             base.disk()::base,
             base.disk().overlap());
-    slowDisk = new SlowDiskCheck(context, node::syncTimes);
-    slowNetwork = new SlowNetworkCheck(context, peers, replication);
+    slowDisk = new SlowDiskCheck(context, node::syncTimes, node.fitness());
+    slowNetwork = new SlowNetworkCheck(context, peers, node.fitness());
     controller =
         new MembershipController(context, loop, prober, leader, replication, configured, reporter);
     autopilot = new AutopilotView(context, controller, reporter);
@@ -189,7 +187,8 @@ public final class ControlPlane implements ControlLoop.Round {
         new Readiness(
             context,
             prober,
-            new ReadinessSources(state, node, peers, context, reporter, autopilot));
+            new ReadinessSources(
+                state, node, peers, context, reporter, autopilot, this::appliedElsewhere));
     health = new HealthView(context, prober, readiness, this::failure, watchdog::isStalled);
     corruptionCheck = new CorruptionCheck(context, state, protection.standing(), loop);
     context.leadership().addListener(this::onLeadership);
@@ -238,14 +237,13 @@ public final class ControlPlane implements ControlLoop.Round {
     // Observe this member and its configuration.
     stalls.onRound();
     slowDisk.onRound();
+    slowNetwork.onRound();
     configured.onRound();
     names.onRound();
     protection.onRound();
     checkSuperseded();
-    // Keep replication going. These may transfer leadership.
+    // Keep replication going. This may transfer leadership.
     watchdog.check();
-    slowLeader.check();
-    slowNetwork.onRound();
     // Spread addresses and settings.
     addresses.check();
     lookup.check();
@@ -422,6 +420,10 @@ public final class ControlPlane implements ControlLoop.Round {
 
   public ReplicationControl replication() {
     return replication;
+  }
+
+  public Resignation resignation() {
+    return resignation;
   }
 
   public MembershipLeader leader() {

@@ -13,8 +13,10 @@ import io.replistore.raft.internal.control.membership.autopilot.SettingsReporter
 import io.replistore.raft.internal.control.view.AutopilotView;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberNode;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects {@link Readiness} to the parts of a member that it observes. */
@@ -24,7 +26,8 @@ record ReadinessSources(
     KnownPeers peers,
     MemberContext context,
     SettingsReporter reporter,
-    AutopilotView autopilot)
+    AutopilotView autopilot,
+    LongSupplier appliedByOthers)
     implements Readiness.Sources {
   @Override
   public @Nullable StoreException failure() {
@@ -57,9 +60,25 @@ record ReadinessSources(
   }
 
   @Override
+  public long applySteps() {
+    return node.applySteps();
+  }
+
+  @Override
+  public long appliedElsewhere() {
+    return appliedByOthers.getAsLong();
+  }
+
+  @Override
   public long lastIndex() {
     JRaftNode running = node.get();
     return running == null ? 0 : running.progress().lastIndex();
+  }
+
+  @Override
+  public boolean leadsWithoutQuorumFor(Duration duration) {
+    JRaftNode running = node.get();
+    return running != null && running.leadsWithoutQuorumFor(duration);
   }
 
   @Override

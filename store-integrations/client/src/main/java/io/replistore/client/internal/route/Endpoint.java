@@ -49,7 +49,7 @@ public final class Endpoint {
   private static final int DOWNLOAD_BYTES_MIN = 4 << 10;
 
   private static final Map<String, String> PROBE_EXTENSIONS =
-      Map.of(ExtensionNames.TICKET, "1", ExtensionNames.STOPPING, "1");
+      Map.of(ExtensionNames.TICKET, "1", ExtensionNames.STOPPING, "1", ExtensionNames.UNREADY, "1");
 
   /** What its last probes have shown. The names are those of {@code LocalHealth}. */
   public enum State {
@@ -59,7 +59,8 @@ public final class Endpoint {
     UNREACHABLE
   }
 
-  private record Probe(ResponseHeader header, @Nullable Ticket ticket, boolean isStopping) {}
+  private record Probe(
+      ResponseHeader header, @Nullable Ticket ticket, boolean isStopping, boolean isUnready) {}
 
   /** Is notified of results. */
   interface Observer {
@@ -93,6 +94,9 @@ public final class Endpoint {
 
   /** The gateway at the other end of the connection still serves, but has announced its stop. */
   private boolean isStopping;
+
+  /** Its member responds to probes from its own data, but is behind or stalled. */
+  private boolean isUnready;
 
   private State state = State.UNREACHABLE;
   private @Nullable Throwable failure;
@@ -142,8 +146,8 @@ public final class Endpoint {
 
   /** Describes why it should not be used. The libraries' texts for TLS mismatches get a remedy. */
   public String problem() {
-    if (isStopping && failure == null) {
-      return "the gateway is stopping";
+    if (isLastResort() && failure == null) {
+      return isStopping ? "the gateway is stopping" : "its member is not ready";
     }
     String text =
         failure != null
@@ -209,11 +213,12 @@ public final class Endpoint {
 
   /** Whether any endpoint that responds is to be preferred. */
   boolean isSuspect() {
-    return misses > 0 || timeouts >= 2 || isReconnecting || isStopping;
+    return misses > 0 || timeouts >= 2 || isReconnecting || isLastResort();
   }
 
-  boolean isStopping() {
-    return isStopping;
+  /** Whether its gateway has asked the client to use another one. */
+  boolean isLastResort() {
+    return isStopping || isUnready;
   }
 
   /** A request that needed the leader got a response. */
@@ -281,7 +286,7 @@ public final class Endpoint {
               }
               probing = null;
               if (error == null) {
-                redialer.runIf(isStopping);
+                redialer.runIf(isLastResort());
                 observer.onChanged(this);
               } else {
                 onProbeFailed(Futures.cause(error), known == null, hasServed.getAsBoolean());
@@ -404,7 +409,8 @@ public final class Endpoint {
                 new Probe(
                     response.getHeader(),
                     Ticket.in(replies),
-                    replies.containsKey(ExtensionNames.STOPPING)));
+                    replies.containsKey(ExtensionNames.STOPPING),
+                    replies.containsKey(ExtensionNames.UNREADY)));
   }
 
   private void adaptTimeout(long latencyNanos) {
@@ -422,6 +428,7 @@ public final class Endpoint {
     isReconnecting = false;
     reconnection.cancel();
     isStopping |= probe.isStopping();
+    isUnready = probe.isUnready();
     last = probe.header();
     ticket = probe.ticket();
     cluster = new ClusterIdentity(last.getClusterId(), ticket == null ? 0 : ticket.history());
@@ -470,6 +477,7 @@ public final class Endpoint {
       link.drain(isSuspect);
       link = null;
       isStopping = false;
+      isUnready = false;
       isReconnecting = state == State.SERVING;
     }
   }
@@ -493,7 +501,7 @@ public final class Endpoint {
 
     @Override
     public boolean isUrgent() {
-      return !isStopping || state != State.SERVING;
+      return !isLastResort() || state != State.SERVING;
     }
 
     @Override
@@ -507,7 +515,7 @@ public final class Endpoint {
           .handle(
               (probe, error) ->
                   error == null
-                      ? !probe.isStopping()
+                      ? !probe.isStopping() && !probe.isUnready()
                       : CallFailure.rejectionOf(error).needsLogin());
     }
 

@@ -216,7 +216,7 @@ public final class Router implements Endpoint.Observer {
     if (position.clusterId() == 0 && !mayAdoptFirst(cluster)) {
       return false;
     }
-    boolean isBetter = endpoint.isStopping() ? current() == null : isSearching();
+    boolean isBetter = endpoint.isLastResort() ? current() == null : isSearching();
     if (isBetter || !position.cluster().mayBe(cluster)) {
       choose(endpoint);
     }

@@ -4,9 +4,6 @@ import io.replistore.api.cluster.MemberId;
 
 /** Controls the replication from this member, the leader, to others. */
 public interface ReplicationControl {
-  /** The newest entry that is committed, and on the disk of this member with all before it. */
-  long durableIndex();
-
   /** The last index of this member's log if {@code id} has not acknowledged it; otherwise 0. */
   long lastMissingAt(MemberId id);
 

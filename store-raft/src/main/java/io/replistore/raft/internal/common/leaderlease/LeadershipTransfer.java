@@ -46,10 +46,13 @@ public final class LeadershipTransfer {
    */
   public CompletableFuture<Void> prepare() {
     LeaderTracker.View view = leadership.view();
-    if (guard.isEmpty() || !view.isLeading()) {
+    return view.isLeading() ? prepare(view.term()) : CompletableFuture.completedFuture(null);
+  }
+
+  private CompletableFuture<Void> prepare(long term) {
+    if (guard.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    long term = view.term();
     lease.abandonThrough(term);
     onReleased(term);
 
@@ -66,8 +69,17 @@ public final class LeadershipTransfer {
 
   /** Like {@link #prepare}, but blocks until it completes. */
   public void prepareAndWait() {
+    await(prepare());
+  }
+
+  /** The same for a member that has been elected in {@code term}, but may not have begun it. */
+  public void prepareAndWait(long term) {
+    await(prepare(term));
+  }
+
+  private void await(CompletableFuture<Void> prepared) {
     try {
-      prepare().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      prepared.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {

@@ -1,27 +1,40 @@
 package io.replistore.raft.internal.control.health;
 
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /**
  * Whether a member keeps up with the log. It remembers the newest known entry as a target, and
  * moves the target on once that is applied, so a busy member that always trails a little keeps up.
+ * One entry can take long on all members, so its time counts only while another member is further.
  * Not thread-safe.
  */
 final class ApplyProgress {
   private final long graceNanos;
+  private final LongSupplier steps;
+  private final LongSupplier appliedElsewhere;
   private boolean hasTarget;
   private long target;
   private long targetNanos;
   private long applied;
+  private long stepsDone;
 
-  /** When it last applied an entry, or had none to apply. */
+  /** When it last applied an entry or a part of one, or had none to apply. */
   private long progressNanos;
 
   private boolean isOverdue;
   private boolean isCaughtUp;
   private boolean isStalled;
 
-  ApplyProgress(Duration grace) {
+  /**
+   * Creates it without a target.
+   *
+   * @param steps increases while an entry is being applied
+   * @param appliedElsewhere the highest index that another member has applied
+   */
+  ApplyProgress(Duration grace, LongSupplier steps, LongSupplier appliedElsewhere) {
+    this.steps = steps;
+    this.appliedElsewhere = appliedElsewhere;
     graceNanos = grace.toNanos();
   }
 
@@ -30,10 +43,15 @@ final class ApplyProgress {
     if (!hasTarget) {
       moveTarget(newest, nanos);
     }
+    long nowSteps = steps.getAsLong();
     if (nowApplied > applied) {
       applied = nowApplied;
       progressNanos = nanos;
+    } else if (nowSteps != stepsDone) {
+      targetNanos += appliedElsewhere.getAsLong() > applied ? 0 : nanos - progressNanos;
+      progressNanos = nanos;
     }
+    stepsDone = nowSteps;
     target = Math.min(target, newest); // a new leader may truncate uncommitted entries
     if (applied >= target) {
       isCaughtUp = !isOverdue || applied >= newest;

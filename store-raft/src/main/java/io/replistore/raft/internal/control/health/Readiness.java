@@ -93,8 +93,17 @@ public final class Readiness {
 
     long appliedIndex();
 
+    /** Increases while an entry is being applied. */
+    long applySteps();
+
+    /** The highest index that another member has applied. */
+    long appliedElsewhere();
+
     /** The last entry in this member's log, committed or not. */
     long lastIndex();
+
+    /** Whether the Raft node should have stepped down that long ago, and so is blocked. */
+    boolean leadsWithoutQuorumFor(Duration duration);
 
     /** Whether there is a leader that has not admitted this member yet. */
     boolean isWaiting();
@@ -120,7 +129,7 @@ public final class Readiness {
         Collections.max(
             List.of(GRACE_MIN, config.electionTimeout().multipliedBy(GRACE_ELECTION_TIMEOUTS)));
     gate = new ReplacementGate(context, sources::autopilotStatus);
-    progress = new ApplyProgress(grace);
+    progress = new ApplyProgress(grace, sources::applySteps, sources::appliedElsewhere);
     leaderLostNanos = context.ticker().nanos();
   }
 
@@ -205,7 +214,7 @@ public final class Readiness {
   @GuardedBy("this")
   private void addAsLeader(Set<Fact> facts) {
     facts.add(Fact.HAS_LEADER);
-    add(facts, Fact.NO_PROGRESS, progress.isStalled());
+    add(facts, Fact.NO_PROGRESS, progress.isStalled() || sources.leadsWithoutQuorumFor(grace));
     add(facts, Fact.BEHIND, progress.isOverdue());
   }
 

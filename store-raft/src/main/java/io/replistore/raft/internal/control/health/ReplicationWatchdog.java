@@ -25,10 +25,6 @@ import org.slf4j.LoggerFactory;
  * transfers leadership. It does not transfer leadership for a member that has never followed this
  * leader, or without which nothing is committed; for those it keeps restarting replication. Members
  * that are unreachable, receiving a snapshot or behind a full link are ignored.
- *
- * <p>It also monitors the leader's disk. If that stalls, the followers continue to commit without
- * it, but only until the leader's memory is full. So the leader transfers leadership in that case
- * too.
  */
 public final class ReplicationWatchdog {
   /** How often replication to a member is restarted before the leader transfers leadership. */
@@ -96,7 +92,6 @@ public final class ReplicationWatchdog {
       return;
     }
     long committed = prober.self().committedIndex();
-    checkDisk(committed);
     watched.keySet().removeIf(id -> !members.contains(id));
     // Nothing is sent to these until they are readmitted.
     Set<MemberId> empty = prober.known().withoutData();
@@ -121,20 +116,6 @@ public final class ReplicationWatchdog {
     int stalls = newStall(id, report.committedIndex(), target);
     if (stalls > 0) {
       act(id, report.committedIndex(), committed, stalls);
-    }
-  }
-
-  private void checkDisk(long committed) {
-    long durable = control.durableIndex();
-    if (newStall(members.self(), durable, committed) > 0) {
-      boolean isHandedOver = control.transfer();
-      log.warn(
-          "leader's disk is stalled; transferring leadership store={} member={} index={} committed={} handedOver={}",
-          members.cluster(),
-          members.self(),
-          durable,
-          committed,
-          isHandedOver);
     }
   }
 

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.control.health;
 import io.replistore.core.time.LogThrottle;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.io.jraft.SyncTimes;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of a disk with slow fsyncs. A majority of faster members hides it, until one of them is
- * down.
+ * Warns of a disk with slow fsyncs, or with reads or writes that keep this member unfit. A majority
+ * of faster members hides it, until one of them is down.
  */
 public final class SlowDiskCheck {
   private static final Logger log = LoggerFactory.getLogger(SlowDiskCheck.class);
@@ -24,9 +25,11 @@ public final class SlowDiskCheck {
 
   private final MemberContext context;
   private final Supplier<SyncTimes> syncs;
+  private final LeaderFitness fitness;
   private final LogThrottle warnings;
 
-  public SlowDiskCheck(MemberContext context, Supplier<SyncTimes> syncs) {
+  public SlowDiskCheck(MemberContext context, Supplier<SyncTimes> syncs, LeaderFitness fitness) {
+    this.fitness = fitness;
     this.context = context;
     this.syncs = syncs;
     warnings = new LogThrottle(context.ticker()::nanos, Duration.ofMinutes(10));
@@ -49,6 +52,17 @@ public final class SlowDiskCheck {
   }
 
   private Optional<String> finding() {
+    return slowSyncs().or(() -> fitness.sickness().map(this::describe));
+  }
+
+  private String describe(LeaderFitness.Cause cause) {
+    return cause
+        + " in "
+        + context.config().dataDirectory()
+        + " has kept requests waiting for 5 s or more; check the volume, and restart this member if it does not recover";
+  }
+
+  private Optional<String> slowSyncs() {
     SyncTimes last = syncs.get();
     return last.slow() < SLOW_SYNCS
             || context.ticker().nanos() - last.lastSlowNanos() > VALID.toNanos()

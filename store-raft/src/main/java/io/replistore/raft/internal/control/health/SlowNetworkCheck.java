@@ -5,10 +5,9 @@ import io.replistore.core.time.LogThrottle;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
-import io.replistore.raft.internal.common.context.ReplicationControl;
 import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Warns if the connections that this member's requests need keep stalling, as with packet loss: a
  * follower's to its leader, or so many of a leader's that every quorum includes one. Such a leader
- * gets enough heartbeats through to keep its role, so it also transfers leadership.
+ * gets enough heartbeats through to keep its role, so it is also unfit to lead.
  */
 public final class SlowNetworkCheck {
   private static final Logger log = LoggerFactory.getLogger(SlowNetworkCheck.class);
@@ -27,62 +26,32 @@ public final class SlowNetworkCheck {
   private static final int ALARMING = 6;
   private static final int UNFIT_TO_LEAD = 9;
 
-  /** Also between transfers, which do not help if the whole network is slow. */
-  private static final Duration PAUSE = Duration.ofMinutes(10);
-
-  private static final Duration RETRY = Duration.ofSeconds(10);
-
   private final MemberContext context;
   private final Members members;
   private final KnownPeers peers;
-  private final ReplicationControl control;
+  private final LeaderFitness fitness;
   private final LogThrottle warnings;
-  private long attemptedNanos;
-  private long attemptedInTerm;
-  private Duration retry = RETRY;
 
-  public SlowNetworkCheck(MemberContext context, KnownPeers peers, ReplicationControl control) {
+  public SlowNetworkCheck(MemberContext context, KnownPeers peers, LeaderFitness fitness) {
     this.context = context;
     this.members = context.members();
     this.peers = peers;
-    this.control = control;
-    warnings = new LogThrottle(context.ticker()::nanos, PAUSE);
-    attemptedNanos = context.ticker().nanos() - PAUSE.toNanos();
+    this.fitness = fitness;
+    warnings = new LogThrottle(context.ticker()::nanos, Duration.ofMinutes(10));
   }
 
   public void onRound() {
     Optional<String> finding = finding();
-    if (finding.isEmpty()) {
-      return;
-    }
-    if (warnings.isDue()) {
+    if (finding.isPresent() && warnings.isDue()) {
       log.warn(
           "network is slow: {} store={} member={}",
           finding.get(),
           members.cluster(),
           members.self());
     }
-    LeaderTracker.View view = context.leadership().view();
-    long now = context.ticker().nanos();
-    // The request to take over can be lost too, so a leader that has kept its term retries sooner.
-    Duration pause = view.term() == attemptedInTerm ? retry : PAUSE;
     // With one slow connection, either end may be at fault.
-    if (view.isLeading()
-        && now - attemptedNanos >= pause.toNanos()
-        && needed(unfitToLead()).size() > 1) {
-      retry =
-          view.term() == attemptedInTerm
-              ? Collections.min(List.of(retry.multipliedBy(2), PAUSE))
-              : RETRY;
-      attemptedNanos = now;
-      attemptedInTerm = view.term();
-      if (control.transfer()) {
-        log.warn(
-            "leader's network is slow; transferring leadership store={} member={}",
-            members.cluster(),
-            members.self());
-      }
-    }
+    fitness.setNetworkSlow(
+        context.leadership().view().isLeading() && needed(unfitToLead()).size() > 1);
   }
 
   /** Polls are an election timeout apart, so a long one leaves too few for the higher count. */

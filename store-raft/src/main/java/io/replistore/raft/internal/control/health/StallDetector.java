@@ -22,8 +22,8 @@ public final class StallDetector {
   private volatile @Nullable Lag lag;
   private volatile long checkBeganNanos = NONE;
 
-  /** This member has been behind at {@code applied} since {@code nanos}. */
-  private record Lag(long applied, long nanos) {}
+  /** This member has been behind since {@code nanos}, when it had done {@code work}. */
+  private record Lag(long work, long nanos) {}
 
   /** {@code appliedElsewhere} is the highest applied index that another member reports. */
   public StallDetector(Ticker ticker, MemberNode node, LongSupplier appliedElsewhere) {
@@ -34,13 +34,18 @@ public final class StallDetector {
 
   /** Called after each round of reports. */
   public void onRound() {
-    long applied = node.appliedIndex();
+    long work = work();
     Lag before = lag;
-    if (applied >= appliedElsewhere.getAsLong() || isInstallingSnapshot()) {
+    if (node.appliedIndex() >= appliedElsewhere.getAsLong() || isInstallingSnapshot()) {
       lag = null;
-    } else if (before == null || before.applied() != applied) {
-      lag = new Lag(applied, ticker.nanos());
+    } else if (before == null || before.work() != work) {
+      lag = new Lag(work, ticker.nanos());
     }
+  }
+
+  /** Progress within an entry is progress. */
+  private long work() {
+    return node.appliedIndex() + node.applySteps();
   }
 
   /** A member applies nothing while it catches up this way, so only its disk can show a stall. */
@@ -64,7 +69,7 @@ public final class StallDetector {
     long now = ticker.nanos();
     long since = Math.min(checkBeganNanos, node.syncBeganNanos().orElse(NONE));
     Lag behind = lag;
-    if (behind != null && behind.applied() == node.appliedIndex()) {
+    if (behind != null && behind.work() == work()) {
       since = Math.min(since, behind.nanos());
     }
     return since >= now ? Duration.ZERO : Duration.ofNanos(now - since);

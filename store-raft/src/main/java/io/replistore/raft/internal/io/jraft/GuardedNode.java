@@ -1,12 +1,15 @@
 package io.replistore.raft.internal.io.jraft;
 
+import io.replistore.api.cluster.MemberId;
 import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.common.leaderlease.LeaderLease;
 import io.replistore.raft.internal.common.leaderlease.VoteGuard;
 import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
@@ -30,12 +33,20 @@ import io.replistore.raft.shaded.protobuf.Message;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** A jraft node with stricter rules for votes and linearizable reads. */
 public final class GuardedNode extends NodeImpl {
+  /** A fit voter has started its election within this many election timeouts. */
+  private static final int TIMEOUTS_BEFORE_LATE_CAMPAIGN = 4;
+
+  /** Much longer than a healthy node holds its lock. */
+  private static final long BUSY_MILLIS_MAX = 500;
+
   private final Optional<VoteGuard> guard;
   private final ReceivedEntries received =
       new ReceivedEntries(
@@ -46,6 +57,12 @@ public final class GuardedNode extends NodeImpl {
   private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
   private final Object adjusting = new Object();
+  private final ReportedDelays delays = new ReportedDelays();
+  private volatile LongSupplier ownDelayNanos = () -> 0;
+
+  /** When this node last exchanged a heartbeat, as a follower or as the leader. */
+  private volatile long heartbeatNanos;
+
   private volatile boolean isVoter = true;
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
@@ -69,6 +86,7 @@ public final class GuardedNode extends NodeImpl {
     this.guard = guard;
     this.lease = lease;
     this.electionTimeout = electionTimeout;
+    heartbeatNanos = electionTimeout.now();
     // The thread that detects the change must not block on the node's lock.
     electionTimeout.whenChanged(
         () -> {
@@ -159,6 +177,21 @@ public final class GuardedNode extends NodeImpl {
     hasSpace = fits;
   }
 
+  /** Reports {@code delayNanos} to the leader, and campaigns late while it is long. */
+  public void reportFitness(LongSupplier delayNanos) {
+    ownDelayNanos = delayNanos;
+  }
+
+  /** Called with each response to a heartbeat of this leader, before the node handles it. */
+  public void onHeartbeatResponse(MemberId from, Message response) {
+    heartbeatNanos = electionTimeout.now();
+    delays.onResponse(from, response);
+  }
+
+  ReportedDelays delays() {
+    return delays;
+  }
+
   /** {@code refresh} starts a snapshot if the last one is outdated, without blocking. */
   public void refreshSnapshotsBy(Supplier<Future<?>> refresh) {
     snapshotRefresh = refresh;
@@ -224,6 +257,11 @@ public final class GuardedNode extends NodeImpl {
       // A commit notice can overtake its entry, if another thread was still sending that.
       received.expect(new CommitPoint(request.getCommittedIndex(), request.getTerm()));
     }
+    heartbeatNanos = electionTimeout.now();
+    return ReportedDelays.tag(respondWithoutEntries(request, done), ownDelayNanos.getAsLong());
+  }
+
+  private Message respondWithoutEntries(AppendEntriesRequest request, RpcRequestClosure done) {
     // Only heartbeat responses confirm the leader for a read. Responses to entries come later and
     // do not count.
     return guard.isPresent()
@@ -435,6 +473,9 @@ public final class GuardedNode extends NodeImpl {
       // The leader was cleared when the pre-vote began, so it has contacted this node since.
       return;
     }
+    if (response.getGranted() && isLeavingTheElectionToOthers()) {
+      return;
+    }
     if (guard.isEmpty()) {
       super.handlePreVoteResponse(peer, term, response);
       return;
@@ -447,6 +488,13 @@ public final class GuardedNode extends NodeImpl {
               return true;
             },
             () -> false);
+  }
+
+  /** An unfit member campaigns only after the others have had their chance. */
+  private boolean isLeavingTheElectionToOthers() {
+    return ownDelayNanos.getAsLong() >= LeaderFitness.DOUBTFUL_NANOS
+        && electionTimeout.now() - heartbeatNanos
+            < TIMEOUTS_BEFORE_LATE_CAMPAIGN * electionTimeout.timeout().toNanos();
   }
 
   /**
@@ -470,6 +518,40 @@ public final class GuardedNode extends NodeImpl {
     } finally {
       lease.abandonThrough(currentTerm());
     }
+  }
+
+  /**
+   * Asks {@code peer} to start an election, whatever its log. Its new term deposes this leader.
+   * Needs neither the node's lock nor its apply thread.
+   */
+  void startElectionAt(PeerId peer) {
+    lease.beginTransfer();
+    try {
+      boolean unused = replicatorGroup().transferLeadershipTo(peer, 0);
+    } finally {
+      lease.abandonThrough(currentTerm());
+    }
+  }
+
+  /** Whether the node's lock is free soon. Its holder may be waiting for a stalled disk. */
+  boolean canLock() {
+    try {
+      if (writeLock.tryLock(BUSY_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+        writeLock.unlock();
+        return true;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return false;
+  }
+
+  /** The term in which this node leads, also during a transfer; 0 if it does not. Never blocks. */
+  public long leadingTerm() {
+    long term = currentTerm();
+    State state = getNodeState();
+    boolean leads = state == State.STATE_LEADER || state == State.STATE_TRANSFERRING;
+    return leads && term == currentTerm() ? term : 0;
   }
 
   /**

@@ -12,6 +12,7 @@ import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.io.jraft.fitness.Successor;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
@@ -27,7 +28,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResp
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -192,8 +192,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * Starts a leadership transfer to the reachable, eligible member with the most complete log;
-   * returns whether it started.
+   * Starts a leadership transfer to the best of the {@link #successors}; returns whether it
+   * started.
    */
   public boolean transfer() {
     return transferToAnyOf(members.voters());
@@ -201,10 +201,44 @@ public final class JRaftNode implements AutoCloseable {
 
   /** Like {@link #transfer}, but only to one of {@code voters}. */
   public boolean transferToAnyOf(List<MemberId> voters) {
+    return node.canLock()
+        && successors(voters).stream().map(Successor::id).anyMatch(this::transferLeadershipTo);
+  }
+
+  /** Those of {@code voters} that respond to this leader, best first. Never blocks. */
+  public List<Successor> successors(List<MemberId> voters) {
     return voters.stream()
         .filter(id -> !id.equals(members.self()) && isResponding(id))
-        .sorted(Comparator.comparingLong(this::entriesMissingAt))
-        .anyMatch(this::transferLeadershipTo);
+        .map(id -> new Successor(id, node.delays().nanosOf(id), entriesMissingAt(id)))
+        .sorted(Successor.BEST_FIRST)
+        .toList();
+  }
+
+  /**
+   * Whether this node still leads although it has had no quorum for {@code duration}. It cannot
+   * step down while a thread that waits for the disk holds its lock. Never blocks.
+   */
+  public boolean leadsWithoutQuorumFor(Duration duration) {
+    List<MemberId> voters = members.voters();
+    int responding = 0;
+    for (MemberId id : voters) {
+      boolean responds =
+          id.equals(members.self()) || progress().isResponding(peerId(id), duration.toMillis());
+      responding += responds ? 1 : 0;
+    }
+    return responding <= voters.size() / 2 && node.leadingTerm() != 0;
+  }
+
+  /** Whether {@code id} has confirmed that its log continues with this leader's. */
+  public boolean hasMatched(MemberId id) {
+    return progress().hasMatched(peerId(id));
+  }
+
+  /** See {@link GuardedNode#startElectionAt}. */
+  public void startElectionAt(MemberId id) {
+    if (canLockReplicator(id)) {
+      node.startElectionAt(peerId(id));
+    }
   }
 
   public void onTable(RaftStoreConfig config) {

@@ -25,12 +25,6 @@ public record JRaftReplication(
     Supplier<@Nullable JRaftNode> node, LeadershipTransfer handover, Runnable emptyEntry)
     implements ReplicationControl {
   @Override
-  public long durableIndex() {
-    JRaftNode running = node.get();
-    return running == null ? 0 : running.progress().durableIndex();
-  }
-
-  @Override
   public long lastMissingAt(MemberId id) {
     JRaftNode running = node.get();
     return running == null || running.entriesMissingAt(id) == 0

@@ -47,8 +47,8 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     /** Entries were written and synced, which took {@code nanos}. */
     default void onSynced(long nanos) {}
 
-    /** An entry was read from the disk, which took {@code nanos}. */
-    default void onRead(long nanos) {}
+    /** The calling thread begins to read an entry from the disk, or has ended with any result. */
+    default void onReading(boolean isReading) {}
   }
 
   /** The entry that represents the cluster's initial state; 0 if it started empty. */

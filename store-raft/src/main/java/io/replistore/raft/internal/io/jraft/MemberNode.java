@@ -11,10 +11,11 @@ import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.Prober;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
+import io.replistore.raft.internal.io.jraft.fitness.LogReads;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,7 +33,8 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
   private final Predicate<MemberRemovedException> onObsolete;
   private final AtomicBoolean isRemoved = new AtomicBoolean();
   private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
-  private final AtomicLong slowestReadNanos = new AtomicLong();
+  private final LogReads logReads = new LogReads();
+  private final LeaderFitness fitness;
   private volatile @Nullable JRaftNode started;
   private volatile SyncTimes syncTimes = SyncTimes.FAST;
   private volatile OptionalLong syncBeganNanos = OptionalLong.empty();
@@ -43,6 +45,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     this.onObsolete = onObsolete;
     this.context = context;
     this.state = state;
+    fitness = new LeaderFitness(context.ticker(), this::progress, logReads);
   }
 
   public void onStarted(JRaftNode node) {
@@ -109,6 +112,11 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     return running == null ? 0 : running.progress().appliedIndex();
   }
 
+  /** Increases while an entry is being applied, which can change any number of keys. */
+  public long applySteps() {
+    return state.store().counts().steps();
+  }
+
   /** Starts an election immediately instead of waiting for the election timeout. */
   public void campaign() {
     JRaftNode running = started;
@@ -165,9 +173,23 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     return syncTimes;
   }
 
-  /** The longest read from the log's files since the last call. */
-  public long takeSlowestReadNanos() {
-    return slowestReadNanos.getAndSet(0);
+  public LeaderFitness fitness() {
+    return fitness;
+  }
+
+  /** Loading the leader's snapshot takes long on any disk. */
+  private LeaderFitness.Progress progress() {
+    JRaftNode running = started;
+    if (running == null || running.isInstallingSnapshot() || !context.lifecycle().isActive()) {
+      return LeaderFitness.Progress.NONE;
+    }
+    NodeProgress log = running.progress();
+    return new LeaderFitness.Progress(
+        log.lastIndex(),
+        log.writtenIndex(),
+        log.committedIndex(),
+        log.appliedIndex(),
+        applySteps());
   }
 
   /** A node stops waiting for its own shutdown, but a hung write still uses the directory. */
@@ -207,8 +229,12 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
       }
 
       @Override
-      public void onRead(long nanos) {
-        slowestReadNanos.accumulateAndGet(nanos, Math::max);
+      public void onReading(boolean isReading) {
+        if (isReading) {
+          logReads.onBegin(context.ticker().nanos());
+        } else {
+          logReads.onEnd(context.ticker().nanos());
+        }
       }
     };
   }

@@ -161,6 +161,13 @@ public record NodeProgress(
         : 0;
   }
 
+  /** The last entry that is on the disk, in the log or in a snapshot. */
+  long writtenIndex() {
+    return log instanceof LogManagerImpl manager
+        ? Math.max(manager.diskId().getIndex(), manager.lastSnapshotId().getIndex())
+        : lastIndex();
+  }
+
   /**
    * The approximate size of the entries that must still be written to the log or applied. Excludes
    * those that are only on disk, after a restart or an eviction. Never blocks.

@@ -26,6 +26,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.Endpoint;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ public final class RaftRpcClient implements RpcClient {
   private final HeartbeatResponses heartbeatResponses = new HeartbeatResponses();
   private final TimingListener timings;
   private volatile @Nullable HistoryGuard history;
+  private volatile BiConsumer<MemberId, Message> heartbeatObserver = (from, response) -> {};
   private volatile boolean closed;
 
   /** Decides which responses can be handled without blocking. */
@@ -96,6 +98,11 @@ public final class RaftRpcClient implements RpcClient {
   /** Sets the guard that adds checksums to this member's probes. */
   public void guardHistory(HistoryGuard loaded) {
     history = loaded;
+  }
+
+  /** Calls {@code observer} with each response to a heartbeat, on the network thread. */
+  public void observeHeartbeats(BiConsumer<MemberId, Message> observer) {
+    heartbeatObserver = observer;
   }
 
   @Override
@@ -171,6 +178,9 @@ public final class RaftRpcClient implements RpcClient {
         new ResponseListener(
             type,
             GuardedNode.isHeartbeat(request) ? heartbeatResponses.to(callback) : callback,
+            GuardedNode.isHeartbeat(request)
+                ? response -> heartbeatObserver.accept(target, response)
+                : response -> {},
             response -> heartbeatResponses.isFree() && inline.isQuick(target, request, response));
     long bytes = peers.backlogBytes(target.name()) + bytesToMove(request, body);
     Duration timeout = Duration.ofMillis(Math.max(1, timeoutMillis) + bytes / BYTES_PER_MILLI_MIN);

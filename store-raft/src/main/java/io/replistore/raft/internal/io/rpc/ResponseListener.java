@@ -7,6 +7,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.error.InvokeTimeoutException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.InvokeCallback;
 import io.replistore.raft.shaded.protobuf.InvalidProtocolBufferException;
 import io.replistore.raft.shaded.protobuf.Message;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,9 +16,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Decodes the response to a Raft message and passes it to the node.
  *
+ * @param observer sees the response first, on the network thread
  * @param isQuick whether a response may be handled on the network thread
  */
-record ResponseListener(MessageType type, InvokeCallback callback, Predicate<Message> isQuick)
+record ResponseListener(
+    MessageType type,
+    InvokeCallback callback,
+    Consumer<Message> observer,
+    Predicate<Message> isQuick)
     implements CallListener {
   private static final Logger log = LoggerFactory.getLogger(ResponseListener.class);
 
@@ -30,6 +36,7 @@ record ResponseListener(MessageType type, InvokeCallback callback, Predicate<Mes
       transfer(null, e);
       return;
     }
+    observer.accept(response);
     if (isQuick.test(response)) {
       complete(response, null);
     } else {

@@ -15,6 +15,7 @@ import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -112,6 +113,9 @@ public final class FakeHealth {
     boolean isWaiting;
     Set<MemberId> withData = Set.of();
     boolean isRejected;
+    boolean isBlocked;
+    long applySteps;
+    long appliedElsewhere;
     CompletableFuture<AutopilotStatus> autopilotStatus = new CompletableFuture<>();
 
     @Override
@@ -145,8 +149,23 @@ public final class FakeHealth {
     }
 
     @Override
+    public long applySteps() {
+      return applySteps;
+    }
+
+    @Override
+    public long appliedElsewhere() {
+      return appliedElsewhere;
+    }
+
+    @Override
     public long lastIndex() {
       return lastIndex;
+    }
+
+    @Override
+    public boolean leadsWithoutQuorumFor(Duration duration) {
+      return isBlocked;
     }
 
     @Override

@@ -124,6 +124,32 @@ class ReadinessTest {
   }
 
   @Test
+  void state_oneEntryTakesLongOnAllMembers_keepsServingUntilAnotherIsFurther() {
+    serve();
+    responds(A, Role.LEADER, 11);
+    for (int i = 0; i < 10; i++) {
+      own.applySteps++;
+      assertStateAfter(6, SERVING);
+    }
+
+    own.appliedElsewhere = 11;
+    own.applySteps++;
+    assertStateAfter(6, SERVING);
+    own.applySteps++;
+    assertStateAfter(6, CATCHING_UP);
+    assertStateAfter(10, STALLED);
+  }
+
+  @Test
+  void state_leaderCannotStepDown_isStalled() {
+    context.leadership.lead(1);
+    assertState(SERVING);
+
+    own.isBlocked = true;
+    assertState(STALLED);
+  }
+
+  @Test
   void state_afterAStart_catchesUpWithTheCurrentLeaderFirst() {
     own.appliedIndex = 10;
     responds(A, Role.FOLLOWER, 3);

@@ -40,7 +40,6 @@ class ReplicationWatchdogTest {
   private final FakeCalls calls = context.calls;
   private final List<String> actions = new ArrayList<>();
   private long committed = 100;
-  private long durable = Long.MAX_VALUE;
   private long missing;
   private boolean sendsSnapshot;
 
@@ -49,11 +48,6 @@ class ReplicationWatchdogTest {
       new ReplicationWatchdog(context.get(), prober, new Control());
 
   private final class Control implements ReplicationControl {
-    @Override
-    public long durableIndex() {
-      return durable;
-    }
-
     @Override
     public long lastMissingAt(MemberId id) {
       return missing;
@@ -197,25 +191,6 @@ class ReplicationWatchdogTest {
     report(50, TIMEOUT);
     report(50, TIMEOUT);
     report(50, TIMEOUT);
-    assertThat(actions).isEmpty();
-  }
-
-  @Test
-  void check_leaderDiskStalls_transfersLeadership() {
-    durable = 99;
-    report(100, TIMEOUT);
-    assertThat(actions).isEmpty();
-    report(100, TIMEOUT);
-    assertThat(actions).containsExactly("hand over");
-  }
-
-  @Test
-  void check_leaderDiskIsSlowButProgressing_keepsLeadership() {
-    for (int i = 0; i < 20; i++) {
-      committed += 1_000;
-      durable = 50 + i;
-      report(committed, TIMEOUT);
-    }
     assertThat(actions).isEmpty();
   }
 

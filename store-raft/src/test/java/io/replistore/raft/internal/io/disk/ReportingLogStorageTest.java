@@ -360,7 +360,7 @@ class ReportingLogStorageTest {
 
   @Test
   void getEntry_severalAreInFlight_doesNotReadTheDisk() {
-    List<Long> reads = new ArrayList<>();
+    List<Boolean> reads = new ArrayList<>();
     LogOptions.register();
     ReportingLogStorage storage =
         new ReportingLogStorage(
@@ -371,8 +371,8 @@ class ReportingLogStorageTest {
               public void onFailure(StoreException cause) {}
 
               @Override
-              public void onRead(long nanos) {
-                reads.add(nanos);
+              public void onReading(boolean isReading) {
+                reads.add(isReading);
               }
             });
     init(storage);
@@ -384,7 +384,7 @@ class ReportingLogStorageTest {
 
       storage.appendEntries(List.of(entry(11), entry(12)));
       assertThat(storage.getEntry(10).getId()).isEqualTo(new LogId(10, 1));
-      assertThat(reads).as("large entries displace the others").hasSize(1);
+      assertThat(reads).as("large entries displace the others").containsExactly(true, false);
     } finally {
       storage.shutdown();
     }

@@ -105,11 +105,6 @@ class MemberChangeRequestsTest {
   /** This member does not lead, so it sends nothing. */
   private static final class NoReplication implements ReplicationControl {
     @Override
-    public long durableIndex() {
-      return 0;
-    }
-
-    @Override
     public long lastMissingAt(MemberId id) {
       return 0;
     }

@@ -65,11 +65,6 @@ class MembershipLeaderTest {
 
   private final class Control implements ReplicationControl {
     @Override
-    public long durableIndex() {
-      return 0;
-    }
-
-    @Override
     public long lastMissingAt(MemberId id) {
       return 0;
     }

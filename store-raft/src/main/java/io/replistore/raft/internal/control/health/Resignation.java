@@ -1,0 +1,106 @@
+package io.replistore.raft.internal.control.health;
+
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
+import io.replistore.raft.internal.io.jraft.JRaftNode;
+import io.replistore.raft.internal.io.jraft.MemberNode;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
+import io.replistore.raft.internal.io.jraft.fitness.Successor;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes an unfit leader resign if another voter is much fitter; see {@link LeaderFitness}. It asks
+ * the Raft node who leads, because the rest of the member learns that from the apply thread, which
+ * may be stuck.
+ */
+public final class Resignation {
+  private static final Logger log = LoggerFactory.getLogger(Resignation.class);
+
+  /** A transfer that fails has stopped writes for an election timeout. */
+  private static final long PAUSE_NANOS_MAX = Duration.ofMinutes(1).toNanos();
+
+  private final MemberContext context;
+  private final MemberNode node;
+  private final LeadershipTransfer handover;
+  private final AtomicBoolean isResigning = new AtomicBoolean();
+
+  // The last attempt. Only changed by the holder of isResigning.
+  private volatile long attemptedTerm;
+  private volatile long attemptedNanos;
+  private volatile long pauseNanos;
+
+  public Resignation(MemberContext context, MemberNode node, LeadershipTransfer handover) {
+    this.context = context;
+    this.node = node;
+    this.handover = handover;
+  }
+
+  /** Called with each response to a heartbeat. Any thread; does not block. */
+  public void check() {
+    LeaderFitness.Finding own = node.fitness().now();
+    JRaftNode running = node.get();
+    if (own.nanos() < LeaderFitness.UNFIT_NANOS || running == null) {
+      return;
+    }
+    long term = running.node().leadingTerm();
+    if (term == 0
+        || (term == attemptedTerm && context.ticker().nanos() - attemptedNanos < pauseNanos)) {
+      return;
+    }
+    List<Successor> fitter =
+        running.successors(context.members().voters()).stream()
+            .filter(voter -> voter.isFitterThan(own.nanos()) && running.hasMatched(voter.id()))
+            .toList();
+    if (!fitter.isEmpty() && isResigning.compareAndSet(false, true)) {
+      context.timing().retries().soon(() -> attempt(running, term, own, fitter));
+    }
+  }
+
+  private void attempt(
+      JRaftNode running, long term, LeaderFitness.Finding own, List<Successor> fitter) {
+    boolean isRetry = term == attemptedTerm;
+    try {
+      if (!isRetry) {
+        node.fitness().onResigned(own.nanos());
+        log.warn(
+            "leader is slow; transferring leadership store={} member={} cause={} delayMillis={}",
+            context.members().cluster(),
+            context.members().self(),
+            own.cause(),
+            TimeUnit.NANOSECONDS.toMillis(own.nanos()));
+      }
+      handover.prepareAndWait(term);
+      resign(running, fitter, isRetry);
+    } finally {
+      pauseNanos =
+          Math.min(
+              2 * (isRetry ? pauseNanos : context.config().electionTimeout().toNanos()),
+              PAUSE_NANOS_MAX);
+      attemptedNanos = context.ticker().nanos();
+      attemptedTerm = term;
+      isResigning.set(false);
+    }
+  }
+
+  /**
+   * A transfer first completes the successor's log. The node refuses one until it has applied the
+   * first entry of its term, and a transfer times out if this member cannot read the missing
+   * entries. An election needs neither, but only helps if another member can win it.
+   */
+  private void resign(JRaftNode running, List<Successor> fitter, boolean hasTransferFailed) {
+    Successor best = fitter.get(0);
+    boolean canAnotherWin =
+        best.entriesMissing() == 0 || fitter.size() > context.members().voters().size() / 2;
+    boolean isTransferring =
+        !(hasTransferFailed && canAnotherWin)
+            && running.transferToAnyOf(fitter.stream().map(Successor::id).toList());
+    if (!isTransferring && canAnotherWin) {
+      running.startElectionAt(best.id());
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package io.replistore.raft.internal.io.jraft.fitness;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * How fit this member is to lead, as one duration: how long it keeps requests waiting on its own
+ * account. Callers take the samples, on the threads that handle heartbeats. The result therefore
+ * depends on no thread that uses the disk, and needs no timer. Any thread; no method blocks.
+ */
+public final class LeaderFitness {
+  /** From this delay, a member campaigns late and is the last choice as a successor. */
+  public static final long DOUBTFUL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** From this delay, a leader resigns. Less than half of the default request timeout. */
+  public static final long UNFIT_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** Some faults show only in a leader, and would otherwise be forgotten with the leadership. */
+  private static final long MEMORY_NANOS = Duration.ofMinutes(10).toNanos();
+
+  /** A member that is unfit for this long is sick, unless it is working off a backlog. */
+  private static final long SICK_NANOS = Duration.ofSeconds(5).toNanos();
+
+  /** The entries and keys that even a slow member applies within {@link #SICK_NANOS}. */
+  private static final long WORK_MIN = 100;
+
+  /** What keeps requests waiting. */
+  public enum Cause {
+    APPLY("applying entries"),
+    LOG_WRITE("writing the Raft log"),
+    LOG_READ("reading the Raft log"),
+    NETWORK("reaching the other voters");
+
+    private final String activity;
+
+    Cause(String activity) {
+      this.activity = activity;
+    }
+
+    @Override
+    public String toString() {
+      return activity;
+    }
+  }
+
+  /**
+   * The progress of the member's log.
+   *
+   * @param steps increases while an entry is being applied
+   */
+  public record Progress(long last, long written, long committed, long applied, long steps) {
+    /** For a member that has no log to work on. */
+    public static final Progress NONE = new Progress(0, 0, 0, 0, 0);
+
+    private long work() {
+      return applied + steps;
+    }
+  }
+
+  /** A delay, and the cause that has contributed to it last. */
+  public record Finding(long nanos, Cause cause) {}
+
+  private final Ticker ticker;
+  private final Supplier<Progress> progress;
+  private final LogReads reads;
+
+  @GuardedBy("this")
+  private final Backlog unapplied = new Backlog();
+
+  @GuardedBy("this")
+  private final Backlog unwritten = new Backlog();
+
+  @GuardedBy("this")
+  private final Delay delay = new Delay();
+
+  /** Since when the member has been unfit without doing much, and its work by then. */
+  @GuardedBy("this")
+  private long stuckNanos;
+
+  @GuardedBy("this")
+  private long workWhenStuck;
+
+  private volatile Finding measured = new Finding(0, Cause.APPLY);
+  private volatile long sampledNanos;
+  private volatile boolean isSick;
+  private volatile boolean isNetworkSlow;
+  private volatile long rememberedNanos;
+  private volatile long resignedNanos;
+
+  public LeaderFitness(Ticker ticker, Supplier<Progress> progress, LogReads reads) {
+    this.ticker = ticker;
+    this.progress = progress;
+    this.reads = reads;
+    sampledNanos = ticker.nanos();
+    stuckNanos = sampledNanos;
+  }
+
+  /** The current delay. */
+  public Finding now() {
+    Finding own = measured();
+    return isNetworkSlow && own.nanos() < UNFIT_NANOS
+        ? new Finding(UNFIT_NANOS, Cause.NETWORK)
+        : own;
+  }
+
+  private Finding measured() {
+    if (ticker.nanos() - sampledNanos >= SAMPLE_NANOS) {
+      sample();
+    }
+    return measured;
+  }
+
+  private synchronized void sample() {
+    long nanos = ticker.nanos();
+    Progress log = progress.get();
+    long apply = unapplied.ageNanos(log.applied(), log.committed(), nanos);
+    long write = unwritten.ageNanos(log.written(), log.last(), nanos);
+    long read = reads.takeLongestNanos(nanos);
+    long wait = Math.max(apply, Math.max(write, read));
+    long delayNanos = delay.with(wait, nanos - sampledNanos);
+    sampledNanos = nanos;
+
+    Cause longest = wait == apply ? Cause.APPLY : wait == write ? Cause.LOG_WRITE : Cause.LOG_READ;
+    Cause cause = delayNanos > measured.nanos() ? longest : measured.cause();
+    measured = new Finding(delayNanos, cause);
+
+    boolean isCatchingUp = cause == Cause.APPLY && log.work() - workWhenStuck >= WORK_MIN;
+    if (delayNanos < DOUBTFUL_NANOS || isCatchingUp) {
+      stuckNanos = nanos;
+      workWhenStuck = log.work();
+    }
+    isSick = nanos - stuckNanos >= SICK_NANOS && (isSick || delayNanos >= UNFIT_NANOS);
+  }
+
+  /** What has kept this member unfit for several seconds; empty if nothing has. */
+  public Optional<Cause> sickness() {
+    Cause cause = measured().cause();
+    return isSick ? Optional.of(cause) : Optional.empty();
+  }
+
+  /** Whether this member, as the leader, has no quorum of voters that it reaches reliably. */
+  public void setNetworkSlow(boolean isSlow) {
+    isNetworkSlow = isSlow;
+  }
+
+  /**
+   * The delay to expect if this member became the leader. It includes the delay at a recent
+   * resignation, so that the leadership does not circle among members that are equally slow.
+   */
+  public long expectedNanos() {
+    return Math.max(now().nanos(), remembered());
+  }
+
+  private long remembered() {
+    return rememberedNanos > 0 && ticker.nanos() - resignedNanos < MEMORY_NANOS
+        ? rememberedNanos
+        : 0;
+  }
+
+  /**
+   * Remembers the delay. The limit doubles with each resignation: one long hang that has ended must
+   * not keep the next sick leader from resigning.
+   */
+  public void onResigned(long delayNanos) {
+    rememberedNanos = Math.min(delayNanos, Math.max(Delay.DEBT_NANOS_MAX, 2 * remembered()));
+    resignedNanos = ticker.nanos();
+  }
+}

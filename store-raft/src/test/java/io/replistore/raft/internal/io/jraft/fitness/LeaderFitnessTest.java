@@ -1,0 +1,125 @@
+package io.replistore.raft.internal.io.jraft.fitness;
+
+import static io.replistore.raft.internal.io.jraft.fitness.LeaderFitness.DOUBTFUL_NANOS;
+import static io.replistore.raft.internal.io.jraft.fitness.LeaderFitness.UNFIT_NANOS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness.Cause;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness.Progress;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LeaderFitnessTest {
+  private static final Duration HEARTBEAT = Duration.ofMillis(125);
+
+  private final ManualTicker ticker = new ManualTicker();
+  private final LogReads reads = new LogReads();
+  private long last;
+  private long written;
+  private long applied;
+  private long steps;
+  private final LeaderFitness fitness =
+      new LeaderFitness(ticker, () -> new Progress(last, written, last, applied, steps), reads);
+
+  /** Runs {@code work} and takes a sample at each heartbeat. */
+  private long delayAfter(int seconds, Runnable work) {
+    for (int i = 0; i < seconds * 8; i++) {
+      ticker.advance(HEARTBEAT);
+      work.run();
+      fitness.now();
+    }
+    return fitness.now().nanos();
+  }
+
+  private void keepUp() {
+    applied = last;
+    written = last;
+    last += 1_000;
+  }
+
+  @Test
+  void busyMember_alwaysTrailsALittle_hasNoDelay() {
+    assertThat(delayAfter(60, this::keepUp)).isZero();
+  }
+
+  @Test
+  void applyHangs_isUnfitAndThenSick_untilItHasKeptUpForAWhile() {
+    assertThat(delayAfter(3, () -> written = ++last)).isGreaterThan(UNFIT_NANOS);
+    assertThat(fitness.sickness()).isEmpty();
+    assertThat(delayAfter(60, () -> {})).isGreaterThan(Duration.ofMinutes(1).toNanos());
+    assertThat(fitness.sickness()).contains(Cause.APPLY);
+
+    assertThat(delayAfter(9, this::keepUp)).isLessThan(DOUBTFUL_NANOS);
+    assertThat(fitness.sickness()).isEmpty();
+  }
+
+  @Test
+  void logWriteHangs_whileTheOthersCommit_isUnfit() {
+    assertThat(delayAfter(7, () -> applied = last += 1_000)).isGreaterThan(UNFIT_NANOS);
+    assertThat(fitness.sickness()).contains(Cause.LOG_WRITE);
+  }
+
+  @Test
+  void logReadHangs_isUnfit() {
+    reads.onBegin(ticker.nanos());
+
+    assertThat(delayAfter(3, () -> {})).isGreaterThan(UNFIT_NANOS);
+    assertThat(fitness.now().cause()).isEqualTo(Cause.LOG_READ);
+  }
+
+  @Test
+  void logReads_eachTakeHalfASecond_addUp() {
+    for (int i = 0; i < 8; i++) {
+      reads.onBegin(ticker.nanos());
+      ticker.advance(Duration.ofMillis(500));
+      reads.onEnd(ticker.nanos());
+      fitness.now();
+    }
+
+    assertThat(fitness.now().nanos()).isGreaterThan(UNFIT_NANOS);
+  }
+
+  @Test
+  void oneLargeEntry_makesUnfitButNotSick() {
+    written = ++last;
+
+    assertThat(delayAfter(30, () -> steps += 100)).isGreaterThan(UNFIT_NANOS);
+    assertThat(fitness.sickness()).isEmpty();
+  }
+
+  @Test
+  void processIsPausedOnce_staysFit() {
+    delayAfter(1, this::keepUp);
+
+    ticker.advance(Duration.ofMinutes(1));
+
+    assertThat(fitness.now().nanos()).isLessThan(UNFIT_NANOS);
+  }
+
+  @Test
+  void resignation_isReportedForTenMinutes_withALimitThatDoubles() {
+    long hour = Duration.ofHours(1).toNanos();
+
+    fitness.onResigned(hour);
+    assertThat(fitness.now().nanos()).isZero();
+    assertThat(fitness.expectedNanos()).isEqualTo(Duration.ofSeconds(3).toNanos());
+    fitness.onResigned(hour);
+    assertThat(fitness.expectedNanos()).isEqualTo(Duration.ofSeconds(6).toNanos());
+
+    ticker.advance(Duration.ofMinutes(10));
+    assertThat(fitness.expectedNanos()).isZero();
+  }
+
+  @Test
+  void successors_areRankedByFitnessAndThenByTheirLogs() {
+    Successor stalled = new Successor(MemberId.of("a"), UNFIT_NANOS, 0);
+    Successor behind = new Successor(MemberId.of("b"), 0, 5);
+    Successor busy = new Successor(MemberId.of("c"), DOUBTFUL_NANOS - 1, 1);
+
+    assertThat(Stream.of(stalled, behind, busy).sorted(Successor.BEST_FIRST))
+        .containsExactly(busy, behind, stalled);
+  }
+}
