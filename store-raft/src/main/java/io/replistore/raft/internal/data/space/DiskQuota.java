@@ -5,30 +5,30 @@ import io.replistore.core.engine.state.Quota;
 
 /**
  * Converts a limit on the state's files into the quota that automatic compaction follows. This
- * quota rejects no writes. One thread at a time updates it.
+ * quota rejects no writes.
+ *
+ * @param ratio the bytes of quota per byte of files; up to about 9 for small or compressible values
  */
-final class DiskQuota {
+record DiskQuota(double ratio, long bytes) {
   /** Small values are stored twice. A lower ratio comes from files that are not merged yet. */
   private static final double RATIO_MIN = 0.5;
 
   private static final long HISTORY_BYTES_MIN = 5 << 18;
 
-  /** The bytes of quota per byte of files; up to about 9 for small or compressible values. */
-  private volatile double ratio = RATIO_MIN;
-
-  private volatile long bytes = Space.UNLIMITED;
+  static final DiskQuota NONE = new DiskQuota(RATIO_MIN, Space.UNLIMITED);
 
   /**
    * Measures the ratio. Compacted versions stay in the files until a merge, and must not make the
    * remaining history look larger: each compaction would then cause the next one.
    */
-  void measure(StoreSize size, long stateBytes, boolean isMerged) {
-    ratio =
-        Math.max(isMerged ? RATIO_MIN : ratio, (double) size.liveBytes() / Math.max(1, stateBytes));
+  DiskQuota measured(StoreSize size, long stateBytes, boolean isMerged) {
+    double now = (double) size.liveBytes() / Math.max(1, stateBytes);
+    return new DiskQuota(Math.max(isMerged ? RATIO_MIN : ratio, now), bytes);
   }
 
-  void limitFiles(long stateBytesMax) {
-    bytes = stateBytesMax == Space.UNLIMITED ? stateBytesMax : (long) (stateBytesMax * ratio);
+  DiskQuota limitedTo(long stateBytesMax) {
+    return new DiskQuota(
+        ratio, stateBytesMax == Space.UNLIMITED ? stateBytesMax : (long) (stateBytesMax * ratio));
   }
 
   /** The estimated size of the files for {@code quotaBytes} of data. */

@@ -45,7 +45,32 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
    * too.
    */
   long snapshotLogBytes() {
-    return Math.max(MIB, Math.min(capacity() / 16, Math.max(capacity() / 64, freeBytes / 8)));
+    return Math.max(MIB, Math.min(logBytesMax(), Math.max(capacity() / 64, freeBytes / 8)));
+  }
+
+  /** The most that {@link #snapshotLogBytes} can be. */
+  long logBytesMax() {
+    return capacity() / 16;
+  }
+
+  /** What must have been compacted or deleted since the last merge, for the next one to pay off. */
+  long mergeGainMin(long liveBytes) {
+    return Math.max(liveBytes / 4, intervalBytes());
+  }
+
+  /** Whether a fifth of the space has been used since {@code earlierFreeBytes} were free. */
+  boolean hasShrunkFrom(long earlierFreeBytes) {
+    return freeBytes < earlierFreeBytes / 5 * 4;
+  }
+
+  /** Whether the data is too small to explain why this member lacks space. */
+  boolean isMostlyGarbage(long liveBytes) {
+    return Math.min(stateBytes, liveBytes) < capacity() / 4;
+  }
+
+  /** What one of RocksDB's own merges may write. It can start at any time until the next check. */
+  long backgroundMergeBytesMax() {
+    return freeBytes / 2;
   }
 
   /** The entries between two measurements. */
@@ -99,9 +124,11 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return spare() < 0 || freeBytes < 64 * MIB;
   }
 
-  /** What a merge that starts now may write. The rest is for the writes that arrive meanwhile. */
-  long mergeBytesMax() {
-    return freeBytes / 4 * 3;
+  /**
+   * Whether a merge that writes {@code bytes} leaves space for the writes that arrive meanwhile.
+   */
+  boolean canMerge(long bytes) {
+    return bytes < freeBytes / 4 * 3;
   }
 
   /** The size of the state's files from which history must go, so that a merge still fits. */

@@ -15,43 +15,23 @@ import io.replistore.raft.internal.common.wire.SpaceReport;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Decides from the volumes of all members which writes are admitted, how much history is retained,
- * and whether this member catches up from the log or from a snapshot. Any thread; no method blocks.
+ * Decides from the {@link SpacePlan} and the reports of all members which writes are admitted, and
+ * whether this member catches up from the log or from a snapshot. Any thread; no method blocks.
  */
 public final class SpaceGuard {
-  /**
-   * One attempt may have begun before the last writes, and truncating the log takes two snapshots.
-   */
-  private static final int ATTEMPTS_MAX = 3;
-
   private final MemberContext context;
   private final LocalState state;
   private final MemberDisk disk;
   private final MemberSnapshots snapshots;
   private final Runnable measure;
   private final SpaceExchange exchange;
-  private final DiskQuota quota = new DiskQuota();
   private final UnreportedLog unreported = new UnreportedLog();
   private final UnmeasuredLog unmeasured;
 
-  private volatile Measured own = new Measured(Space.unknown(0), SpaceReport.Level.AMPLE, false);
-  private volatile long stateBytesMax = Space.UNLIMITED;
+  private volatile SpacePlan plan = SpacePlan.UNLIMITED;
   private volatile boolean hasRejectedEntries;
-
-  /** The attempts to free space that have left this member full. */
-  private final AtomicInteger attempts = new AtomicInteger();
-
-  /**
-   * {@code mayBeBrief} if another program has just filled the volume; see {@link UsualCapacity}.
-   */
-  private record Measured(Space space, SpaceReport.Level level, boolean mayBeBrief) {
-    boolean isLimited() {
-      return level != SpaceReport.Level.AMPLE && !mayBeBrief;
-    }
-  }
 
   /** {@code measure} requests a measurement without waiting for it. */
   SpaceGuard(
@@ -73,63 +53,25 @@ public final class SpaceGuard {
     unmeasured.beforeMeasurement();
   }
 
-  void onMeasured(Space space, boolean isReserveReleased, boolean mayBeBrief) {
-    SpaceReport.Level level = space.level(isReserveReleased);
-    boolean lacksSpace = level == SpaceReport.Level.AMPLE && disk.isSnapshotTooLarge();
-    if (!own.level().isFull()) {
-      attempts.set(0);
-    }
-    own = new Measured(space, lacksSpace ? SpaceReport.Level.LIMITED : level, mayBeBrief);
+  /** Replaces the plan. One thread at a time. */
+  SpacePlan onMeasured(Measurement measurement) {
+    SpacePlan next = SpacePlan.of(measurement, exchange.cluster(), plan);
+    plan = next;
     unmeasured.onMeasured();
+    return next;
   }
 
-  void onReclaimed(boolean isStillFull) {
-    if (isStillFull) {
-      attempts.updateAndGet(count -> Math.min(count + 1, ATTEMPTS_MAX));
-    }
-  }
-
-  void onNothingToReclaim() {
-    if (delaysWrites()) {
-      attempts.set(ATTEMPTS_MAX);
-      exchangeReports();
-    }
-  }
-
-  boolean isFull() {
-    return own.level().isFull();
-  }
-
-  /**
-   * Whether this member has just become full. Writes may only have outrun a merge, so they wait for
-   * the next ones.
-   */
-  boolean delaysWrites() {
-    return isFull() && !own.mayBeBrief() && attempts.get() < ATTEMPTS_MAX;
+  SpacePlan plan() {
+    return plan;
   }
 
   void exchangeReports() {
     exchange.round();
   }
 
-  /** Not called during a merge, which takes more space for a moment. */
-  void limitHistory(boolean isMerged) {
-    Measured measured = own;
-    StoreSize size = size();
-    quota.measure(size, measured.space().stateBytes(), isMerged);
-    stateBytesMax = measured.mayBeBrief() ? Space.UNLIMITED : measured.space().stateBytesMax();
-    quota.limitFiles(
-        Math.min(
-            stateBytesMax, exchange.cluster().stateBytesMax(quota.fileBytes(size.latestBytes()))));
-  }
-
   /** The quota within which automatic compaction keeps the history. */
   public Quota quota() {
-    return quota.quota(size());
-  }
-
-  boolean isSnapshotNeeded(boolean isMerged) {
-    return exchange.cluster().isSnapshotNeeded(isMerged);
+    return plan.history().quota(size());
   }
 
   /** Whether this member applies nothing until it has installed a snapshot. */
@@ -149,8 +91,8 @@ public final class SpaceGuard {
   }
 
   private SpaceReport reportFor(MemberId receiver) {
-    Measured measured = own;
-    Space space = measured.space();
+    SpacePlan own = plan;
+    Space space = own.space();
     StoreSize size = size();
     long retained =
         state.reclaimsHistory()
@@ -159,34 +101,35 @@ public final class SpaceGuard {
     boolean isBehind = awaitsSnapshot();
     // A member that cannot apply a delete must not make the cluster wait for the effect of one.
     SpaceReport.Level level =
-        isBehind && measured.level().isFull() ? SpaceReport.Level.FULL : measured.level();
+        isBehind && own.level().isFull() ? SpaceReport.Level.FULL : own.level();
     Optional<SpaceReport> asked =
-        leader(measured)
+        leader(own)
             .filter(
                 leader ->
                     isBehind && !snapshots.isInstalling() && leader.member().equals(receiver));
     return new SpaceReport(
         state.self(),
         level,
-        delaysWrites(),
+        own.delaysWrites(),
         space.usedBytes(),
         space.freeBytes(),
-        asked.map(leader -> snapshotBytesMax(space, leader)).orElse(stateBytesMax),
+        asked.map(leader -> snapshotBytesMax(own, leader)).orElse(own.stateBytesMax()),
         size.writtenBytes(),
-        quota.fileBytes(retained),
+        own.history().fileBytes(retained),
         asked.isPresent());
   }
 
   /** The leader gives up history only if its snapshot then fits. */
-  private long snapshotBytesMax(Space space, SpaceReport leader) {
+  private static long snapshotBytesMax(SpacePlan own, SpaceReport leader) {
+    Space space = own.space();
     return space.canReceive(leader.snapshotBytes())
-        ? Math.min(stateBytesMax, space.freeBytes() / 2)
+        ? Math.min(own.stateBytesMax(), space.freeBytes() / 2)
         : Space.UNLIMITED;
   }
 
   /** The leader's report, if this member follows one and its own space is limited. */
-  private Optional<SpaceReport> leader(Measured measured) {
-    return !measured.isLimited() || !context.leadership().isFollowing()
+  private Optional<SpaceReport> leader(SpacePlan own) {
+    return !own.limitsEntries() || !context.leadership().isFollowing()
         ? Optional.empty()
         : exchange.cluster().reportOf(context.leadership().view().leader());
   }
@@ -196,26 +139,26 @@ public final class SpaceGuard {
    * leader for a snapshot.
    */
   public boolean admitsEntries(long bytes) {
-    Measured measured = own;
-    if (measured.isLimited() && !unmeasured.admits(bytes, measured.space())) {
+    SpacePlan own = plan;
+    if (own.limitsEntries() && !unmeasured.admits(bytes, own.space())) {
       measure.run();
       return false;
     }
-    boolean isAdmitted = admitsLog(measured, bytes);
+    boolean isAdmitted = admitsLog(own, bytes);
     if (isAdmitted) {
       unmeasured.onAccepted(bytes);
     }
     return isAdmitted;
   }
 
-  private boolean admitsLog(Measured measured, long bytes) {
-    if (leader(measured).isPresent()) {
+  private boolean admitsLog(SpacePlan own, long bytes) {
+    if (leader(own).isPresent()) {
       unreported.onReported();
-    } else if (measured.isLimited()) {
+    } else if (own.limitsEntries()) {
       long term = context.leadership().view().term();
-      return unreported.admits(term, bytes, measured.space().freeBytes(), exchange::askLeader);
+      return unreported.admits(term, bytes, own.space().freeBytes(), exchange::askLeader);
     }
-    hasRejectedEntries = measured.isLimited() && isLogTooLong();
+    hasRejectedEntries = own.limitsEntries() && isLogTooLong();
     return !hasRejectedEntries;
   }
 
@@ -225,13 +168,11 @@ public final class SpaceGuard {
    * member's data compresses says nothing about them.
    */
   private boolean isLogTooLong() {
-    Measured measured = own;
-    return leader(measured)
-        .filter(
-            leader ->
-                measured.level().isFull() || measured.space().canReceive(leader.snapshotBytes()))
+    SpacePlan own = plan;
+    return leader(own)
+        .filter(leader -> own.level().isFull() || own.space().canReceive(leader.snapshotBytes()))
         .map(leader -> leader.writtenBytes() - size().writtenBytes())
-        .filter(missed -> !measured.space().canReplay(missed))
+        .filter(missed -> !own.space().canReplay(missed))
         .isPresent();
   }
 
@@ -246,7 +187,7 @@ public final class SpaceGuard {
 
   private Optional<SpaceReport> blockingMember() {
     Optional<SpaceReport> voter = exchange.blockingVoter();
-    return own.level().isFull() && voter.filter(full -> !full.isReclaiming()).isEmpty()
+    return plan.level().isFull() && voter.filter(full -> !full.isReclaiming()).isEmpty()
         ? Optional.of(reportFor(state.self()))
         : voter;
   }

@@ -6,7 +6,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.duty.Duty;
 import io.replistore.core.duty.DutyKind;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.storage.Table;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.LogThrottle;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -15,7 +14,9 @@ import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,14 +24,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures a member's volume for the {@link SpaceGuard}, and does what needs the disk: limits the
- * log, keeps the reserve, and starts the {@link SpaceReclaimer}.
+ * Measures a member's volume, and executes the {@link SpacePlan} that follows: limits the log,
+ * keeps the reserve, and starts the {@link SpaceReclaimer}.
  */
 public final class SpaceMonitor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SpaceMonitor.class);
@@ -52,6 +53,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private final Duty reserving;
   private final AtomicBoolean isChecking = new AtomicBoolean();
   private final AtomicBoolean isReclaiming = new AtomicBoolean();
+  private final AtomicInteger fruitlessRuns = new AtomicInteger();
   private volatile Space last = Space.unknown(0);
   private volatile boolean isLow;
   private volatile boolean wasRejecting;
@@ -115,8 +117,8 @@ public final class SpaceMonitor implements AutoCloseable {
   /** Measures before the Raft node starts, because entries can arrive before the first check. */
   public void start() {
     try {
-      last = measure();
-      informGuard(last);
+      last = measureSpace();
+      var unused = plan(last);
     } catch (StoreException e) {
       checking.onFailure(e);
     }
@@ -130,9 +132,9 @@ public final class SpaceMonitor implements AutoCloseable {
     }
     try {
       guard.beforeMeasurement();
-      last = measure();
+      last = measureSpace();
       if (context.lifecycle().isActive()) {
-        follow(last);
+        execute(plan(last));
       }
       checking.onSuccess();
     } catch (StoreException e) {
@@ -142,7 +144,7 @@ public final class SpaceMonitor implements AutoCloseable {
     }
   }
 
-  private Space measure() {
+  private Space measureSpace() {
     OptionalLong free = disk.freeBytes();
     long stateBytes = state.storageBytes().orElse(0);
     if (free.isEmpty()) {
@@ -154,38 +156,60 @@ public final class SpaceMonitor implements AutoCloseable {
         free.getAsLong(), used, stateBytes, isAmple ? Space.UNLIMITED : disk.volumeBytes());
   }
 
-  private void follow(Space space) {
-    reserve.releaseIfNeeded(space.freeBytes());
-    if (reserve.bytes() > 0 && isFull(space)) {
+  /** An idle member with ample space measures little. */
+  private Measurement measure(Space space) {
+    boolean isKnown = space.freeBytes() != Space.UNLIMITED;
+    // First, because the end of a run changes the rest.
+    boolean isRunning = isReclaiming.get();
+    return new Measurement(
+        space,
+        isKnown && capacity.hasJustDropped(space.capacity(), state.ticker().nanos()),
+        new Measurement.Reserve(reserve.bytes(), reserve.isReleased()),
+        reclaimer.measureState(space.isTight()),
+        new Measurement.Snapshots(
+            context.config().snapshotLogBytes(),
+            space.isTight() && space.isLow() ? disk.obsoleteBytes() : 0,
+            guard.awaitsSnapshot(),
+            disk.isSnapshotTooLarge()),
+        new Measurement.Reclaims(
+            isRunning,
+            reclaimer.isOutrun(),
+            reclaimer.mayRunForMember(),
+            fruitlessRuns.get(),
+            reclaimer.history()));
+  }
+
+  private SpacePlan plan(Space space) {
+    if (!isReclaiming.get()) {
+      reclaimer.onMeasured(space);
+    }
+    Measurement found = measure(space);
+    SpacePlan plan = guard.onMeasured(found);
+    if (found.reserve().bytes() > 0 && plan.measured().reserve().isReleased()) {
       reserve.release();
     }
-    boolean mayBeBrief = informGuard(space);
+    return plan;
+  }
+
+  private void execute(SpacePlan plan) {
     guard.exchangeReports();
-    // Half, because a background merge can start at any time until the next check.
-    disk.limitMerges(space.freeBytes() / 2);
-    if (isReclaiming.get()) {
-      reclaiming.onDue();
-    } else {
-      guard.limitHistory(reclaimer.isMerged());
-      reclaimIfDue(space, mayBeBrief);
+    disk.limitMerges(plan.space().backgroundMergeBytesMax());
+    switch (plan.action()) {
+      case WAIT -> reclaiming.onDue();
+      case NONE -> {
+        reclaiming.onIdle();
+        reserving.onIdle();
+        report(plan.space());
+      }
+      case COMPACT, MERGE, RECLAIM, RECLAIM_FOR_MEMBER -> {
+        isReclaiming.set(true);
+        if (!Tasks.isTaken(executor, () -> reclaim(plan))) {
+          isReclaiming.set(false);
+        }
+      }
     }
     logAdmission();
-    snapshots.limitLog(space.snapshotLogBytes());
-  }
-
-  /** Returns whether another program has just filled the volume. */
-  private boolean informGuard(Space space) {
-    boolean mayBeBrief =
-        freeBytes().isPresent()
-            && capacity.hasJustDropped(space.capacity(), state.ticker().nanos());
-    guard.onMeasured(space, reserve.isReleased(), mayBeBrief);
-    return mayBeBrief;
-  }
-
-  private boolean isFull(Space space) {
-    return space.freeBytes() + reserve.bytes() < space.headroomBytes()
-        || reclaimer.isOutrun()
-        || !canDeleteAll(space);
+    snapshots.limitLog(plan.space().snapshotLogBytes());
   }
 
   private void logAdmission() {
@@ -205,74 +229,15 @@ public final class SpaceMonitor implements AutoCloseable {
     wasRejecting = rejection.isPresent();
   }
 
-  private void reclaimIfDue(Space space, boolean mayBeBrief) {
-    boolean isForMember =
-        guard.isSnapshotNeeded(reclaimer.isMerged()) && reclaimer.mayRunForMember();
-    boolean hasExcessHistory =
-        state.reclaimsHistory()
-            && !guard.awaitsSnapshot()
-            && guard.quota().historyToRetain(state.store().meta().size()).isPresent();
-    // Extra snapshots truncate the log, which strands a lagging member unless a snapshot fits
-    // there.
-    boolean isMostlyGarbage =
-        Math.min(space.stateBytes(), state.store().meta().size().liveBytes())
-            < space.capacity() / 4;
-    boolean isDue =
-        !mayBeBrief && ((guard.delaysWrites() && isMostlyGarbage) || reclaimer.isDue(space));
-    if (isForMember
-        || hasExcessHistory
-        || canHoldReserve(space)
-        || isDue
-        || reclaimer.isMostlyCompacted(space)) {
-      isReclaiming.set(true);
-      if (!Tasks.isTaken(executor, () -> reclaim(space, isForMember, isDue))) {
-        isReclaiming.set(false);
-      }
-    } else {
-      reclaiming.onIdle();
-      reserving.onIdle();
-      guard.onNothingToReclaim();
-      report(space);
-    }
-  }
-
-  private boolean canHoldReserve(Space space) {
-    boolean isMissing = reserve.isReleased() || (reserve.bytes() == 0 && space.reserveBytes() > 0);
-    return isMissing && space.fitsReserve() && (!reserve.isReleased() || canDeleteAll(space));
-  }
-
-  /**
-   * Whether the tombstones of deleting and compacting all keys would fit. With many small keys,
-   * they take more than the reserve. Uses the capacity, because the free space drops during each
-   * merge.
-   */
-  private boolean canDeleteAll(Space space) {
-    long tombstones =
-        Math.min(state.store().meta().size().liveBytes() / 3, disk.tableBytes(Table.INDEX) / 2 * 5);
-    long tables = Stream.of(Table.values()).mapToLong(disk::tableBytes).sum();
-    return !space.isTight()
-        || tables + tombstones
-            < space.capacity()
-                - Math.min(space.capacity() / 16, context.config().snapshotLogBytes());
-  }
-
-  private void reclaim(Space space, boolean isForMember, boolean isDue) {
+  private void reclaim(SpacePlan plan) {
     try {
       if (!reserve.isReleased()) {
-        holdReserve(space);
+        holdReserve(plan.measured());
       }
-      long compacted = state.store().meta().compactRevision();
       compaction.get().join();
-      boolean hasCompacted = state.store().meta().compactRevision() > compacted;
-      if (isForMember) {
-        reclaimer.runForMember(this::measure);
-      } else if (isDue || (hasCompacted && reclaimer.isDue(space))) {
-        reclaimer.run(this::measure);
-      } else if (reclaimer.isMostlyCompacted(space)) {
-        reclaimer.merge(this::measure);
-      }
-      Space after = measure();
-      holdReserve(after);
+      freeFiles(plan.action());
+      Space after = measureSpace();
+      holdReserve(measure(after));
       report(after);
 
       reclaiming.onSuccess();
@@ -280,10 +245,12 @@ public final class SpaceMonitor implements AutoCloseable {
       if (!closed) {
         reclaiming.onFailure(e);
       }
-      report(space);
+      report(plan.space());
     } finally {
-      boolean hasWaiters = guard.delaysWrites() || (guard.isFull() && !reserve.isReleased());
-      guard.onReclaimed(reserve.bytes() == 0);
+      SpacePlan latest = guard.plan();
+      boolean hasWaiters =
+          latest.delaysWrites() || (latest.level().isFull() && !reserve.isReleased());
+      fruitlessRuns.addAndGet(reserve.bytes() == 0 ? 1 : 0);
       isReclaiming.set(false);
       if (hasWaiters) {
         // Writes that wait cause no checks, and the next periodic one may be seconds away.
@@ -292,10 +259,20 @@ public final class SpaceMonitor implements AutoCloseable {
     }
   }
 
-  private void holdReserve(Space space) {
-    if (!closed && context.lifecycle().isActive() && canHoldReserve(space)) {
+  private void freeFiles(SpacePlan.Action planned) {
+    SpacePlan.Action afterCompaction = SpacePlan.actionForFiles(measure(measureSpace()));
+    switch (Collections.max(List.of(planned, afterCompaction))) {
+      case RECLAIM_FOR_MEMBER -> reclaimer.runForMember(this::measureSpace);
+      case RECLAIM -> reclaimer.run(this::measureSpace);
+      case MERGE -> reclaimer.merge(this::measureSpace);
+      case NONE, WAIT, COMPACT -> {}
+    }
+  }
+
+  private void holdReserve(Measurement now) {
+    if (!closed && context.lifecycle().isActive() && SpacePlan.canHoldReserve(now)) {
       try {
-        reserve.hold(space.reserveBytes());
+        reserve.hold(now.space().reserveBytes());
         reserving.onSuccess();
       } catch (IOException e) {
         reserving.onFailure(e);

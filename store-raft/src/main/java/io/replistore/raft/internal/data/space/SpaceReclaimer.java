@@ -13,10 +13,13 @@ import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.time.Duration;
-import java.util.EnumSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Frees disk space: merges the files that still contain compacted versions, and replaces the
@@ -29,12 +32,6 @@ public final class SpaceReclaimer {
 
   /** A member that has rejected a snapshot waits up to 16 s before it tries the next one. */
   private static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(10);
-
-  /** A smaller state is cheap to copy, whatever it contains. */
-  private static final long MERGE_BYTES_MIN = 4 << 20;
-
-  /** Even merged files store each key this often. */
-  private static final int COPIES_MAX = 3;
 
   private final RaftStoreConfig config;
   private final MemberDisk disk;
@@ -50,24 +47,10 @@ public final class SpaceReclaimer {
    */
   private volatile long writtenBytesMax = Space.UNLIMITED;
 
-  /** The compaction whose versions are in no file of the state. */
-  private long mergedRevision;
-
-  private StoreSize sizeAtLastMerge = StoreSize.EMPTY;
-
-  /** The free space after the last run, or the most since. */
-  private long freeBytesMax = Long.MAX_VALUE;
-
-  /** Whether a backup or a corruption check kept the last run from freeing all that it could. */
-  private boolean wasPinned;
-
-  /** The tables that the last run had too little space to merge. */
-  private final Set<Table> unmerged = EnumSet.noneOf(Table.class);
-
-  private StoreSize sizeAtLastRun = StoreSize.EMPTY;
+  private volatile ReclaimHistory history = ReclaimHistory.NONE;
 
   /** Until then, no further snapshot is taken for another member. */
-  private Deadline nextSnapshot;
+  private volatile Deadline nextSnapshot;
 
   public SpaceReclaimer(
       RaftStoreConfig config,
@@ -85,9 +68,27 @@ public final class SpaceReclaimer {
     nextSnapshot = Deadline.after(Duration.ZERO, state.ticker());
   }
 
-  /** Whether the files have no compacted versions. */
-  boolean isMerged() {
-    return state.store().meta().compactRevision() <= mergedRevision;
+  ReclaimHistory history() {
+    return history;
+  }
+
+  /** Called between runs. */
+  void onMeasured(Space space) {
+    history = history.withFree(space.freeBytes());
+  }
+
+  /** The member's data. Its tables are measured only if {@code withTables}. */
+  Measurement.State measureState(boolean withTables) {
+    Map<Table, Long> tables = new EnumMap<>(Table.class);
+    if (withTables) {
+      Stream.of(Table.values()).forEach(table -> tables.put(table, disk.tableBytes(table)));
+    }
+    return new Measurement.State(
+        state.store().meta().size(),
+        state.store().meta().compactRevision(),
+        tables,
+        state.store().pinnedBytes(),
+        state.reclaimsHistory());
   }
 
   boolean mayRunForMember() {
@@ -107,36 +108,6 @@ public final class SpaceReclaimer {
     }
   }
 
-  /** A run rewrites the state, so the next one waits until it can achieve more. */
-  boolean isDue(Space space) {
-    freeBytesMax = Math.max(freeBytesMax, space.freeBytes());
-    StoreSize size = state.store().meta().size();
-    long obsolete = size.compactedBytes() - sizeAtLastRun.compactedBytes();
-    long deleted = sizeAtLastRun.latestBytes() - size.latestBytes();
-    boolean isUnpinned = wasPinned && state.store().pinnedBytes() == 0;
-    return space.isTight()
-        && (isUnpinned
-            || unmerged.stream().anyMatch(table -> canMerge(table, size, space))
-            || (space.isLow() && disk.obsoleteBytes() > space.snapshotGainMin())
-            || space.freeBytes() < freeBytesMax / 5 * 4
-            || Math.max(obsolete, deleted) > Math.max(size.liveBytes() / 4, space.intervalBytes()));
-  }
-
-  /**
-   * Whether a merge pays off although the volume has enough space, because a new member would copy
-   * mostly compacted versions. RocksDB merges only after further writes. The files must confirm the
-   * count of compacted bytes, because RocksDB or an earlier process may have merged them.
-   */
-  boolean isMostlyCompacted(Space space) {
-    StoreSize size = state.store().meta().size();
-    long compacted = size.compactedBytes() - sizeAtLastMerge.compactedBytes();
-    return !space.isTight()
-        && !isMerged()
-        && state.store().pinnedBytes() == 0
-        && Math.min(compacted, space.stateBytes())
-            > Math.max(COPIES_MAX * size.liveBytes(), MERGE_BYTES_MIN);
-  }
-
   /** Blocks. Throws if a step fails, and is then still due. */
   void run(Supplier<Space> measure) {
     run(measure, false);
@@ -148,30 +119,27 @@ public final class SpaceReclaimer {
     replaceSnapshotIf(
         () -> isForMember || isSnapshotUseful(measure.get()),
         () -> isForMember || measure.get().isLow());
-    sizeAtLastRun = size;
-    freeBytesMax = measure.get().freeBytes();
+    history = history.withRun(size, measure.get().freeBytes());
   }
 
   /** Removes the compacted versions from the state's files, but not from the snapshot. Blocks. */
   void merge(Supplier<Space> measure) {
     StoreSize size = state.store().meta().size();
     long compacted = state.store().meta().compactRevision();
-    if (compacted > mergedRevision) {
+    if (compacted > history.mergedRevision()) {
       await(state.compactor().whenFinished(compacted)::isDone);
-      wasPinned = state.store().pinnedBytes() > 0;
-      mergeTables(size, measure);
-      mergedRevision = wasPinned || !unmerged.isEmpty() ? 0 : compacted;
-      sizeAtLastMerge = wasPinned ? sizeAtLastMerge : size;
+      boolean isPinned = state.store().pinnedBytes() > 0;
+      history = history.withMerge(compacted, size, isPinned, mergeTables(size, measure));
       snapshots.onMerged();
     }
   }
 
   /**
    * Checks the space for each table, because small values are in two, which together exceed the
-   * live size.
+   * live size. Returns the tables that did not fit.
    */
-  private void mergeTables(StoreSize removed, Supplier<Space> measure) {
-    unmerged.clear();
+  private List<Table> mergeTables(StoreSize removed, Supplier<Space> measure) {
+    List<Table> unmerged = new ArrayList<>();
     state.store().flush();
     for (Table table : Table.values()) {
       requireOpen();
@@ -183,6 +151,7 @@ public final class SpaceReclaimer {
         unmerged.add(table);
       }
     }
+    return List.copyOf(unmerged);
   }
 
   /** A write takes up to 3x its size: once in the log, and a small value twice in the state. */
@@ -206,13 +175,11 @@ public final class SpaceReclaimer {
   }
 
   private boolean canMerge(Table table, StoreSize removed, Space space) {
-    return mergedBytes(table, removed) < space.mergeBytesMax();
+    return space.canMerge(mergedBytes(table, removed));
   }
 
-  /** The versions that were compacted after {@code removed} may still be in the table. */
   private long mergedBytes(Table table, StoreSize removed) {
-    long retained = state.store().meta().size().withCompacted(removed.compactedBytes()).liveBytes();
-    return Math.min(retained + state.store().pinnedBytes(), disk.tableBytes(table));
+    return measureState(true).mergedBytes(table, removed);
   }
 
   private boolean isSnapshotUseful(Space space) {

@@ -45,12 +45,13 @@ class SpaceTest {
 
   @Test
   void compaction_beforeTheMerge_causesNoSecondOne() {
-    DiskQuota quota = new DiskQuota();
     StoreSize compacted = new StoreSize(MIB, 900 * MIB, 450 * MIB);
 
-    quota.measure(new StoreSize(MIB, 900 * MIB, 0), 100 * MIB, true);
-    quota.measure(compacted, 100 * MIB, false);
-    quota.limitFiles(100 * MIB);
+    DiskQuota quota =
+        DiskQuota.NONE
+            .measured(new StoreSize(MIB, 900 * MIB, 0), 100 * MIB, true)
+            .measured(compacted, 100 * MIB, false)
+            .limitedTo(100 * MIB);
 
     assertThat(quota.quota(compacted).historyToRetain(compacted)).isEmpty();
   }
@@ -87,9 +88,8 @@ class SpaceTest {
   }
 
   private static OptionalLong historyToRetain(Space space, StoreSize size) {
-    DiskQuota quota = new DiskQuota();
-    quota.measure(size, space.stateBytes(), true);
-    quota.limitFiles(space.stateBytesMax());
+    DiskQuota quota =
+        DiskQuota.NONE.measured(size, space.stateBytes(), true).limitedTo(space.stateBytesMax());
     return quota.quota(size).historyToRetain(size);
   }
 }

@@ -1,0 +1,90 @@
+package io.replistore.raft.internal.data.space;
+
+import io.replistore.core.codec.StoreSize;
+import io.replistore.core.storage.Table;
+import java.util.Map;
+
+/**
+ * All that a {@link SpacePlan} knows about its member.
+ *
+ * @param mayBeBrief whether another program has just filled the volume; see {@link UsualCapacity}
+ */
+record Measurement(
+    Space space,
+    boolean mayBeBrief,
+    Reserve reserve,
+    State state,
+    Snapshots snapshots,
+    Reclaims reclaims) {
+  static final Measurement NONE =
+      new Measurement(
+          Space.unknown(0),
+          false,
+          Reserve.NONE,
+          new State(StoreSize.EMPTY, 0, Map.of(), 0, false),
+          new Snapshots(0, 0, false, false),
+          new Reclaims(false, false, false, 0, ReclaimHistory.NONE));
+
+  /** The reserve file. One that was released stays so until the member has enough space again. */
+  record Reserve(long bytes, boolean isReleased) {
+    static final Reserve NONE = new Reserve(0, false);
+    static final Reserve RELEASED = new Reserve(0, true);
+  }
+
+  /**
+   * The member's data.
+   *
+   * @param tableBytes the files of each table; empty while they cannot matter
+   * @param pinnedBytes the compacted versions that a backup or a corruption check still reads
+   * @param mayCompact whether the options let this member compact for lack of space
+   */
+  record State(
+      StoreSize size,
+      long compactRevision,
+      Map<Table, Long> tableBytes,
+      long pinnedBytes,
+      boolean mayCompact) {
+    long bytesOf(Table table) {
+      return tableBytes.getOrDefault(table, 0L);
+    }
+
+    /** What a merge writes. The versions compacted after {@code removed} may still be there. */
+    long mergedBytes(Table table, StoreSize removed) {
+      long retained = size.withCompacted(removed.compactedBytes()).liveBytes();
+      return Math.min(retained + pinnedBytes, bytesOf(table));
+    }
+  }
+
+  /**
+   * The member's own snapshot, and that of its leader.
+   *
+   * @param logBytesMax the option {@code snapshotLogBytes}
+   * @param obsoleteBytes the files that only the own snapshot holds; 0 unless space is low
+   * @param isAwaited whether the member applies nothing until it has installed the leader's
+   * @param isTooLarge whether it has rejected the leader's for its size
+   */
+  record Snapshots(long logBytesMax, long obsoleteBytes, boolean isAwaited, boolean isTooLarge) {}
+
+  /**
+   * The work of the {@link SpaceReclaimer}.
+   *
+   * @param isOutrun whether more puts would take the space that the running merge needs
+   * @param mayRunForMember whether the pause after the last snapshot for another member is over
+   * @param fruitlessRuns counts the runs after which the member could not hold its reserve
+   */
+  record Reclaims(
+      boolean isRunning,
+      boolean isOutrun,
+      boolean mayRunForMember,
+      int fruitlessRuns,
+      ReclaimHistory history) {}
+
+  /** Whether the files have no compacted versions. */
+  boolean isMerged() {
+    return state.compactRevision() <= reclaims.history().mergedRevision();
+  }
+
+  Measurement withReleasedReserve() {
+    return new Measurement(space, mayBeBrief, Reserve.RELEASED, state, snapshots, reclaims);
+  }
+}

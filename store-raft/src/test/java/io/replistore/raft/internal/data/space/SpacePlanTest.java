@@ -1,0 +1,143 @@
+package io.replistore.raft.internal.data.space;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each row is a situation that a member once got wrong, or the opposite of one. */
+class SpacePlanTest {
+  private static final Consumer<Situation> LARGE_VOLUME =
+      s -> {
+        s.volume = 100_000;
+        s.free = 90_000;
+      };
+
+  private record Row(String name, String expected, List<Consumer<Situation>> measurements) {
+    Row then(Consumer<Situation> next) {
+      return new Row(
+          name, expected, Stream.concat(measurements.stream(), Stream.of(next)).toList());
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private static Row row(String name, String expected, Consumer<Situation> first) {
+    return new Row(name, expected, List.of(first));
+  }
+
+  static Stream<Row> levels() {
+    return Stream.of(
+        row("a large volume limits nothing", "AMPLE NONE", LARGE_VOLUME),
+        row(
+            "a rejected snapshot shows that even a large volume is limited",
+            "LIMITED NONE",
+            LARGE_VOLUME.andThen(s -> s.isSnapshotTooLarge = true)),
+        row("data that leaves the headroom", "LIMITED NONE", s -> s.data(700).alone()),
+        row("data that takes the headroom", "OUTGROWN NONE", s -> s.data(850).alone()),
+        row("a released reserve keeps the member full", "OUTGROWN NONE", s -> s.data(850).alone())
+            .then(s -> {}),
+        row("another program has filled the volume", "FULL NONE", s -> s.data(300).leftWith(30)),
+        row(
+            "the tombstones of many small keys would not fit",
+            "OUTGROWN NONE",
+            s -> {
+              s.latest = 1_200;
+              s.revisions = 250;
+              s.index = 400;
+              s.alone();
+            }),
+        row(
+            "a merge takes free space only for a moment",
+            "LIMITED WAIT",
+            s -> {
+              s.data(400).obsolete = 400;
+              s.alone().isReclaiming = true;
+            }),
+        row(
+            "writes have outrun a merge, and wait for it",
+            "OUTGROWN WAIT, writes wait",
+            s -> {
+              s.data(400).alone().isReclaiming = true;
+              s.isOutrun = true;
+            }));
+  }
+
+  static Stream<Row> actions() {
+    Consumer<Situation> fullOfLog =
+        s -> {
+          s.data(10).log = 850;
+          s.alone();
+        };
+    Consumer<Situation> mostlyCompacted =
+        LARGE_VOLUME.andThen(
+            s -> {
+              s.data(1).compacted = 50;
+              s.revisions = 51;
+            });
+    Consumer<Situation> longHistory =
+        s -> {
+          s.data(10).history = 400;
+          s.revisions = 410;
+          s.alone();
+        };
+    return Stream.of(
+        row("a tight volume gets a reserve", "LIMITED COMPACT", s -> s.data(300).free = 724),
+        row("history beyond its share is compacted", "LIMITED COMPACT", longHistory),
+        row(
+            "a shortage that may be brief costs no history",
+            "LIMITED NONE",
+            longHistory.andThen(s -> s.mayBeBrief = true)),
+        row(
+            "a member that awaits a snapshot cannot apply a compaction",
+            "LIMITED NONE",
+            longHistory.andThen(s -> s.isSnapshotAwaited = true)),
+        row(
+            "compacted versions are reclaimed",
+            "LIMITED RECLAIM",
+            s -> s.data(300).alone().compacted = 100),
+        row(
+            "a few compacted versions are not worth the log of an absent member",
+            "LIMITED NONE",
+            s -> s.data(300).alone().compacted = 10),
+        row(
+            "a backup that has ended no longer keeps versions",
+            "LIMITED RECLAIM",
+            s -> s.data(300).alone().wasPinned = true),
+        row("a new member must not copy mostly garbage", "AMPLE MERGE", mostlyCompacted),
+        row(
+            "a merge cannot remove what a backup reads",
+            "AMPLE NONE",
+            mostlyCompacted.andThen(s -> s.pinned = 50)),
+        row(
+            "a small member needs a smaller snapshot",
+            "AMPLE RECLAIM_FOR_MEMBER",
+            LARGE_VOLUME.andThen(Situation::memberNeedsSnapshot)),
+        row("puts wait while garbage is freed", "OUTGROWN RECLAIM, writes wait", fullOfLog)
+            .then(s -> s.fruitlessRuns = 2),
+        row("puts wait for at most three attempts", "OUTGROWN NONE", fullOfLog)
+            .then(s -> s.fruitlessRuns = 3),
+        row("a full member with space again takes its reserve back", "OUTGROWN COMPACT", fullOfLog)
+            .then(s -> s.fruitlessRuns = 3)
+            .then(
+                s -> {
+                  s.free += s.log;
+                  s.log = 0;
+                }));
+  }
+
+  @ParameterizedTest
+  @MethodSource({"levels", "actions"})
+  void plan(Row row) {
+    SpacePlan plan = Situation.planAfter(row.measurements());
+
+    assertThat(plan.level() + " " + plan.action() + (plan.delaysWrites() ? ", writes wait" : ""))
+        .isEqualTo(row.expected());
+  }
+}
