@@ -61,6 +61,7 @@ import io.replistore.raft.internal.data.space.SpaceMonitor;
 import io.replistore.raft.internal.io.jraft.JRaftConfiguration;
 import io.replistore.raft.internal.io.jraft.JRaftReplication;
 import io.replistore.raft.internal.io.jraft.MemberNode;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -179,7 +180,7 @@ public final class ControlPlane implements ControlLoop.Round {
             base.disk()::base,
             base.disk().overlap());
     slowDisk = new SlowDiskCheck(context, node::syncTimes, node.fitness());
-    slowNetwork = new SlowNetworkCheck(context, peers, node.fitness());
+    slowNetwork = new SlowNetworkCheck(context, peers);
     controller =
         new MembershipController(context, loop, prober, leader, replication, configured, reporter);
     autopilot = new AutopilotView(context, controller, reporter);
@@ -238,6 +239,7 @@ public final class ControlPlane implements ControlLoop.Round {
     stalls.onRound();
     slowDisk.onRound();
     slowNetwork.onRound();
+    node.fitness().setHandicap(handicap());
     configured.onRound();
     names.onRound();
     protection.onRound();
@@ -258,6 +260,13 @@ public final class ControlPlane implements ControlLoop.Round {
     readiness.onRound();
     corruptionCheck.onRound();
     health.onChange();
+  }
+
+  private Optional<LeaderFitness.Cause> handicap() {
+    if (slowNetwork.isUnfitToLead()) {
+      return Optional.of(LeaderFitness.Cause.NETWORK);
+    }
+    return space.isFull() ? Optional.of(LeaderFitness.Cause.SPACE) : Optional.empty();
   }
 
   @Override

@@ -34,21 +34,28 @@ public record SpaceReport(
     /** The free space is too large to matter, or unknown. */
     AMPLE,
     LIMITED,
-    /** Only the reserve is left, and other programs take a part of the volume. */
+    /** Only the reserve is left, through no fault of the data. It lasts for some more writes. */
+    CROWDED,
+    /** The same, but the member needs the rest for deletes, or is trying to free space. */
     FULL,
-    /** Only the reserve is left, although the store has the volume to itself. */
+    /** Only the reserve is left, because the store has filled the volume. */
     OUTGROWN;
 
     public boolean isFull() {
-      return this == FULL || this == OUTGROWN;
+      return this != AMPLE && this != LIMITED;
     }
   }
 
+  /**
+   * Releases before 0.7.0 lack {@link Level#CROWDED}, and must not reject puts for it. Its encoding
+   * is a limited member that reclaims, which they never send.
+   */
   byte[] encode() {
+    boolean isCrowded = level == Level.CROWDED;
     HessianWriter out = new HessianWriter(64).putInt(FORMAT).putId(member);
     LEVEL
-        .write(out, level)
-        .putBoolean(isReclaiming)
+        .write(out, isCrowded ? Level.LIMITED : level)
+        .putBoolean(isCrowded || isReclaiming)
         .putLong(usedBytes)
         .putLong(freeBytes)
         .putLong(stateBytesMax);
@@ -56,20 +63,23 @@ public record SpaceReport(
   }
 
   static SpaceReport decode(byte[] bytes) {
-    return HessianReader.decode(
-        bytes,
-        "space report",
-        FORMAT,
-        in ->
-            new SpaceReport(
-                in.takeId(),
-                LEVEL.read(in),
-                in.takeBoolean("reclaiming"),
-                in.takeLong("used bytes"),
-                in.takeLong("free bytes"),
-                in.takeLong("state limit"),
-                in.takeLong("written bytes"),
-                in.takeLong("snapshot bytes"),
-                in.takeBoolean("needs snapshot")));
+    return HessianReader.decode(bytes, "space report", FORMAT, SpaceReport::read);
+  }
+
+  private static SpaceReport read(HessianReader in) {
+    MemberId member = in.takeId();
+    Level level = LEVEL.read(in);
+    boolean isReclaiming = in.takeBoolean("reclaiming");
+    boolean isCrowded = level == Level.LIMITED && isReclaiming;
+    return new SpaceReport(
+        member,
+        isCrowded ? Level.CROWDED : level,
+        isReclaiming && !isCrowded,
+        in.takeLong("used bytes"),
+        in.takeLong("free bytes"),
+        in.takeLong("state limit"),
+        in.takeLong("written bytes"),
+        in.takeLong("snapshot bytes"),
+        in.takeBoolean("needs snapshot"));
   }
 }

@@ -6,7 +6,6 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.KnownPeers;
-import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,14 +28,12 @@ public final class SlowNetworkCheck {
   private final MemberContext context;
   private final Members members;
   private final KnownPeers peers;
-  private final LeaderFitness fitness;
   private final LogThrottle warnings;
 
-  public SlowNetworkCheck(MemberContext context, KnownPeers peers, LeaderFitness fitness) {
+  public SlowNetworkCheck(MemberContext context, KnownPeers peers) {
     this.context = context;
     this.members = context.members();
     this.peers = peers;
-    this.fitness = fitness;
     warnings = new LogThrottle(context.ticker()::nanos, Duration.ofMinutes(10));
   }
 
@@ -49,9 +46,11 @@ public final class SlowNetworkCheck {
           members.cluster(),
           members.self());
     }
-    // With one slow connection, either end may be at fault.
-    fitness.setNetworkSlow(
-        context.leadership().view().isLeading() && needed(unfitToLead()).size() > 1);
+  }
+
+  /** With one slow connection, either end may be at fault. */
+  public boolean isUnfitToLead() {
+    return context.leadership().view().isLeading() && needed(unfitToLead()).size() > 1;
   }
 
   /** Polls are an election timeout apart, so a long one leaves too few for the higher count. */

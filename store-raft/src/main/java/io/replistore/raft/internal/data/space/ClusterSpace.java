@@ -2,6 +2,7 @@ package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.wire.SpaceReport;
+import io.replistore.raft.internal.common.wire.SpaceReport.Level;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,14 +22,21 @@ record ClusterSpace(List<MemberId> voters, List<SpaceReport> reports, Set<Member
 
   /**
    * The voter because of which the cluster must reject writes that need space: one whose volume the
-   * store itself has filled, or one that the quorum cannot do without.
+   * store itself has filled, one of so many that the rest are no majority, or one that has no space
+   * for writes although the running voters need it for their quorum.
    */
   Optional<SpaceReport> blockingVoter() {
     List<SpaceReport> full = fullVoters();
-    long withSpace = voters.stream().filter(voter -> !silent.contains(voter)).count() - full.size();
+    int half = voters.size() / 2;
+    boolean areMostFull = voters.size() - full.size() <= half;
+    long running = voters.stream().filter(voter -> !silent.contains(voter)).count();
+    long exhausted = full.stream().filter(voter -> voter.level() != Level.CROWDED).count();
     return full.stream()
         .filter(
-            voter -> voter.level() == SpaceReport.Level.OUTGROWN || withSpace <= voters.size() / 2)
+            voter ->
+                voter.level() == Level.OUTGROWN
+                    || (voter.level() == Level.FULL && running - exhausted <= half)
+                    || areMostFull)
         .min(Comparator.comparing(SpaceReport::isReclaiming));
   }
 

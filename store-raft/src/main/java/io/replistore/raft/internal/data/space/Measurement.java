@@ -22,8 +22,8 @@ record Measurement(
           false,
           Reserve.NONE,
           new State(StoreSize.EMPTY, 0, Map.of(), 0, false),
-          new Snapshots(0, 0, false, false),
-          new Reclaims(false, false, false, 0, ReclaimHistory.NONE));
+          new Snapshots(0, 0, 0, false, false),
+          new Reclaims(false, false, false, false, 0, ReclaimHistory.NONE));
 
   /** The reserve file. One that was released stays so until the member has enough space again. */
   record Reserve(long bytes, boolean isReleased) {
@@ -48,6 +48,16 @@ record Measurement(
       return tableBytes.getOrDefault(table, 0L);
     }
 
+    /** What a compaction for lack of space would leave, as the quota counts it. */
+    long retainedBytes() {
+      return mayCompact ? Math.min(size.liveBytes(), DiskQuota.smallest(size)) : size.liveBytes();
+    }
+
+    /** An estimate of what deleting and compacting all keys writes. */
+    long tombstoneBytes() {
+      return Math.min(size.liveBytes() / 3, bytesOf(Table.INDEX) / 2 * 5);
+    }
+
     /** What a merge writes. The versions compacted after {@code removed} may still be there. */
     long mergedBytes(Table table, StoreSize removed) {
       long retained = size.withCompacted(removed.compactedBytes()).liveBytes();
@@ -59,21 +69,25 @@ record Measurement(
    * The member's own snapshot, and that of its leader.
    *
    * @param logBytesMax the option {@code snapshotLogBytes}
+   * @param logBytes the files of the log, which a snapshot truncates; 0 unless space is low
    * @param obsoleteBytes the files that only the own snapshot holds; 0 unless space is low
    * @param isAwaited whether the member applies nothing until it has installed the leader's
    * @param isTooLarge whether it has rejected the leader's for its size
    */
-  record Snapshots(long logBytesMax, long obsoleteBytes, boolean isAwaited, boolean isTooLarge) {}
+  record Snapshots(
+      long logBytesMax, long logBytes, long obsoleteBytes, boolean isAwaited, boolean isTooLarge) {}
 
   /**
    * The work of the {@link SpaceReclaimer}.
    *
+   * @param isOverdue whether the current run has taken longer than a put can wait for it
    * @param isOutrun whether more puts would take the space that the running merge needs
    * @param mayRunForMember whether the pause after the last snapshot for another member is over
    * @param fruitlessRuns counts the runs after which the member could not hold its reserve
    */
   record Reclaims(
       boolean isRunning,
+      boolean isOverdue,
       boolean isOutrun,
       boolean mayRunForMember,
       int fruitlessRuns,
@@ -85,6 +99,7 @@ record Measurement(
   }
 
   Measurement withReleasedReserve() {
-    return new Measurement(space, mayBeBrief, Reserve.RELEASED, state, snapshots, reclaims);
+    return new Measurement(
+        space.without(reserve.bytes()), mayBeBrief, Reserve.RELEASED, state, snapshots, reclaims);
   }
 }

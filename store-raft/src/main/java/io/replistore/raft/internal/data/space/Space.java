@@ -10,7 +10,8 @@ import io.replistore.raft.internal.common.wire.SpaceReport;
  * @param freeBytes what can still be written
  * @param usedBytes this member's files
  * @param stateBytes the part of them that is the state
- * @param volumeBytes what the member could store without the files of other programs
+ * @param volumeBytes what the member could store without the files of other programs; unlimited if
+ *     the volume has shrunk
  */
 record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) {
   private static final long MIB = 1 << 20;
@@ -142,11 +143,20 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
 
   /** A member that has outgrown its volume before it could create a reserve is full too. */
   SpaceReport.Level level(boolean isReserveReleased) {
-    boolean ownsVolume = capacity() > volumeBytes / 8 * 7;
+    boolean ownsVolume = isMostOf(capacity(), volumeBytes);
     if (isReserveReleased || (ownsVolume && freeBytes < headroomBytes() / 3)) {
       return ownsVolume ? SpaceReport.Level.OUTGROWN : SpaceReport.Level.FULL;
     }
     return spare() > AMPLE_BYTES ? SpaceReport.Level.AMPLE : SpaceReport.Level.LIMITED;
+  }
+
+  static boolean isMostOf(long part, long whole) {
+    return part > whole / 8 * 7;
+  }
+
+  /** Whether a full member has too little left for more than a delete and a compaction. */
+  boolean isExhausted() {
+    return freeBytes < headroomBytes() / 2;
   }
 
   /** Whether missed writes fit. They take space in the log and in the state. */

@@ -94,14 +94,7 @@ public final class SpaceGuard {
     SpacePlan own = plan;
     Space space = own.space();
     StoreSize size = size();
-    long retained =
-        state.reclaimsHistory()
-            ? Math.min(size.liveBytes(), DiskQuota.smallest(size))
-            : size.liveBytes();
     boolean isBehind = awaitsSnapshot();
-    // A member that cannot apply a delete must not make the cluster wait for the effect of one.
-    SpaceReport.Level level =
-        isBehind && own.level().isFull() ? SpaceReport.Level.FULL : own.level();
     Optional<SpaceReport> asked =
         leader(own)
             .filter(
@@ -109,13 +102,13 @@ public final class SpaceGuard {
                     isBehind && !snapshots.isInstalling() && leader.member().equals(receiver));
     return new SpaceReport(
         state.self(),
-        level,
+        own.reportedLevel(),
         own.delaysWrites(),
         space.usedBytes(),
         space.freeBytes(),
         asked.map(leader -> snapshotBytesMax(own, leader)).orElse(own.stateBytesMax()),
         size.writtenBytes(),
-        own.history().fileBytes(retained),
+        own.history().fileBytes(own.measured().state().retainedBytes()),
         asked.isPresent());
   }
 
@@ -140,7 +133,7 @@ public final class SpaceGuard {
    */
   public boolean admitsEntries(long bytes) {
     SpacePlan own = plan;
-    if (own.limitsEntries() && !unmeasured.admits(bytes, own.space())) {
+    if (own.pausesEntries() || (own.limitsEntries() && !unmeasured.admits(bytes, own.space()))) {
       measure.run();
       return false;
     }
@@ -185,9 +178,15 @@ public final class SpaceGuard {
     return blockingMember().filter(full -> !full.isReclaiming()).map(SpaceGuard::diskFull);
   }
 
+  /** A full member serves for as long as it applies the log, unless the data has outgrown it. */
   private Optional<SpaceReport> blockingMember() {
+    SpacePlan own = plan;
     Optional<SpaceReport> voter = exchange.blockingVoter();
-    return plan.level().isFull() && voter.filter(full -> !full.isReclaiming()).isEmpty()
+    boolean cannotServe =
+        own.level() == SpaceReport.Level.OUTGROWN
+            || own.pausesEntries()
+            || (own.level().isFull() && own.measured().snapshots().isAwaited());
+    return cannotServe && voter.filter(full -> !full.isReclaiming()).isEmpty()
         ? Optional.of(reportFor(state.self()))
         : voter;
   }

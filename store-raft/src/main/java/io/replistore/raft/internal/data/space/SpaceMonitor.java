@@ -10,6 +10,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.LogThrottle;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
+import io.replistore.raft.internal.io.disk.ShrunkVolume;
 import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.io.IOException;
@@ -37,12 +38,16 @@ public final class SpaceMonitor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SpaceMonitor.class);
   private static final Duration RECHECK_DELAY = Duration.ofMillis(50);
 
+  /** The default request timeout. */
+  private static final long RECLAIM_NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
   private final MemberDisk disk;
   private final LocalState state;
   private final MemberContext context;
   private final MemberSnapshots snapshots;
   private final SpaceReclaimer reclaimer;
   private final SpaceReserve reserve;
+  private final ShrunkVolume shrunk;
   private final SpaceGuard guard;
   private final UsualCapacity capacity;
   private final Supplier<CompletableFuture<?>> compaction;
@@ -55,6 +60,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private final AtomicBoolean isReclaiming = new AtomicBoolean();
   private final AtomicInteger fruitlessRuns = new AtomicInteger();
   private volatile Space last = Space.unknown(0);
+  private volatile long reclaimBeganNanos;
   private volatile boolean isLow;
   private volatile boolean wasRejecting;
   private volatile boolean closed;
@@ -86,6 +92,7 @@ public final class SpaceMonitor implements AutoCloseable {
     this.compaction = compaction;
     this.executor = executor;
     reserve = new SpaceReserve(context.config().dataDirectory());
+    shrunk = new ShrunkVolume(context.config().dataDirectory());
     guard = new SpaceGuard(context, state, disk, snapshots, this::checkSoon);
     warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
     checking = state.duties().get(DutyKind.SPACE_CHECK);
@@ -117,6 +124,7 @@ public final class SpaceMonitor implements AutoCloseable {
   /** Measures before the Raft node starts, because entries can arrive before the first check. */
   public void start() {
     try {
+      var unusedSize = capacity.hasShrunk(disk.volumeBytes());
       last = measureSpace();
       var unused = plan(last);
     } catch (StoreException e) {
@@ -151,9 +159,17 @@ public final class SpaceMonitor implements AutoCloseable {
       return Space.unknown(stateBytes);
     }
     boolean isAmple = free.getAsLong() - stateBytes > Space.AMPLE_BYTES;
-    long used = isAmple ? stateBytes : disk.fileBytes() + reserve.bytes();
-    return new Space(
-        free.getAsLong(), used, stateBytes, isAmple ? Space.UNLIMITED : disk.volumeBytes());
+    if (isAmple) {
+      return new Space(free.getAsLong(), stateBytes, stateBytes, Space.UNLIMITED);
+    }
+    long used = disk.fileBytes() + reserve.bytes();
+    Space found = new Space(free.getAsLong(), used, stateBytes, disk.volumeBytes());
+    // A volume that was made smaller on purpose is the usual one after the next start with space.
+    shrunk.record(
+        capacity.hasShrunk(found.volumeBytes()) || (shrunk.isRecorded() && found.isTight()));
+    return shrunk.isRecorded()
+        ? new Space(free.getAsLong(), used, stateBytes, Space.UNLIMITED)
+        : found;
   }
 
   /** An idle member with ample space measures little. */
@@ -161,6 +177,7 @@ public final class SpaceMonitor implements AutoCloseable {
     boolean isKnown = space.freeBytes() != Space.UNLIMITED;
     // First, because the end of a run changes the rest.
     boolean isRunning = isReclaiming.get();
+    boolean isShort = space.isTight() && space.isLow();
     return new Measurement(
         space,
         isKnown && capacity.hasJustDropped(space.capacity(), state.ticker().nanos()),
@@ -168,11 +185,13 @@ public final class SpaceMonitor implements AutoCloseable {
         reclaimer.measureState(space.isTight()),
         new Measurement.Snapshots(
             context.config().snapshotLogBytes(),
-            space.isTight() && space.isLow() ? disk.obsoleteBytes() : 0,
+            isShort ? disk.logBytes() : 0,
+            isShort ? disk.obsoleteBytes() : 0,
             guard.awaitsSnapshot(),
             disk.isSnapshotTooLarge()),
         new Measurement.Reclaims(
             isRunning,
+            isRunning && state.ticker().nanos() - reclaimBeganNanos > RECLAIM_NANOS_MAX,
             reclaimer.isOutrun(),
             reclaimer.mayRunForMember(),
             fruitlessRuns.get(),
@@ -202,6 +221,7 @@ public final class SpaceMonitor implements AutoCloseable {
         report(plan.space());
       }
       case COMPACT, MERGE, RECLAIM, RECLAIM_FOR_MEMBER -> {
+        reclaimBeganNanos = state.ticker().nanos();
         isReclaiming.set(true);
         if (!Tasks.isTaken(executor, () -> reclaim(plan))) {
           isReclaiming.set(false);
@@ -302,9 +322,22 @@ public final class SpaceMonitor implements AutoCloseable {
     return last.isTight();
   }
 
+  /** Whether this member is full, and has failed to free space. */
+  public boolean isFull() {
+    SpacePlan plan = guard.plan();
+    return plan.level().isFull()
+        && (!plan.delaysWrites() || plan.measured().reclaims().isOverdue());
+  }
+
   /** The raised alarms with their texts. */
   public Map<Alarm, String> alarms() {
     Map<Alarm, String> alarms = new EnumMap<>(Alarm.class);
+    if (isFull()) {
+      alarms.put(
+          Alarm.NO_SPACE,
+          "the disk is full except for a reserve, so this member will soon fall behind, and the cluster will lose its redundancy: "
+              + describe(last));
+    }
     guard
         .rejection()
         .ifPresent(full -> alarms.put(Alarm.NO_SPACE, String.valueOf(full.getMessage())));

@@ -1,7 +1,6 @@
 package io.replistore.raft.internal.data.space;
 
 import io.replistore.core.codec.StoreSize;
-import io.replistore.core.storage.Table;
 import io.replistore.raft.internal.common.wire.SpaceReport.Level;
 
 /**
@@ -85,7 +84,21 @@ record SpacePlan(
 
   private static Level levelOf(Measurement now) {
     Level level = now.space().level(now.reserve().isReleased());
+    if (level == Level.OUTGROWN && (now.snapshots().isAwaited() || isStuckWithGarbage(now))) {
+      // This member cannot apply a delete, or needs none. The others must not wait for one.
+      return Level.FULL;
+    }
     return level == Level.AMPLE && now.snapshots().isTooLarge() ? Level.LIMITED : level;
+  }
+
+  /** Whether the volume is full only because a merge or a snapshot does not end. */
+  private static boolean isStuckWithGarbage(Measurement now) {
+    Space space = now.space();
+    long freedBySnapshot = now.snapshots().logBytes() + now.snapshots().obsoleteBytes();
+    return now.reclaims().isOverdue()
+        && canDeleteAll(now)
+        && (space.isMostlyGarbage(now.state().retainedBytes())
+            || space.without(freedBySnapshot).fitsReserve());
   }
 
   private int attemptsUntil(Measurement now) {
@@ -101,10 +114,9 @@ record SpacePlan(
   private static boolean canDeleteAll(Measurement now) {
     Space space = now.space();
     Measurement.State state = now.state();
-    long tombstones = Math.min(state.size().liveBytes() / 3, state.bytesOf(Table.INDEX) / 2 * 5);
     long tables = state.tableBytes().values().stream().mapToLong(Long::longValue).sum();
     long log = Math.min(space.logBytesMax(), now.snapshots().logBytesMax());
-    return !space.isTight() || tables + tombstones < space.capacity() - log;
+    return !space.isTight() || tables + state.tombstoneBytes() < space.capacity() - log;
   }
 
   /** Whether to create the reserve now. A full member thereby accepts puts again. */
@@ -186,6 +198,21 @@ record SpacePlan(
    */
   boolean delaysWrites() {
     return delaysWrites(measured, level, attempts);
+  }
+
+  /** The level that the other members go by. */
+  Level reportedLevel() {
+    boolean canServe =
+        !delaysWrites()
+            && !space().isExhausted()
+            && !measured.snapshots().isAwaited()
+            && canDeleteAll(measured);
+    return level == Level.FULL && canServe ? Level.CROWDED : level;
+  }
+
+  /** Whether more entries would take the space that the running merge or snapshot needs to end. */
+  boolean pausesEntries() {
+    return level == Level.FULL && action == Action.WAIT && space().isExhausted();
   }
 
   /** Whether the volume limits the entries that this member accepts. */

@@ -20,6 +20,20 @@ public final class UsualCapacity {
   @GuardedBy("this")
   private long seenNanos;
 
+  @GuardedBy("this")
+  private long largestVolumeBytes;
+
+  /**
+   * Records the size of the volume, and returns whether it was larger. Volumes that share a pool,
+   * as with ZFS or thin provisioning, shrink when other programs fill the pool.
+   */
+  synchronized boolean hasShrunk(long volumeBytes) {
+    if (volumeBytes != Space.UNLIMITED) {
+      largestVolumeBytes = Math.max(largestVolumeBytes, volumeBytes);
+    }
+    return !Space.isMostOf(volumeBytes, largestVolumeBytes);
+  }
+
   /** Records {@code capacity}, and returns whether it has dropped within the grace period. */
   synchronized boolean hasJustDropped(long capacity, long nowNanos) {
     boolean hasDropped = capacity < bytes / DROP_FACTOR;

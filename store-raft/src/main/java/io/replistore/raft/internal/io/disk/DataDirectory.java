@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * log        Raft's log
  * meta       Raft's term and vote, and the markers of Quarantine and Standing
  * snapshot   the last snapshot
- * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also DutyFile, UpgradeFile and SpaceReserve
+ * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also DutyFile, UpgradeFile, SpaceReserve and ShrunkVolume
  * state      the data
  * </pre>
  *
@@ -253,8 +253,13 @@ final class DataDirectory implements AutoCloseable {
   private void clearStaging() throws IOException {
     List<String> kept =
         identity.version() == ClusterVersion.CURRENT
-            ? List.of(SpaceReserve.NAME, DutyFile.NAME, DutyFile.OVERLAP)
-            : List.of(SpaceReserve.NAME, DutyFile.NAME, DutyFile.OVERLAP, UpgradeFile.NAME);
+            ? List.of(SpaceReserve.NAME, ShrunkVolume.NAME, DutyFile.NAME, DutyFile.OVERLAP)
+            : List.of(
+                SpaceReserve.NAME,
+                ShrunkVolume.NAME,
+                DutyFile.NAME,
+                DutyFile.OVERLAP,
+                UpgradeFile.NAME);
     if (kept.stream().map(stagingDirectory()::resolve).noneMatch(Files::exists)) {
       DurableFiles.deleteTree(stagingDirectory());
       return;

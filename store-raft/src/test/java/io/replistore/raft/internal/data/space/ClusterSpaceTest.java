@@ -34,6 +34,16 @@ class ClusterSpaceTest {
   }
 
   @Test
+  void voterThatStillHasItsReserve_blocksWritesOnlyIfMostVotersAreFull() {
+    SpaceReport crowded = report(A, Level.CROWDED);
+
+    assertThat(cluster(Set.of(B), crowded).blockingVoter()).isEmpty();
+    assertThat(cluster(Set.of(), crowded, report(B, Level.CROWDED)).blockingVoter()).isPresent();
+    assertThat(PeerCall.SPACE.decodeRequest(PeerCall.SPACE.encodeRequest(crowded)))
+        .isEqualTo(crowded);
+  }
+
+  @Test
   void fullLearnerAndSilentVoters_blockNoWrites() {
     assertThat(cluster(Set.of(A, B), report(LEARNER, Level.OUTGROWN)).blockingVoter()).isEmpty();
   }

@@ -31,6 +31,7 @@ final class Situation {
   boolean wasPinned;
 
   boolean isReclaiming;
+  boolean isOverdue;
   boolean isOutrun;
   int fruitlessRuns;
   boolean isSnapshotAwaited;
@@ -99,9 +100,10 @@ final class Situation {
             bytes(pinned),
             true),
         new Measurement.Snapshots(
-            bytes(256), bytes(obsolete), isSnapshotAwaited, isSnapshotTooLarge),
+            bytes(256), bytes(log), bytes(obsolete), isSnapshotAwaited, isSnapshotTooLarge),
         new Measurement.Reclaims(
             isReclaiming,
+            isOverdue,
             isOutrun,
             true,
             fruitlessRuns,

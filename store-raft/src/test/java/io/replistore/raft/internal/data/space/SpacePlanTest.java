@@ -32,6 +32,14 @@ class SpacePlanTest {
     return new Row(name, expected, List.of(first));
   }
 
+  private static Consumer<Situation> hanging(long data, long log) {
+    return s -> {
+      s.data(data).log = log;
+      s.alone().isReclaiming = true;
+      s.isOverdue = true;
+    };
+  }
+
   static Stream<Row> levels() {
     return Stream.of(
         row("a large volume limits nothing", "AMPLE NONE", LARGE_VOLUME),
@@ -43,7 +51,18 @@ class SpacePlanTest {
         row("data that takes the headroom", "OUTGROWN NONE", s -> s.data(850).alone()),
         row("a released reserve keeps the member full", "OUTGROWN NONE", s -> s.data(850).alone())
             .then(s -> {}),
-        row("another program has filled the volume", "FULL NONE", s -> s.data(300).leftWith(30)),
+        row("another program has filled the volume", "CROWDED NONE", s -> s.data(300).leftWith(30)),
+        row(
+            "another program has also taken the reserve",
+            "FULL NONE",
+            s -> s.data(300).leftWith(5)),
+        row(
+            "a member that awaits a snapshot cannot apply a delete",
+            "FULL NONE",
+            s -> s.data(850).alone().isSnapshotAwaited = true),
+        row("a snapshot hangs beside little data", "FULL WAIT, writes wait", hanging(10, 850)),
+        row("a snapshot hangs beside much data", "FULL WAIT, writes wait", hanging(500, 350)),
+        row("a snapshot of too much data is slow", "OUTGROWN WAIT, writes wait", hanging(840, 10)),
         row(
             "the tombstones of many small keys would not fit",
             "OUTGROWN NONE",
@@ -137,7 +156,11 @@ class SpacePlanTest {
   void plan(Row row) {
     SpacePlan plan = Situation.planAfter(row.measurements());
 
-    assertThat(plan.level() + " " + plan.action() + (plan.delaysWrites() ? ", writes wait" : ""))
+    assertThat(
+            plan.reportedLevel()
+                + " "
+                + plan.action()
+                + (plan.delaysWrites() ? ", writes wait" : ""))
         .isEqualTo(row.expected());
   }
 }

@@ -34,7 +34,8 @@ public final class LeaderFitness {
     APPLY("applying entries"),
     LOG_WRITE("writing the Raft log"),
     LOG_READ("reading the Raft log"),
-    NETWORK("reaching the other voters");
+    NETWORK("reaching the other voters"),
+    SPACE("finding disk space");
 
     private final String activity;
 
@@ -88,7 +89,7 @@ public final class LeaderFitness {
   private volatile Finding measured = new Finding(0, Cause.APPLY);
   private volatile long sampledNanos;
   private volatile boolean isSick;
-  private volatile boolean isNetworkSlow;
+  private volatile Optional<Cause> handicap = Optional.empty();
   private volatile long rememberedNanos;
   private volatile long resignedNanos;
 
@@ -103,8 +104,9 @@ public final class LeaderFitness {
   /** The current delay. */
   public Finding now() {
     Finding own = measured();
-    return isNetworkSlow && own.nanos() < UNFIT_NANOS
-        ? new Finding(UNFIT_NANOS, Cause.NETWORK)
+    Optional<Cause> other = handicap;
+    return other.isPresent() && own.nanos() < UNFIT_NANOS
+        ? new Finding(UNFIT_NANOS, other.get())
         : own;
   }
 
@@ -143,9 +145,9 @@ public final class LeaderFitness {
     return isSick ? Optional.of(cause) : Optional.empty();
   }
 
-  /** Whether this member, as the leader, has no quorum of voters that it reaches reliably. */
-  public void setNetworkSlow(boolean isSlow) {
-    isNetworkSlow = isSlow;
+  /** Makes this member unfit for a cause that shows in no wait yet, or ends that. */
+  public void setHandicap(Optional<Cause> cause) {
+    handicap = cause;
   }
 
   /**
