@@ -144,7 +144,8 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
   /** A member that has outgrown its volume before it could create a reserve is full too. */
   SpaceReport.Level level(boolean isReserveReleased) {
     boolean ownsVolume = isMostOf(capacity(), volumeBytes);
-    if (isReserveReleased || (ownsVolume && freeBytes < headroomBytes() / 3)) {
+    boolean hasShrunk = volumeBytes == UNLIMITED;
+    if (isReserveReleased || ((ownsVolume || hasShrunk) && freeBytes < headroomBytes() / 3)) {
       return ownsVolume ? SpaceReport.Level.OUTGROWN : SpaceReport.Level.FULL;
     }
     return spare() > AMPLE_BYTES ? SpaceReport.Level.AMPLE : SpaceReport.Level.LIMITED;

@@ -133,7 +133,7 @@ public final class SpaceGuard {
    */
   public boolean admitsEntries(long bytes) {
     SpacePlan own = plan;
-    if (own.pausesEntries() || (own.limitsEntries() && !unmeasured.admits(bytes, own.space()))) {
+    if (pausesEntries(own) || (own.limitsEntries() && !unmeasured.admits(bytes, own.space()))) {
       measure.run();
       return false;
     }
@@ -142,6 +142,11 @@ public final class SpaceGuard {
       unmeasured.onAccepted(bytes);
     }
     return isAdmitted;
+  }
+
+  /** While the cluster rejects puts, the remaining entries are those that free space. */
+  private boolean pausesEntries(SpacePlan own) {
+    return own.pausesEntries() && exchange.blockingVoter().isEmpty();
   }
 
   private boolean admitsLog(SpacePlan own, long bytes) {
@@ -184,7 +189,7 @@ public final class SpaceGuard {
     Optional<SpaceReport> voter = exchange.blockingVoter();
     boolean cannotServe =
         own.level() == SpaceReport.Level.OUTGROWN
-            || own.pausesEntries()
+            || pausesEntries(own)
             || (own.level().isFull() && own.measured().snapshots().isAwaited());
     return cannotServe && voter.filter(full -> !full.isReclaiming()).isEmpty()
         ? Optional.of(reportFor(state.self()))

@@ -254,8 +254,9 @@ public final class SpaceMonitor implements AutoCloseable {
       if (!reserve.isReleased()) {
         holdReserve(plan.measured());
       }
+      long compacted = state.store().meta().compactRevision();
       compaction.get().join();
-      freeFiles(plan.action());
+      freeFiles(plan.action(), state.store().meta().compactRevision() > compacted);
       Space after = measureSpace();
       holdReserve(measure(after));
       report(after);
@@ -279,8 +280,9 @@ public final class SpaceMonitor implements AutoCloseable {
     }
   }
 
-  private void freeFiles(SpacePlan.Action planned) {
-    SpacePlan.Action afterCompaction = SpacePlan.actionForFiles(measure(measureSpace()));
+  private void freeFiles(SpacePlan.Action planned, boolean hasCompacted) {
+    SpacePlan.Action afterCompaction =
+        hasCompacted ? SpacePlan.actionForFiles(measure(measureSpace())) : planned;
     switch (Collections.max(List.of(planned, afterCompaction))) {
       case RECLAIM_FOR_MEMBER -> reclaimer.runForMember(this::measureSpace);
       case RECLAIM -> reclaimer.run(this::measureSpace);

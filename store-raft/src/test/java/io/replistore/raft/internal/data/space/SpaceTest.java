@@ -65,6 +65,9 @@ class SpaceTest {
     assertThat(new Space(4 * MIB, 124 * MIB, 99 * MIB, 128 * MIB).level(false))
         .as("without a reserve")
         .isEqualTo(SpaceReport.Level.OUTGROWN);
+    assertThat(new Space(4 * MIB, 124 * MIB, 99 * MIB, Space.UNLIMITED).level(false))
+        .as("on a volume that has shrunk")
+        .isEqualTo(SpaceReport.Level.FULL);
   }
 
   @Test
