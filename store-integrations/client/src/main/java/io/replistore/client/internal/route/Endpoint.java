@@ -433,7 +433,9 @@ public final class Endpoint {
     ticket = probe.ticket();
     cluster = new ClusterIdentity(last.getClusterId(), ticket == null ? 0 : ticket.history());
     misses = 0;
-    backoff.reset();
+    if (!isUnready) {
+      backoff.reset(); // Otherwise the search goes on, and must not get faster.
+    }
     return observer.onProbed(this, last, floor, isLinearizable) && !isLinearizable
         ? probeOnce(over, true)
         : CompletableFuture.completedFuture(null);

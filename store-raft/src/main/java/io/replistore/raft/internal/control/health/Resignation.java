@@ -75,7 +75,7 @@ public final class Resignation {
             TimeUnit.NANOSECONDS.toMillis(own.nanos()));
       }
       handover.prepareAndWait(term);
-      resign(running, fitter, isRetry);
+      resign(running, term, fitter, isRetry);
     } finally {
       pauseNanos =
           Math.min(
@@ -92,14 +92,16 @@ public final class Resignation {
    * first entry of its term, and a transfer times out if this member cannot read the missing
    * entries. An election needs neither, but only helps if another member can win it.
    */
-  private void resign(JRaftNode running, List<Successor> fitter, boolean hasTransferFailed) {
+  private void resign(JRaftNode running, long term, List<Successor> fitter, boolean isRetry) {
     Successor best = fitter.get(0);
     boolean canAnotherWin =
         best.entriesMissing() == 0 || fitter.size() > context.members().voters().size() / 2;
     boolean isTransferring =
-        !(hasTransferFailed && canAnotherWin)
+        !(isRetry && canAnotherWin)
             && running.transferToAnyOf(fitter.stream().map(Successor::id).toList());
-    if (!isTransferring && canAnotherWin) {
+    // Another transfer or a membership change gets the time until the retry to end.
+    boolean mayElect = isRetry || (running.isLeading() && !context.leadership().view().isLeading());
+    if (!isTransferring && canAnotherWin && mayElect && running.node().leadingTerm() == term) {
       running.startElectionAt(best.id());
     }
   }

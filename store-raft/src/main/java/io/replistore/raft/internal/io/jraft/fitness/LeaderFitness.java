@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /**
  * How fit this member is to lead, as one duration: how long it keeps requests waiting on its own
  * account. Callers take the samples, on the threads that handle heartbeats. The result therefore
- * depends on no thread that uses the disk, and needs no timer. Any thread; no method blocks.
+ * does not depend on the apply thread, and needs no timer. Any thread.
  */
 public final class LeaderFitness {
   /** From this delay, a member campaigns late and is the last choice as a successor. */
@@ -21,7 +21,9 @@ public final class LeaderFitness {
   private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
 
   /** Some faults show only in a leader, and would otherwise be forgotten with the leadership. */
-  private static final long MEMORY_NANOS = Duration.ofMinutes(10).toNanos();
+  private static final long MEMORY_NANOS_MIN = Duration.ofSeconds(30).toNanos();
+
+  private static final long MEMORY_NANOS_MAX = Duration.ofMinutes(10).toNanos();
 
   /** A member that is unfit for this long is sick, unless it is working off a backlog. */
   private static final long SICK_NANOS = Duration.ofSeconds(5).toNanos();
@@ -92,6 +94,7 @@ public final class LeaderFitness {
   private volatile Optional<Cause> handicap = Optional.empty();
   private volatile long rememberedNanos;
   private volatile long resignedNanos;
+  private volatile long memoryNanos;
 
   public LeaderFitness(Ticker ticker, Supplier<Progress> progress, LogReads reads) {
     this.ticker = ticker;
@@ -159,17 +162,21 @@ public final class LeaderFitness {
   }
 
   private long remembered() {
-    return rememberedNanos > 0 && ticker.nanos() - resignedNanos < MEMORY_NANOS
+    return rememberedNanos > 0 && ticker.nanos() - resignedNanos < memoryNanos
         ? rememberedNanos
         : 0;
   }
 
   /**
-   * Remembers the delay. The limit doubles with each resignation: one long hang that has ended must
-   * not keep the next sick leader from resigning.
+   * Remembers the delay, briefly and up to a limit, because a fault that has ended must not keep
+   * the next sick leader from resigning. Both double while the resignations recur.
    */
   public void onResigned(long delayNanos) {
-    rememberedNanos = Math.min(delayNanos, Math.max(Delay.DEBT_NANOS_MAX, 2 * remembered()));
-    resignedNanos = ticker.nanos();
+    long nanos = ticker.nanos();
+    boolean recurs = rememberedNanos > 0 && nanos - resignedNanos < memoryNanos + MEMORY_NANOS_MAX;
+    rememberedNanos =
+        Math.min(delayNanos, Math.max(Delay.DEBT_NANOS_MAX, recurs ? 2 * rememberedNanos : 0));
+    memoryNanos = recurs ? Math.min(2 * memoryNanos, MEMORY_NANOS_MAX) : MEMORY_NANOS_MIN;
+    resignedNanos = nanos;
   }
 }

@@ -100,16 +100,19 @@ class LeaderFitnessTest {
   }
 
   @Test
-  void resignation_isReportedForTenMinutes_withALimitThatDoubles() {
+  void resignation_isReportedBrieflyAndUpToALimit_whichDoubleWhenItRecurs() {
     long hour = Duration.ofHours(1).toNanos();
 
     fitness.onResigned(hour);
     assertThat(fitness.now().nanos()).isZero();
     assertThat(fitness.expectedNanos()).isEqualTo(Duration.ofSeconds(3).toNanos());
-    fitness.onResigned(hour);
-    assertThat(fitness.expectedNanos()).isEqualTo(Duration.ofSeconds(6).toNanos());
+    ticker.advance(Duration.ofSeconds(30));
+    assertThat(fitness.expectedNanos()).isZero();
 
-    ticker.advance(Duration.ofMinutes(10));
+    fitness.onResigned(hour);
+    ticker.advance(Duration.ofSeconds(59));
+    assertThat(fitness.expectedNanos()).isEqualTo(Duration.ofSeconds(6).toNanos());
+    ticker.advance(Duration.ofSeconds(1));
     assertThat(fitness.expectedNanos()).isZero();
   }
 
