@@ -118,11 +118,11 @@ record NodeWiring(
     created.guardHistory(history);
     created.guardSpace(space::admitsEntries);
     created.refreshSnapshotsBy(snapshots::refresh);
-    created.reportFitness(node.fitness()::expectedNanos);
+    created.fitness().reportOwn(node.fitness()::expectedNanos);
     client.guardHistory(history);
     client.observeHeartbeats(
         (from, response) -> {
-          created.onHeartbeatResponse(from, response);
+          created.fitness().onResponse(from, response);
           control.resignation().check();
         });
     clusterId.onLoaded(

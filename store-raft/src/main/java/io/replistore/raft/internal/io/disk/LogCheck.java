@@ -114,7 +114,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
   /** The node calls this after it has opened the log. */
   @Override
   public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
-    return new VoteFile(directory, logTerm, listener::onFailure);
+    return new VoteFile(directory, logTerm, listener);
   }
 
   private boolean isNew(long snapshotIndex) {

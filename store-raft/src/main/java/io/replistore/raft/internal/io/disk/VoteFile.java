@@ -6,10 +6,10 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataLostException;
 import io.replistore.api.error.StorageException;
-import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.jraft.VoteStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
@@ -19,7 +19,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,7 +49,7 @@ final class VoteFile implements VoteStorage {
   private final DataDirectory directory;
   private final Path file;
   private final long logTerm;
-  private final Consumer<StoreException> onFailure;
+  private final MemberDisk.LogListener listener;
   private volatile Vote vote = new Vote(0, PeerId.emptyPeer());
   private volatile Ballot ballot = new Ballot(0, PeerId::emptyPeer);
 
@@ -73,13 +72,13 @@ final class VoteFile implements VoteStorage {
    * The vote file of the member in {@code directory}, which is also notified of each term.
    *
    * @param logTerm the term of the last log entry
-   * @param onFailure notified when the file cannot be written
+   * @param listener notified of each write, and of its failure
    */
-  VoteFile(DataDirectory directory, long logTerm, Consumer<StoreException> onFailure) {
+  VoteFile(DataDirectory directory, long logTerm, MemberDisk.LogListener listener) {
     this.directory = directory;
     this.logTerm = logTerm;
     this.file = directory.metaDirectory().resolve(NAME);
-    this.onFailure = onFailure;
+    this.listener = listener;
   }
 
   /** Writes the vote file of a closed member that is in {@code term} and has not voted in it. */
@@ -182,6 +181,7 @@ final class VoteFile implements VoteStorage {
     if (next.term() == vote.term() && next.peer().equals(vote.peer())) {
       return true;
     }
+    listener.onBlocking(true);
     try {
       DurableFiles.replace(file, next.text().getBytes(UTF_8));
       directory.note(term);
@@ -191,12 +191,14 @@ final class VoteFile implements VoteStorage {
       fail(new StorageException("cannot write the vote file", e));
     } catch (StorageException e) {
       fail(e);
+    } finally {
+      listener.onBlocking(false);
     }
     return false;
   }
 
   private void fail(StorageException cause) {
     hasFailed = true;
-    onFailure.accept(cause);
+    listener.onFailure(cause);
   }
 }

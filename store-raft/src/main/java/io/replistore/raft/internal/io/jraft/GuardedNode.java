@@ -1,11 +1,9 @@
 package io.replistore.raft.internal.io.jraft;
 
-import io.replistore.api.cluster.MemberId;
 import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.common.leaderlease.LeaderLease;
 import io.replistore.raft.internal.common.leaderlease.VoteGuard;
 import io.replistore.raft.internal.common.wire.CommitPoint;
-import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
@@ -36,14 +34,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** A jraft node with stricter rules for votes and linearizable reads. */
 public final class GuardedNode extends NodeImpl {
-  /** A fit voter has started its election within this many election timeouts. */
-  private static final int TIMEOUTS_BEFORE_LATE_CAMPAIGN = 4;
-
   /** Much longer than a healthy node holds its lock. */
   private static final long BUSY_MILLIS_MAX = 500;
 
@@ -57,12 +51,7 @@ public final class GuardedNode extends NodeImpl {
   private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
   private final Object adjusting = new Object();
-  private final ReportedDelays delays = new ReportedDelays();
-  private volatile LongSupplier ownDelayNanos = () -> 0;
-
-  /** When this node last exchanged a heartbeat, as a follower or as the leader. */
-  private volatile long heartbeatNanos;
-
+  private final FitnessReports fitness;
   private volatile boolean isVoter = true;
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
@@ -86,7 +75,7 @@ public final class GuardedNode extends NodeImpl {
     this.guard = guard;
     this.lease = lease;
     this.electionTimeout = electionTimeout;
-    heartbeatNanos = electionTimeout.now();
+    fitness = new FitnessReports(electionTimeout);
     // The thread that detects the change must not block on the node's lock.
     electionTimeout.whenChanged(
         () -> {
@@ -177,19 +166,8 @@ public final class GuardedNode extends NodeImpl {
     hasSpace = fits;
   }
 
-  /** Reports {@code delayNanos} to the leader, and campaigns late while it is long. */
-  public void reportFitness(LongSupplier delayNanos) {
-    ownDelayNanos = delayNanos;
-  }
-
-  /** Called with each response to a heartbeat of this leader, before the node handles it. */
-  public void onHeartbeatResponse(MemberId from, Message response) {
-    heartbeatNanos = electionTimeout.now();
-    delays.onResponse(from, response);
-  }
-
-  ReportedDelays delays() {
-    return delays;
+  public FitnessReports fitness() {
+    return fitness;
   }
 
   /** {@code refresh} starts a snapshot if the last one is outdated, without blocking. */
@@ -257,8 +235,7 @@ public final class GuardedNode extends NodeImpl {
       // A commit notice can overtake its entry, if another thread was still sending that.
       received.expect(new CommitPoint(request.getCommittedIndex(), request.getTerm()));
     }
-    heartbeatNanos = electionTimeout.now();
-    return ReportedDelays.tag(respondWithoutEntries(request, done), ownDelayNanos.getAsLong());
+    return fitness.addOwn(respondWithoutEntries(request, done));
   }
 
   private Message respondWithoutEntries(AppendEntriesRequest request, RpcRequestClosure done) {
@@ -473,7 +450,7 @@ public final class GuardedNode extends NodeImpl {
       // The leader was cleared when the pre-vote began, so it has contacted this node since.
       return;
     }
-    if (response.getGranted() && isLeavingTheElectionToOthers()) {
+    if (response.getGranted() && fitness.leavesTheElectionToOthers()) {
       return;
     }
     if (guard.isEmpty()) {
@@ -488,13 +465,6 @@ public final class GuardedNode extends NodeImpl {
               return true;
             },
             () -> false);
-  }
-
-  /** An unfit member campaigns only after the others have had their chance. */
-  private boolean isLeavingTheElectionToOthers() {
-    return ownDelayNanos.getAsLong() >= LeaderFitness.DOUBTFUL_NANOS
-        && electionTimeout.now() - heartbeatNanos
-            < TIMEOUTS_BEFORE_LATE_CAMPAIGN * electionTimeout.timeout().toNanos();
   }
 
   /**

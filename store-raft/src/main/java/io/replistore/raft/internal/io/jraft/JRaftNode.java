@@ -209,7 +209,7 @@ public final class JRaftNode implements AutoCloseable {
   public List<Successor> successors(List<MemberId> voters) {
     return voters.stream()
         .filter(id -> !id.equals(members.self()) && isResponding(id))
-        .map(id -> new Successor(id, node.delays().nanosOf(id), entriesMissingAt(id)))
+        .map(id -> new Successor(id, node.fitness().nanosOf(id), entriesMissingAt(id)))
         .sorted(Successor.BEST_FIRST)
         .toList();
   }

@@ -47,8 +47,10 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     /** Entries were written and synced, which took {@code nanos}. */
     default void onSynced(long nanos) {}
 
-    /** The calling thread begins to read an entry from the disk, or has ended with any result. */
-    default void onReading(boolean isReading) {}
+    /**
+     * The calling thread begins to read an entry or to save a vote, or has ended with any result.
+     */
+    default void onBlocking(boolean isBlocking) {}
   }
 
   /** The entry that represents the cluster's initial state; 0 if it started empty. */
@@ -144,6 +146,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
 
   /** The size of the files of one table of the state. */
   default long tableBytes(Table table) {
+    return 0;
+  }
+
+  /** The part of {@link #tableBytes} that is keys; an estimate. Blocks; any thread. */
+  default long keyBytes(Table table) {
     return 0;
   }
 

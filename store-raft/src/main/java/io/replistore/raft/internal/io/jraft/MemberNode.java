@@ -11,8 +11,8 @@ import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.Prober;
+import io.replistore.raft.internal.io.jraft.fitness.DiskCalls;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
-import io.replistore.raft.internal.io.jraft.fitness.LogReads;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,7 +33,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
   private final Predicate<MemberRemovedException> onObsolete;
   private final AtomicBoolean isRemoved = new AtomicBoolean();
   private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
-  private final LogReads logReads = new LogReads();
+  private final DiskCalls diskCalls = new DiskCalls();
   private final LeaderFitness fitness;
   private volatile @Nullable JRaftNode started;
   private volatile SyncTimes syncTimes = SyncTimes.FAST;
@@ -45,7 +45,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     this.onObsolete = onObsolete;
     this.context = context;
     this.state = state;
-    fitness = new LeaderFitness(context.ticker(), this::progress, logReads);
+    fitness = new LeaderFitness(context.ticker(), this::progress, diskCalls);
   }
 
   public void onStarted(JRaftNode node) {
@@ -229,11 +229,11 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
       }
 
       @Override
-      public void onReading(boolean isReading) {
-        if (isReading) {
-          logReads.onBegin(context.ticker().nanos());
+      public void onBlocking(boolean isBlocking) {
+        if (isBlocking) {
+          diskCalls.onBegin(context.ticker().nanos());
         } else {
-          logReads.onEnd(context.ticker().nanos());
+          diskCalls.onEnd(context.ticker().nanos());
         }
       }
     };

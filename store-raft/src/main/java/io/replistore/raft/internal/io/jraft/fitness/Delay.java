@@ -13,7 +13,7 @@ final class Delay {
   static final long DEBT_NANOS_MAX = Duration.ofSeconds(3).toNanos();
 
   /** A shorter wait is normal under load. */
-  private static final long LATE_NANOS = Duration.ofMillis(300).toNanos();
+  static final long LATE_NANOS = Duration.ofMillis(300).toNanos();
 
   /** So that one pause of the process is not enough. */
   private static final long SAMPLE_NANOS_MAX = Duration.ofSeconds(1).toNanos();

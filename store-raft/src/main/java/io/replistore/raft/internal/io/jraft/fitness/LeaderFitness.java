@@ -25,17 +25,14 @@ public final class LeaderFitness {
 
   private static final long MEMORY_NANOS_MAX = Duration.ofMinutes(10).toNanos();
 
-  /** A member that is unfit for this long is sick, unless it is working off a backlog. */
+  /** A member that makes no progress for most of this time is sick. */
   private static final long SICK_NANOS = Duration.ofSeconds(5).toNanos();
-
-  /** The entries and keys that even a slow member applies within {@link #SICK_NANOS}. */
-  private static final long WORK_MIN = 100;
 
   /** What keeps requests waiting. */
   public enum Cause {
     APPLY("applying entries"),
     LOG_WRITE("writing the Raft log"),
-    LOG_READ("reading the Raft log"),
+    DISK_CALL("reading the Raft log or saving a vote"),
     NETWORK("reaching the other voters"),
     SPACE("finding disk space");
 
@@ -70,7 +67,7 @@ public final class LeaderFitness {
 
   private final Ticker ticker;
   private final Supplier<Progress> progress;
-  private final LogReads reads;
+  private final DiskCalls calls;
 
   @GuardedBy("this")
   private final Backlog unapplied = new Backlog();
@@ -81,12 +78,15 @@ public final class LeaderFitness {
   @GuardedBy("this")
   private final Delay delay = new Delay();
 
-  /** Since when the member has been unfit without doing much, and its work by then. */
+  /** Like {@link #delay}, but only pauses of the apply thread count, and not its backlog. */
   @GuardedBy("this")
-  private long stuckNanos;
+  private final Delay stuck = new Delay();
 
   @GuardedBy("this")
-  private long workWhenStuck;
+  private final Backlog pause = new Backlog();
+
+  @GuardedBy("this")
+  private long stuckSinceNanos;
 
   private volatile Finding measured = new Finding(0, Cause.APPLY);
   private volatile long sampledNanos;
@@ -96,12 +96,12 @@ public final class LeaderFitness {
   private volatile long resignedNanos;
   private volatile long memoryNanos;
 
-  public LeaderFitness(Ticker ticker, Supplier<Progress> progress, LogReads reads) {
+  public LeaderFitness(Ticker ticker, Supplier<Progress> progress, DiskCalls calls) {
     this.ticker = ticker;
     this.progress = progress;
-    this.reads = reads;
+    this.calls = calls;
     sampledNanos = ticker.nanos();
-    stuckNanos = sampledNanos;
+    stuckSinceNanos = sampledNanos;
   }
 
   /** The current delay. */
@@ -125,24 +125,26 @@ public final class LeaderFitness {
     Progress log = progress.get();
     long apply = unapplied.ageNanos(log.applied(), log.committed(), nanos);
     long write = unwritten.ageNanos(log.written(), log.last(), nanos);
-    long read = reads.takeLongestNanos(nanos);
-    long wait = Math.max(apply, Math.max(write, read));
-    long delayNanos = delay.with(wait, nanos - sampledNanos);
+    long call = calls.takeLongestNanos(nanos);
+    long wait = Math.max(apply, Math.max(write, call));
+    long elapsed = nanos - sampledNanos;
+    long delayNanos = delay.with(wait, elapsed);
     sampledNanos = nanos;
 
-    Cause longest = wait == apply ? Cause.APPLY : wait == write ? Cause.LOG_WRITE : Cause.LOG_READ;
+    Cause longest = wait == apply ? Cause.APPLY : wait == write ? Cause.LOG_WRITE : Cause.DISK_CALL;
     Cause cause = delayNanos > measured.nanos() ? longest : measured.cause();
     measured = new Finding(delayNanos, cause);
 
-    boolean isCatchingUp = cause == Cause.APPLY && log.work() - workWhenStuck >= WORK_MIN;
-    if (delayNanos < DOUBTFUL_NANOS || isCatchingUp) {
-      stuckNanos = nanos;
-      workWhenStuck = log.work();
+    long nextStep = log.work() + (log.applied() < log.committed() ? 1 : 0);
+    long paused = pause.ageNanos(log.work(), nextStep, nanos);
+    long stuckNanos = stuck.with(Math.max(paused, Math.max(write, call)), elapsed);
+    if (stuckNanos < UNFIT_NANOS) {
+      stuckSinceNanos = nanos;
     }
-    isSick = nanos - stuckNanos >= SICK_NANOS && (isSick || delayNanos >= UNFIT_NANOS);
+    isSick = nanos - stuckSinceNanos >= SICK_NANOS || (isSick && stuckNanos >= DOUBTFUL_NANOS);
   }
 
-  /** What has kept this member unfit for several seconds; empty if nothing has. */
+  /** What has kept this member stuck for several seconds; empty while it only has much work. */
   public Optional<Cause> sickness() {
     Cause cause = measured().cause();
     return isSick ? Optional.of(cause) : Optional.empty();

@@ -16,8 +16,12 @@ public record Successor(MemberId id, long delayNanos, long entriesMissing) {
               one -> one.delayNanos < LeaderFitness.DOUBTFUL_NANOS ? 0 : one.delayNanos)
           .thenComparingLong(Successor::entriesMissing);
 
-  /** Whether it is so much fitter than a leader with that delay that a transfer pays off. */
+  /**
+   * Whether it is so much fitter than a leader with that delay that a transfer pays off. The debts
+   * of equally slow members differ by chance, so only a single long wait is compared by its ratio.
+   */
   public boolean isFitterThan(long leaderDelayNanos) {
-    return delayNanos <= leaderDelayNanos / 2;
+    return delayNanos < Delay.LATE_NANOS
+        || (leaderDelayNanos > Delay.DEBT_NANOS_MAX && delayNanos <= leaderDelayNanos / 2);
   }
 }

@@ -16,7 +16,7 @@ class LeaderFitnessTest {
   private static final Duration HEARTBEAT = Duration.ofMillis(125);
 
   private final ManualTicker ticker = new ManualTicker();
-  private final LogReads reads = new LogReads();
+  private final DiskCalls reads = new DiskCalls();
   private long last;
   private long written;
   private long applied;
@@ -58,7 +58,7 @@ class LeaderFitnessTest {
 
   @Test
   void logWriteHangs_whileTheOthersCommit_isUnfit() {
-    assertThat(delayAfter(7, () -> applied = last += 1_000)).isGreaterThan(UNFIT_NANOS);
+    assertThat(delayAfter(8, () -> applied = last += 1_000)).isGreaterThan(UNFIT_NANOS);
     assertThat(fitness.sickness()).contains(Cause.LOG_WRITE);
   }
 
@@ -67,7 +67,7 @@ class LeaderFitnessTest {
     reads.onBegin(ticker.nanos());
 
     assertThat(delayAfter(3, () -> {})).isGreaterThan(UNFIT_NANOS);
-    assertThat(fitness.now().cause()).isEqualTo(Cause.LOG_READ);
+    assertThat(fitness.now().cause()).isEqualTo(Cause.DISK_CALL);
   }
 
   @Test
@@ -88,6 +88,16 @@ class LeaderFitnessTest {
 
     assertThat(delayAfter(30, () -> steps += 100)).isGreaterThan(UNFIT_NANOS);
     assertThat(fitness.sickness()).isEmpty();
+  }
+
+  @Test
+  void applyWaitsForEachBatch_isSickHoweverLargeTheBatchesAre() {
+    for (int i = 0; i < 8; i++) {
+      delayAfter(1, () -> written = last += 1_000);
+      applied = last - 1;
+    }
+
+    assertThat(fitness.sickness()).contains(Cause.APPLY);
   }
 
   @Test
@@ -114,6 +124,15 @@ class LeaderFitnessTest {
     assertThat(fitness.expectedNanos()).isEqualTo(Duration.ofSeconds(6).toNanos());
     ticker.advance(Duration.ofSeconds(1));
     assertThat(fitness.expectedNanos()).isZero();
+  }
+
+  @Test
+  void successor_withADebtOfItsOwn_isFitterOnlyThanALeaderThatHangs() {
+    Successor lucky = new Successor(MemberId.of("a"), DOUBTFUL_NANOS, 0);
+
+    assertThat(lucky.isFitterThan(Delay.DEBT_NANOS_MAX)).isFalse();
+    assertThat(lucky.isFitterThan(Delay.DEBT_NANOS_MAX + 1)).isTrue();
+    assertThat(new Successor(lucky.id(), 0, 0).isFitterThan(UNFIT_NANOS)).isTrue();
   }
 
   @Test

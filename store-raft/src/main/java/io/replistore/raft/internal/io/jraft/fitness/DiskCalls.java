@@ -4,17 +4,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Times the reads from the log's files, including those that never return. Any thread. */
-public final class LogReads {
+/**
+ * Times the reads of the log and the writes of the vote, including those that never return. Any
+ * thread.
+ */
+public final class DiskCalls {
   private final Map<Thread, Long> beganNanos = new ConcurrentHashMap<>();
   private final AtomicLong longestNanos = new AtomicLong();
 
-  /** The calling thread begins a read. */
+  /** The calling thread begins a call. */
   public void onBegin(long nanos) {
     beganNanos.put(Thread.currentThread(), nanos);
   }
 
-  /** The read of the calling thread has ended, with any result. */
+  /** The call of the calling thread has ended, with any result. */
   public void onEnd(long nanos) {
     Long began = beganNanos.remove(Thread.currentThread());
     if (began != null) {
@@ -22,7 +25,7 @@ public final class LogReads {
     }
   }
 
-  /** The longest read that is in progress, or has ended since the last call. */
+  /** The longest call that is in progress, or has ended since the last time. */
   public long takeLongestNanos(long nanos) {
     long longest = longestNanos.getAndSet(0);
     for (long began : beganNanos.values()) {
