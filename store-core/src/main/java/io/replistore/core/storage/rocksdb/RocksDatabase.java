@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -27,6 +28,7 @@ import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.TableProperties;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -44,6 +46,7 @@ final class RocksDatabase {
   private final AtomicReference<@Nullable SerializedBatch> idleBatch = new AtomicReference<>();
 
   private final Set<Table> paused;
+  private final AtomicInteger flushes = new AtomicInteger();
   private volatile boolean isReclaiming;
   private volatile boolean closed;
 
@@ -184,7 +187,17 @@ final class RocksDatabase {
   }
 
   void flush() throws RocksDBException {
-    db.flush(flushOptions, allFamilies);
+    flushes.incrementAndGet();
+    try {
+      db.flush(flushOptions, allFamilies);
+    } finally {
+      flushes.decrementAndGet();
+    }
+  }
+
+  /** Needs no reference. */
+  boolean isFlushing() {
+    return flushes.get() > 0;
   }
 
   /**
@@ -243,6 +256,15 @@ final class RocksDatabase {
           fileBytes(table) + db.getLongProperty(family(table), "rocksdb.cur-size-all-mem-tables");
     }
     return bytes;
+  }
+
+  long keyBytes(Table table) throws RocksDBException {
+    double bytes = 0;
+    for (TableProperties file : db.getPropertiesOfAllTables(family(table)).values()) {
+      double keys = (double) file.getRawKeySize();
+      bytes += file.getDataSize() * keys / Math.max(1, keys + file.getRawValueSize());
+    }
+    return (long) bytes;
   }
 
   long fileBytes(Table table) throws RocksDBException {

@@ -189,7 +189,9 @@ public final class RocksDbStorage implements OrderedStorage {
   private void closeDatabase(RocksDatabase database) {
     database.close();
     if (!database.uses().awaitFreed(readersTimeout)) {
-      throw new IllegalStateException("the storage is still being read");
+      throw database.isFlushing()
+          ? new StorageException("a flush of " + root + " does not end; check the volume", null)
+          : new IllegalStateException("the storage is still being read");
     }
   }
 
@@ -198,6 +200,18 @@ public final class RocksDbStorage implements OrderedStorage {
     RocksDatabase current = acquire();
     try {
       current.reclaim(table);
+    } catch (RocksDBException e) {
+      throw RocksDbFailures.of(root, e);
+    } finally {
+      current.uses().release();
+    }
+  }
+
+  /** The part of the files of {@code table} that is keys, if those compress as values do. */
+  public long keyBytes(Table table) {
+    RocksDatabase current = acquire();
+    try {
+      return current.keyBytes(table);
     } catch (RocksDBException e) {
       throw RocksDbFailures.of(root, e);
     } finally {

@@ -21,7 +21,7 @@ record Measurement(
           Space.unknown(0),
           false,
           Reserve.NONE,
-          new State(StoreSize.EMPTY, 0, Map.of(), 0, false),
+          new State(StoreSize.EMPTY, 0, Map.of(), 0, 0, false),
           new Snapshots(0, 0, 0, false, false),
           new Reclaims(false, false, false, false, 0, ReclaimHistory.NONE));
 
@@ -35,6 +35,7 @@ record Measurement(
    * The member's data.
    *
    * @param tableBytes the files of each table; empty while they cannot matter
+   * @param keyBytes the part of the index's files that is keys; 0 while they cannot matter
    * @param pinnedBytes the compacted versions that a backup or a corruption check still reads
    * @param mayCompact whether the options let this member compact for lack of space
    */
@@ -42,10 +43,20 @@ record Measurement(
       StoreSize size,
       long compactRevision,
       Map<Table, Long> tableBytes,
+      long keyBytes,
       long pinnedBytes,
       boolean mayCompact) {
     long bytesOf(Table table) {
       return tableBytes.getOrDefault(table, 0L);
+    }
+
+    long fileBytes() {
+      return tableBytes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The versions that a merge must keep, as the quota counts them. */
+    long keptBytes() {
+      return size.liveBytes() + pinnedBytes;
     }
 
     /** What a compaction for lack of space would leave, as the quota counts it. */
@@ -53,15 +64,13 @@ record Measurement(
       return mayCompact ? Math.min(size.liveBytes(), DiskQuota.smallest(size)) : size.liveBytes();
     }
 
-    /** An estimate of what deleting and compacting all keys writes. */
-    long tombstoneBytes() {
-      return Math.min(size.liveBytes() / 3, bytesOf(Table.INDEX) / 2 * 5);
-    }
-
-    /** What a merge writes. The versions compacted after {@code removed} may still be there. */
+    /**
+     * What a merge writes. The versions compacted after {@code removed} may still be there, and the
+     * pinned ones keep their tombstones.
+     */
     long mergedBytes(Table table, StoreSize removed) {
       long retained = size.withCompacted(removed.compactedBytes()).liveBytes();
-      return Math.min(retained + pinnedBytes, bytesOf(table));
+      return Math.min(retained + (pinnedBytes == 0 ? 0 : pinnedBytes + keyBytes), bytesOf(table));
     }
   }
 
@@ -93,9 +102,41 @@ record Measurement(
       int fruitlessRuns,
       ReclaimHistory history) {}
 
+  /**
+   * An estimate of what deleting and compacting all keys writes. With short keys, that is mostly
+   * the overhead of the entries.
+   */
+  long tombstoneBytes() {
+    StoreSize size = state.size();
+    long overhead = Math.min(size.liveBytes() / 3, state.bytesOf(Table.INDEX) / 2 * 5);
+    // The files may have compacted versions, and an old version takes only one more copy.
+    return Math.max(overhead, Math.min(keyCopyBytes(), 5 * size.latestBytes() + size.liveBytes()));
+  }
+
+  /**
+   * The copies of the state's keys that such a delete writes. Each key is in the index twice, and
+   * is written five more times. A sixth copy is the margin.
+   */
+  long keyCopyBytes() {
+    // The write buffers have the same share of keys as the files.
+    return (long) (3.0 * state.keyBytes() * space.stateBytes() / Math.max(1, state.fileBytes()));
+  }
+
   /** Whether the files have no compacted versions. */
   boolean isMerged() {
     return state.compactRevision() <= reclaims.history().mergedRevision();
+  }
+
+  Measurement withoutKeyBytes() {
+    State withoutKeys =
+        new State(
+            state.size,
+            state.compactRevision,
+            state.tableBytes,
+            0,
+            state.pinnedBytes,
+            state.mayCompact);
+    return new Measurement(space, mayBeBrief, reserve, withoutKeys, snapshots, reclaims);
   }
 
   Measurement withReleasedReserve() {

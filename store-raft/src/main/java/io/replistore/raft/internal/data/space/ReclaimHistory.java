@@ -1,44 +1,32 @@
 package io.replistore.raft.internal.data.space;
 
-import io.replistore.core.codec.StoreSize;
+import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.storage.Table;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * What the last runs of the {@link SpaceReclaimer} have achieved. A run rewrites the state, so the
- * next one waits until it can achieve more.
+ * What the merges of the {@link SpaceReclaimer} have achieved since the member started.
  *
  * @param mergedRevision the compaction whose versions are in no file of the state
- * @param wasPinned whether a backup or a corruption check kept the last merge from freeing all
- * @param unmerged the tables that the last merge had too little space for
- * @param freeBytesMax the free space after the last run, or the most since
+ * @param removedBytes for each table, the compacted versions that its files no longer contain
  */
-record ReclaimHistory(
-    long mergedRevision,
-    boolean wasPinned,
-    List<Table> unmerged,
-    StoreSize sizeAtLastMerge,
-    StoreSize sizeAtLastRun,
-    long freeBytesMax) {
-  static final ReclaimHistory NONE =
-      new ReclaimHistory(0, false, List.of(), StoreSize.EMPTY, StoreSize.EMPTY, Long.MAX_VALUE);
+record ReclaimHistory(long mergedRevision, Map<Table, Long> removedBytes) {
+  static final ReclaimHistory NONE = new ReclaimHistory(0, Map.of());
 
-  ReclaimHistory withMerge(long compacted, StoreSize size, boolean isPinned, List<Table> skipped) {
-    return new ReclaimHistory(
-        isPinned || !skipped.isEmpty() ? 0 : compacted,
-        isPinned,
-        skipped,
-        isPinned ? sizeAtLastMerge : size,
-        sizeAtLastRun,
-        freeBytesMax);
+  /** After a merge of {@code tables}, which has kept {@code pinnedBytes} for their readers. */
+  ReclaimHistory withMerge(StoreMeta before, long pinnedBytes, List<Table> tables) {
+    Map<Table, Long> removed = new EnumMap<>(Table.class);
+    removed.putAll(removedBytes);
+    tables.forEach(table -> removed.put(table, before.size().compactedBytes() - pinnedBytes));
+    boolean isComplete = pinnedBytes == 0 && tables.size() == Table.values().length;
+    return new ReclaimHistory(isComplete ? before.compactRevision() : 0, removed);
   }
 
-  ReclaimHistory withRun(StoreSize size, long freeBytes) {
-    return new ReclaimHistory(
-        mergedRevision, wasPinned, unmerged, sizeAtLastMerge, size, freeBytes);
-  }
-
-  ReclaimHistory withFree(long freeBytes) {
-    return withRun(sizeAtLastRun, Math.max(freeBytesMax, freeBytes));
+  /** The compacted versions that a merge of {@code table} would remove now. */
+  long garbageBytes(Table table, Measurement.State now) {
+    long removable = now.size().compactedBytes() - now.pinnedBytes();
+    return Math.max(0, removable - removedBytes.getOrDefault(table, 0L));
   }
 }

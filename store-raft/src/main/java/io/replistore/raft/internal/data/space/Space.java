@@ -24,7 +24,15 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
 
   static final long UNLIMITED = Long.MAX_VALUE;
 
+  static final int MEASUREMENTS_PER_ALLOWANCE = 4;
+
   private static final long TIGHT_BYTES = 512 * MIB;
+
+  /**
+   * With this much free space, RocksDB's merges are small enough for a new snapshot to free their
+   * input in time.
+   */
+  private static final long MERGE_BYTES_AMPLE = 1024 * MIB;
 
   /** Stands for a volume whose free space cannot be measured, and therefore limits nothing. */
   static Space unknown(long stateBytes) {
@@ -54,42 +62,38 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return capacity() / 16;
   }
 
-  /** What must have been compacted or deleted since the last merge, for the next one to pay off. */
-  long mergeGainMin(long liveBytes) {
-    return Math.max(liveBytes / 4, intervalBytes());
-  }
-
-  /** Whether a fifth of the space has been used since {@code earlierFreeBytes} were free. */
-  boolean hasShrunkFrom(long earlierFreeBytes) {
-    return freeBytes < earlierFreeBytes / 5 * 4;
-  }
-
   /** Whether the data is too small to explain why this member lacks space. */
   boolean isMostlyGarbage(long liveBytes) {
     return Math.min(stateBytes, liveBytes) < capacity() / 4;
   }
 
-  /** What one of RocksDB's own merges may write. It can start at any time until the next check. */
-  long backgroundMergeBytesMax() {
-    return freeBytes / 2;
-  }
-
-  /** The entries between two measurements. */
-  long intervalBytes() {
-    return Math.max(MIB / 4, freeBytes / 32);
-  }
-
-  /** The limit of the {@link UnmeasuredLog}, above which a follower rejects entries. */
-  long unmeasuredBytesMax() {
-    return 4 * intervalBytes();
+  /** What a merge may write if it must leave {@code keptBytes}. */
+  long backgroundMergeBytesMax(long keptBytes) {
+    return freeBytes >= MERGE_BYTES_AMPLE
+        ? UNLIMITED
+        : Math.max(0, Math.min(freeBytes / 2, freeBytes - keptBytes));
   }
 
   /**
-   * What an early snapshot must be able to free. A snapshot also truncates the log, which strands
-   * an absent member whose volume cannot hold a second copy of the state.
+   * The entries between two measurements. They are fewer once {@code tombstoneBytes} claim most of
+   * the free space, because an entry with a long key claims eight times its size.
    */
-  long snapshotGainMin() {
-    return 4 * intervalBytes();
+  long intervalBytes(long tombstoneBytes) {
+    return Math.max(MIB / 4, Math.max(freeBytes - tombstoneBytes, freeBytes / 8) / 32);
+  }
+
+  /** The entries that a follower accepts between two renewals of its {@link EntryAllowance}. */
+  long allowanceBytes() {
+    return MEASUREMENTS_PER_ALLOWANCE * intervalBytes(0);
+  }
+
+  /**
+   * What a reclaim must free on a tight volume. A reclaim rewrites the state, and its snapshot
+   * truncates the log, which strands an absent member whose volume cannot hold a second copy of the
+   * state.
+   */
+  long reclaimGainMin() {
+    return Math.max(MIB, freeBytes / 8);
   }
 
   /** The reserve to create; 0 while the volume is far from full. */

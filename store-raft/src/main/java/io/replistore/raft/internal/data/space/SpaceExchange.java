@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -29,7 +28,8 @@ final class SpaceExchange {
   private final MemberContext context;
   private final Members members;
   private final Function<MemberId, SpaceReport> ownReport;
-  private final Map<MemberId, CompletableFuture<?>> inFlight = new ConcurrentHashMap<>();
+  private final Runnable onLeaderAsked;
+  private final Set<MemberId> inFlight = ConcurrentHashMap.newKeySet();
 
   @GuardedBy("this")
   private final Map<MemberId, SpaceReport> reports = new LinkedHashMap<>();
@@ -40,8 +40,16 @@ final class SpaceExchange {
   private volatile ClusterSpace cluster = ClusterSpace.UNKNOWN;
   private volatile Optional<SpaceReport> blockingVoter = Optional.empty();
 
-  /** {@code ownReport} returns this member's report for a receiver. */
-  SpaceExchange(MemberContext context, Function<MemberId, SpaceReport> ownReport) {
+  /**
+   * Sends nothing before the first {@link #round}.
+   *
+   * @param ownReport returns this member's report for a receiver
+   * @param onLeaderAsked follows each exchange with the leader, also one that has failed: a leader
+   *     of an older release never reports
+   */
+  SpaceExchange(
+      MemberContext context, Function<MemberId, SpaceReport> ownReport, Runnable onLeaderAsked) {
+    this.onLeaderAsked = onLeaderAsked;
     this.context = context;
     this.members = context.members();
     this.ownReport = ownReport;
@@ -58,10 +66,11 @@ final class SpaceExchange {
 
   /** Exchanges reports with each member for which space matters on either side. */
   void round() {
-    onReport(ownReport.apply(members.self()));
+    record(ownReport.apply(members.self()));
     boolean concernsAll = isLimited(members.self()) || !cluster.fullVoters().isEmpty();
     for (MemberId peer : peers()) {
-      boolean areBothLearners = !members.isVoter() && members.learners().contains(peer);
+      boolean areBothLearners =
+          !members.isVoter() && members.learners().contains(peer) && !isLeader(peer);
       if (isLimited(peer) || (concernsAll && !areBothLearners)) {
         exchange(peer);
       }
@@ -82,20 +91,13 @@ final class SpaceExchange {
     return last != null && last.level() != SpaceReport.Level.AMPLE;
   }
 
-  /** Exchanges reports with the leader, if another member leads. Completes with any outcome. */
-  Optional<CompletableFuture<?>> askLeader() {
-    MemberId leader = context.leadership().view().leader();
-    if (leader == null || leader.equals(members.self())) {
-      return Optional.empty();
-    }
-    exchange(leader);
-    return Optional.of(inFlight.getOrDefault(leader, CompletableFuture.completedFuture(true)));
+  private boolean isLeader(MemberId peer) {
+    return peer.equals(context.leadership().view().leader());
   }
 
   private void exchange(MemberId peer) {
     SpaceReport sent = ownReport.apply(peer);
-    CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    if (inFlight.putIfAbsent(peer, ended) == null) {
+    if (inFlight.add(peer)) {
       Retries.begin(
           () -> context.calls().call(peer, PeerCall.SPACE, sent, context.config().requestTimeout()),
           (response, failure) -> {
@@ -110,12 +112,23 @@ final class SpaceExchange {
                 exchange(peer);
               }
             }
-            ended.complete(true);
+            if (isLeader(peer)) {
+              onLeaderAsked.run();
+            }
           });
     }
   }
 
-  synchronized void onReport(SpaceReport report) {
+  /** Whether a full voter stops the puts depends on who else responds, so this asks at once. */
+  void onReport(SpaceReport report) {
+    boolean wasAnyFull = !cluster.fullVoters().isEmpty();
+    record(report);
+    if (!wasAnyFull && !cluster.fullVoters().isEmpty()) {
+      context.timing().retries().soon(this::round);
+    }
+  }
+
+  private synchronized void record(SpaceReport report) {
     reports.put(report.member(), report);
     silent.remove(report.member());
     publish();

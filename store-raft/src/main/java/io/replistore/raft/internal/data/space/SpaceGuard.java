@@ -27,8 +27,7 @@ public final class SpaceGuard {
   private final MemberSnapshots snapshots;
   private final Runnable measure;
   private final SpaceExchange exchange;
-  private final UnreportedLog unreported = new UnreportedLog();
-  private final UnmeasuredLog unmeasured;
+  private final EntryAllowance allowance;
 
   private volatile SpacePlan plan = SpacePlan.UNLIMITED;
   private volatile boolean hasRejectedEntries;
@@ -45,19 +44,22 @@ public final class SpaceGuard {
     this.state = state;
     this.disk = disk;
     this.snapshots = snapshots;
-    exchange = new SpaceExchange(context, this::reportFor);
-    unmeasured = new UnmeasuredLog(snapshots::pendingLogBytes, snapshots::whenFinished);
+    allowance = new EntryAllowance(snapshots::pendingLogBytes, snapshots::whenFinished);
+    exchange = new SpaceExchange(context, this::reportFor, allowance::renew);
   }
 
   void beforeMeasurement() {
-    unmeasured.beforeMeasurement();
+    allowance.beforeMeasurement();
   }
 
   /** Replaces the plan. One thread at a time. */
   SpacePlan onMeasured(Measurement measurement) {
     SpacePlan next = SpacePlan.of(measurement, exchange.cluster(), plan);
     plan = next;
-    unmeasured.onMeasured();
+    allowance.onMeasured();
+    if (!next.limitsEntries()) {
+      allowance.renew();
+    }
     return next;
   }
 
@@ -78,7 +80,7 @@ public final class SpaceGuard {
   boolean awaitsSnapshot() {
     return snapshots.isInstalling()
         || disk.isSnapshotTooLarge()
-        || (hasRejectedEntries && isLogTooLong());
+        || (hasRejectedEntries && plan.needsSnapshot(missedLog(plan)));
   }
 
   /** Responds to another member's report. A member that has failed counts as down. */
@@ -133,45 +135,22 @@ public final class SpaceGuard {
    */
   public boolean admitsEntries(long bytes) {
     SpacePlan own = plan;
-    if (pausesEntries(own) || (own.limitsEntries() && !unmeasured.admits(bytes, own.space()))) {
+    Optional<SpacePlan.MissedLog> missed = missedLog(own);
+    boolean isAdmitted =
+        allowance.take(bytes, own.allowanceBytes(missed, exchange.blockingVoter().isPresent()));
+    hasRejectedEntries = !isAdmitted;
+    if (!isAdmitted && !own.needsSnapshot(missed)) {
       measure.run();
-      return false;
-    }
-    boolean isAdmitted = admitsLog(own, bytes);
-    if (isAdmitted) {
-      unmeasured.onAccepted(bytes);
     }
     return isAdmitted;
   }
 
-  /** While the cluster rejects puts, the remaining entries are those that free space. */
-  private boolean pausesEntries(SpacePlan own) {
-    return own.pausesEntries() && exchange.blockingVoter().isEmpty();
-  }
-
-  private boolean admitsLog(SpacePlan own, long bytes) {
-    if (leader(own).isPresent()) {
-      unreported.onReported();
-    } else if (own.limitsEntries()) {
-      long term = context.leadership().view().term();
-      return unreported.admits(term, bytes, own.space().freeBytes(), exchange::askLeader);
-    }
-    hasRejectedEntries = own.limitsEntries() && isLogTooLong();
-    return !hasRejectedEntries;
-  }
-
-  /**
-   * Whether the writes that this member has missed do not fit on its volume. If no snapshot fits
-   * either, it replays them until it is full. They count at their full size, because how well this
-   * member's data compresses says nothing about them.
-   */
-  private boolean isLogTooLong() {
-    SpacePlan own = plan;
+  private Optional<SpacePlan.MissedLog> missedLog(SpacePlan own) {
     return leader(own)
-        .filter(leader -> own.level().isFull() || own.space().canReceive(leader.snapshotBytes()))
-        .map(leader -> leader.writtenBytes() - size().writtenBytes())
-        .filter(missed -> !own.space().canReplay(missed))
-        .isPresent();
+        .map(
+            leader ->
+                new SpacePlan.MissedLog(
+                    leader.writtenBytes() - size().writtenBytes(), leader.snapshotBytes()));
   }
 
   private StoreSize size() {
@@ -189,7 +168,7 @@ public final class SpaceGuard {
     Optional<SpaceReport> voter = exchange.blockingVoter();
     boolean cannotServe =
         own.level() == SpaceReport.Level.OUTGROWN
-            || pausesEntries(own)
+            || own.pausesEntries(voter.isPresent())
             || (own.level().isFull() && own.measured().snapshots().isAwaited());
     return cannotServe && voter.filter(full -> !full.isReclaiming()).isEmpty()
         ? Optional.of(reportFor(state.self()))

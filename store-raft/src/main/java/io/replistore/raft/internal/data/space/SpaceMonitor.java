@@ -111,7 +111,7 @@ public final class SpaceMonitor implements AutoCloseable {
   /** Checks by bytes too, because writes can fill a small volume between two periodic checks. */
   public void onApplied(long bytes) {
     appliedBytes += bytes;
-    if (appliedBytes >= last.intervalBytes()) {
+    if (appliedBytes >= guard.plan().intervalBytes()) {
       appliedBytes = 0;
       checkSoon();
     }
@@ -199,9 +199,6 @@ public final class SpaceMonitor implements AutoCloseable {
   }
 
   private SpacePlan plan(Space space) {
-    if (!isReclaiming.get()) {
-      reclaimer.onMeasured(space);
-    }
     Measurement found = measure(space);
     SpacePlan plan = guard.onMeasured(found);
     if (found.reserve().bytes() > 0 && plan.measured().reserve().isReleased()) {
@@ -212,7 +209,7 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private void execute(SpacePlan plan) {
     guard.exchangeReports();
-    disk.limitMerges(plan.space().backgroundMergeBytesMax());
+    disk.limitMerges(plan.backgroundMergeBytesMax());
     switch (plan.action()) {
       case WAIT -> reclaiming.onDue();
       case NONE -> {
@@ -304,7 +301,7 @@ public final class SpaceMonitor implements AutoCloseable {
 
   /** Not called while space is being reclaimed, which takes more of it for a moment. */
   private void report(Space space) {
-    isLow = space.isLow();
+    isLow = space.isLow() || guard.plan().isInherited();
     if (isLow && warnings.isDue()) {
       log.warn("disk space is low: {} member={}", describe(space), state.self());
     }

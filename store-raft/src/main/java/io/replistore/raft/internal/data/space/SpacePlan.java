@@ -1,13 +1,18 @@
 package io.replistore.raft.internal.data.space;
 
 import io.replistore.core.codec.StoreSize;
+import io.replistore.core.storage.Table;
 import io.replistore.raft.internal.common.wire.SpaceReport.Level;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a member does about its volume until the next measurement. A pure function: the {@link
  * SpaceMonitor} measures and executes, and the {@link SpaceGuard} reports and admits.
  *
  * @param measured the measurement, with the reserve as it should be now
+ * @param isInherited whether the tombstones of the member's keys have not fitted since its start.
+ *     Releases up to 0.6.0 ignored the length of keys, and an upgrade must not stop their puts
  * @param attempts the attempts to free space that have left this member full
  * @param stateBytesMax the size of the state from which this member's volume needs a compaction
  * @param history the same limit for all volumes of the cluster
@@ -15,6 +20,7 @@ import io.replistore.raft.internal.common.wire.SpaceReport.Level;
 record SpacePlan(
     Measurement measured,
     Level level,
+    boolean isInherited,
     int attempts,
     Action action,
     long stateBytesMax,
@@ -32,7 +38,8 @@ record SpacePlan(
 
   /** Before the first measurement. */
   static final SpacePlan UNLIMITED =
-      new SpacePlan(Measurement.NONE, Level.AMPLE, 0, Action.NONE, Space.UNLIMITED, DiskQuota.NONE);
+      new SpacePlan(
+          Measurement.NONE, Level.AMPLE, true, 0, Action.NONE, Space.UNLIMITED, DiskQuota.NONE);
 
   /** From {@link #COMPACT} on, each action includes those before it. */
   enum Action {
@@ -49,14 +56,26 @@ record SpacePlan(
     RECLAIM_FOR_MEMBER
   }
 
+  /**
+   * What a follower lacks, by its leader's report.
+   *
+   * @param bytes the writes at their full size, because how well the follower's data compresses
+   *     says nothing about them
+   * @param snapshotBytes the smallest snapshot that the leader could send instead
+   */
+  record MissedLog(long bytes, long snapshotBytes) {}
+
   static SpacePlan of(Measurement found, ClusterSpace reports, SpacePlan previous) {
-    Measurement now = needsReserve(found) ? found.withReleasedReserve() : found;
+    boolean isInherited =
+        previous.isInherited && !found.reserve().isReleased() && !canDeleteAll(found);
+    boolean needsReserve = needsReserve(isInherited ? found.withoutKeyBytes() : found);
+    Measurement now = needsReserve ? found.withReleasedReserve() : found;
     Level level = levelOf(now);
     int attempts = previous.attemptsUntil(now);
     if (now.reclaims().isRunning()) {
       // A merge takes more space for a moment, which is no reason to give up history.
       return new SpacePlan(
-          now, level, attempts, Action.WAIT, previous.stateBytesMax, previous.history);
+          now, level, isInherited, attempts, Action.WAIT, previous.stateBytesMax, previous.history);
     }
 
     long stateBytesMax = now.mayBeBrief() ? Space.UNLIMITED : now.space().stateBytesMax();
@@ -69,7 +88,13 @@ record SpacePlan(
     Action action = actionFor(now, reports, history, delaysWrites);
     boolean isHopeless = delaysWrites && action == Action.NONE;
     return new SpacePlan(
-        now, level, isHopeless ? ATTEMPTS_MAX : attempts, action, stateBytesMax, history);
+        now,
+        level,
+        isInherited,
+        isHopeless ? ATTEMPTS_MAX : attempts,
+        action,
+        stateBytesMax,
+        history);
   }
 
   private static boolean needsReserve(Measurement now) {
@@ -93,12 +118,16 @@ record SpacePlan(
 
   /** Whether the volume is full only because a merge or a snapshot does not end. */
   private static boolean isStuckWithGarbage(Measurement now) {
-    Space space = now.space();
-    long freedBySnapshot = now.snapshots().logBytes() + now.snapshots().obsoleteBytes();
     return now.reclaims().isOverdue()
         && canDeleteAll(now)
-        && (space.isMostlyGarbage(now.state().retainedBytes())
-            || space.without(freedBySnapshot).fitsReserve());
+        && isFullOfGarbage(now, now.state().retainedBytes());
+  }
+
+  /** Whether {@code dataBytes} do not explain the shortage, or a snapshot would end it. */
+  private static boolean isFullOfGarbage(Measurement now, long dataBytes) {
+    long freedBySnapshot = now.snapshots().logBytes() + now.snapshots().obsoleteBytes();
+    return now.space().isMostlyGarbage(dataBytes)
+        || (now.space().without(freedBySnapshot).fitsReserve() && canDeleteAll(now));
   }
 
   private int attemptsUntil(Measurement now) {
@@ -107,16 +136,14 @@ record SpacePlan(
   }
 
   /**
-   * Whether the tombstones of deleting and compacting all keys would fit. With many small keys,
+   * Whether the tombstones of deleting and compacting all keys would fit. With many or long keys,
    * they take more than the reserve. Uses the capacity, because the free space drops during each
    * merge.
    */
   private static boolean canDeleteAll(Measurement now) {
     Space space = now.space();
-    Measurement.State state = now.state();
-    long tables = state.tableBytes().values().stream().mapToLong(Long::longValue).sum();
     long log = Math.min(space.logBytesMax(), now.snapshots().logBytesMax());
-    return !space.isTight() || tables + state.tombstoneBytes() < space.capacity() - log;
+    return !space.isTight() || space.stateBytes() + now.tombstoneBytes() < space.capacity() - log;
   }
 
   /** Whether to create the reserve now. A full member thereby accepts puts again. */
@@ -135,7 +162,7 @@ record SpacePlan(
     }
     // Extra snapshots truncate the log, which strands a lagging member unless a snapshot fits
     // there.
-    if (delaysWrites && now.space().isMostlyGarbage(now.state().size().liveBytes())) {
+    if (delaysWrites && isFullOfGarbage(now, now.state().size().liveBytes())) {
       return Action.RECLAIM;
     }
     Action forFiles = actionForFiles(now);
@@ -150,42 +177,33 @@ record SpacePlan(
     return hasExcessHistory || canHoldReserve(now) ? Action.COMPACT : Action.NONE;
   }
 
-  /** What the files need, if anything. A compaction can change the result. */
+  /** Compares what rewriting the files would free with its cost. A compaction can change that. */
   static Action actionForFiles(Measurement now) {
-    if (now.space().isTight()) {
-      return !now.mayBeBrief() && canFreeMore(now) ? Action.RECLAIM : Action.NONE;
-    }
-    return isMostlyCompacted(now) ? Action.MERGE : Action.NONE;
-  }
-
-  private static boolean canFreeMore(Measurement now) {
     Space space = now.space();
-    Measurement.State state = now.state();
-    StoreSize size = state.size();
-    ReclaimHistory last = now.reclaims().history();
-    long compacted = size.compactedBytes() - last.sizeAtLastRun().compactedBytes();
-    long deleted = last.sizeAtLastRun().latestBytes() - size.latestBytes();
-    return (last.wasPinned() && state.pinnedBytes() == 0)
-        || last.unmerged().stream()
-            .anyMatch(table -> space.canMerge(state.mergedBytes(table, size)))
-        || now.snapshots().obsoleteBytes() > space.snapshotGainMin()
-        || space.hasShrunkFrom(last.freeBytesMax())
-        || Math.max(compacted, deleted) > space.mergeGainMin(size.liveBytes());
+    long gain = expectedGain(now);
+    if (space.isTight()) {
+      return gain > space.reclaimGainMin() && !now.mayBeBrief() ? Action.RECLAIM : Action.NONE;
+    }
+    // With enough space, a merge only saves a new member from copying mostly compacted versions.
+    long cost = Math.max(COPIES_MAX * now.state().keptBytes(), MERGE_BYTES_MIN);
+    return gain > cost ? Action.MERGE : Action.NONE;
   }
 
   /**
-   * Whether a merge pays off although the volume has enough space, because a new member would copy
-   * mostly compacted versions. RocksDB merges only after further writes. The files must confirm the
-   * count of compacted bytes, because RocksDB or an earlier process may have merged them.
+   * The files that only the snapshot holds, and the share of the state that a merge would remove.
+   * The count of compacted bytes alone would be too high, because it ignores compression, and
+   * because RocksDB or an earlier process may have merged them.
    */
-  private static boolean isMostlyCompacted(Measurement now) {
-    StoreSize size = now.state().size();
-    StoreSize merged = now.reclaims().history().sizeAtLastMerge();
-    long compacted = size.compactedBytes() - merged.compactedBytes();
-    return !now.isMerged()
-        && now.state().pinnedBytes() == 0
-        && Math.min(compacted, now.space().stateBytes())
-            > Math.max(COPIES_MAX * size.liveBytes(), MERGE_BYTES_MIN);
+  private static long expectedGain(Measurement now) {
+    Measurement.State state = now.state();
+    long garbage =
+        Stream.of(Table.values())
+            .filter(table -> now.space().canMerge(state.mergedBytes(table, state.size())))
+            .mapToLong(table -> now.reclaims().history().garbageBytes(table, state))
+            .max()
+            .orElse(0);
+    double share = now.isMerged() ? 0 : garbage / (1.0 + garbage + state.keptBytes());
+    return now.snapshots().obsoleteBytes() + (long) (share * now.space().stateBytes());
   }
 
   private static boolean delaysWrites(Measurement now, Level level, int attempts) {
@@ -210,14 +228,56 @@ record SpacePlan(
     return level == Level.FULL && canServe ? Level.CROWDED : level;
   }
 
-  /** Whether more entries would take the space that the running merge or snapshot needs to end. */
-  boolean pausesEntries() {
-    return level == Level.FULL && action == Action.WAIT && space().isExhausted();
+  /**
+   * The entries that this follower may accept between two renewals of its {@link EntryAllowance}.
+   *
+   * @param missed empty until the leader has reported
+   */
+  long allowanceBytes(Optional<MissedLog> missed, boolean arePutsRejected) {
+    if (pausesEntries(arePutsRejected) || needsSnapshot(missed)) {
+      return 0;
+    }
+    return limitsEntries() ? space().allowanceBytes() : Space.UNLIMITED;
+  }
+
+  /**
+   * Whether more entries would take the space that the running merge or snapshot needs to end.
+   * While the cluster rejects puts, the remaining entries are those that free space.
+   */
+  boolean pausesEntries(boolean arePutsRejected) {
+    return level == Level.FULL
+        && action == Action.WAIT
+        && space().isExhausted()
+        && !arePutsRejected;
+  }
+
+  /**
+   * Whether the writes that this member has missed do not fit on its volume. If no snapshot fits
+   * either, the member replays them until it is full.
+   */
+  boolean needsSnapshot(Optional<MissedLog> missed) {
+    return missed
+        .filter(log -> level.isFull() || space().canReceive(log.snapshotBytes()))
+        .filter(log -> !space().canReplay(log.bytes()))
+        .isPresent();
   }
 
   /** Whether the volume limits the entries that this member accepts. */
   boolean limitsEntries() {
     return level != Level.AMPLE && !measured.mayBeBrief();
+  }
+
+  /**
+   * What one of RocksDB's own merges may write. Such a merge can start at any time until the next
+   * measurement, also during a large delete, and the snapshot keeps its input.
+   */
+  long backgroundMergeBytesMax() {
+    return space().backgroundMergeBytesMax(isInherited ? 0 : measured.keyCopyBytes());
+  }
+
+  /** The entries until the next measurement. */
+  long intervalBytes() {
+    return space().intervalBytes(measured.tombstoneBytes());
   }
 
   Space space() {

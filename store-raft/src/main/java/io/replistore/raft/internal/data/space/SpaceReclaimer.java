@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.command.Command;
 import io.replistore.core.engine.request.Proposer;
@@ -72,21 +73,18 @@ public final class SpaceReclaimer {
     return history;
   }
 
-  /** Called between runs. */
-  void onMeasured(Space space) {
-    history = history.withFree(space.freeBytes());
-  }
-
   /** The member's data. Its tables are measured only if {@code withTables}. */
   Measurement.State measureState(boolean withTables) {
     Map<Table, Long> tables = new EnumMap<>(Table.class);
     if (withTables) {
       Stream.of(Table.values()).forEach(table -> tables.put(table, disk.tableBytes(table)));
     }
+    StoreMeta meta = state.store().meta();
     return new Measurement.State(
-        state.store().meta().size(),
-        state.store().meta().compactRevision(),
+        meta.size(),
+        meta.compactRevision(),
         tables,
+        withTables ? disk.keyBytes(Table.INDEX) : 0,
         state.store().pinnedBytes(),
         state.reclaimsHistory());
   }
@@ -114,32 +112,31 @@ public final class SpaceReclaimer {
   }
 
   private void run(Supplier<Space> measure, boolean isForMember) {
-    StoreSize size = state.store().meta().size();
     merge(measure);
     replaceSnapshotIf(
         () -> isForMember || isSnapshotUseful(measure.get()),
         () -> isForMember || measure.get().isLow());
-    history = history.withRun(size, measure.get().freeBytes());
   }
 
   /** Removes the compacted versions from the state's files, but not from the snapshot. Blocks. */
   void merge(Supplier<Space> measure) {
-    StoreSize size = state.store().meta().size();
-    long compacted = state.store().meta().compactRevision();
+    StoreMeta meta = state.store().meta();
+    long compacted = meta.compactRevision();
     if (compacted > history.mergedRevision()) {
       await(state.compactor().whenFinished(compacted)::isDone);
-      boolean isPinned = state.store().pinnedBytes() > 0;
-      history = history.withMerge(compacted, size, isPinned, mergeTables(size, measure));
+      long pinned = state.store().pinnedBytes();
+      List<Table> merged = mergeTables(meta.size(), measure);
+      history = history.withMerge(meta, pinned, merged);
       snapshots.onMerged();
     }
   }
 
   /**
    * Checks the space for each table, because small values are in two, which together exceed the
-   * live size. Returns the tables that did not fit.
+   * live size. Returns the tables that did fit.
    */
   private List<Table> mergeTables(StoreSize removed, Supplier<Space> measure) {
-    List<Table> unmerged = new ArrayList<>();
+    List<Table> merged = new ArrayList<>();
     state.store().flush();
     for (Table table : Table.values()) {
       requireOpen();
@@ -147,11 +144,10 @@ public final class SpaceReclaimer {
       Space space = measure.get();
       if (canMerge(table, removed, space)) {
         mergeBesideWrites(table, space.freeBytes() - mergedBytes(table, removed));
-      } else {
-        unmerged.add(table);
+        merged.add(table);
       }
     }
-    return List.copyOf(unmerged);
+    return merged;
   }
 
   /** A write takes up to 3x its size: once in the log, and a small value twice in the state. */
@@ -184,7 +180,7 @@ public final class SpaceReclaimer {
 
   private boolean isSnapshotUseful(Space space) {
     long obsolete = disk.obsoleteBytes();
-    long missing = space.snapshotGainMin() - obsolete;
+    long missing = space.reclaimGainMin() - obsolete;
     return missing < 0
         || (!space.fitsReserve() && space.without(obsolete).fitsReserve())
         || disk.logEntriesExceed(missing);

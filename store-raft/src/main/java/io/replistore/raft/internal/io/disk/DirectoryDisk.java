@@ -33,12 +33,6 @@ public final class DirectoryDisk implements MemberDisk {
   private static final int WRITE_BUFFERS = 3;
   private static final long WRITE_BUFFER_BYTES_MIN = 4L << 20;
 
-  /**
-   * With this much space, RocksDB's merges are small enough for a new snapshot to free their input
-   * in time.
-   */
-  private static final long MERGE_BYTES_AMPLE = 512L << 20;
-
   private static final long SMALL_VOLUME_BYTES = 2L << 30;
 
   private final DataDirectory directory;
@@ -260,6 +254,12 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public long keyBytes(Table table) {
+    RocksDbStorage opened = state;
+    return opened == null ? 0 : opened.keyBytes(table);
+  }
+
+  @Override
   public long obsoleteBytes() {
     return files.obsoleteBytes();
   }
@@ -281,7 +281,7 @@ public final class DirectoryDisk implements MemberDisk {
     }
     long left = bytes;
     for (Table table : List.of(Table.META, Table.LEASES, Table.INDEX, Table.REVISIONS)) {
-      long needed = bytes >= MERGE_BYTES_AMPLE ? 0 : opened.fileBytes(table);
+      long needed = bytes == Long.MAX_VALUE ? 0 : opened.fileBytes(table);
       opened.pauseMerges(table, needed > left);
       left -= needed > left ? 0 : needed;
     }

@@ -4,6 +4,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.storage.Table;
 import io.replistore.raft.internal.common.wire.SpaceReport;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ final class Situation {
 
   long revisions;
   long index;
+  long keys;
   long log;
   long obsolete;
 
@@ -28,7 +30,12 @@ final class Situation {
   long history;
   long compacted;
   long pinned;
-  boolean wasPinned;
+
+  /** The part of {@link #compacted} that earlier merges have removed from the revisions. */
+  long removed;
+
+  /** The same for the other tables, if it is more. */
+  long removedElsewhere;
 
   boolean isReclaiming;
   boolean isOverdue;
@@ -88,7 +95,11 @@ final class Situation {
 
   private Measurement measurement() {
     StoreSize size = new StoreSize(bytes(latest), bytes(history + compacted), bytes(compacted));
-    StoreSize atLastRun = new StoreSize(size.latestBytes(), size.supersededBytes(), 0);
+    Map<Table, Long> removedBytes = new EnumMap<>(Table.class);
+    for (Table table : Table.values()) {
+      removedBytes.put(
+          table, bytes(table == Table.REVISIONS ? removed : Math.max(removed, removedElsewhere)));
+    }
     return new Measurement(
         new Space(bytes(free), bytes(used()), bytes(revisions + index), bytes(volume)),
         mayBeBrief,
@@ -97,6 +108,7 @@ final class Situation {
             size,
             compacted,
             Map.of(Table.REVISIONS, bytes(revisions), Table.INDEX, bytes(index)),
+            bytes(keys),
             bytes(pinned),
             true),
         new Measurement.Snapshots(
@@ -107,7 +119,7 @@ final class Situation {
             isOutrun,
             true,
             fruitlessRuns,
-            new ReclaimHistory(0, wasPinned, List.of(), atLastRun, atLastRun, bytes(free))));
+            new ReclaimHistory(0, removedBytes)));
   }
 
   private static long bytes(long mib) {

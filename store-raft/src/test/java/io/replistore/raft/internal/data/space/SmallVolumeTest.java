@@ -35,6 +35,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -140,8 +141,12 @@ class SmallVolumeTest {
     capacity = MIB * MIB;
     try (ReplicatedStore store = open("a", config)) {
       for (int i = 0; i < 40; i++) {
+        // The last batches overwrite the first ones.
+        int first = i % 33 * 100;
         Op[] puts =
-            Stream.generate(() -> Op.put(bytes(8), bytes(1000))).limit(100).toArray(Op[]::new);
+            IntStream.range(first, first + 100)
+                .mapToObj(key -> Op.put(Bytes.utf8("k" + key), bytes(1000)))
+                .toArray(Op[]::new);
         store.async(Runnable::run).txn(TxnRequest.when().then(puts)).join();
       }
       store.kv().compact(store.status().revision());
@@ -153,7 +158,7 @@ class SmallVolumeTest {
         tables(root.resolve("a/state").toFile()).filter(file -> file.length() > MIB).toList();
     assertThat(tables).isNotEmpty();
 
-    // Less than the 8 MiB of both tables.
+    // Less than both tables.
     setFree(6 * MIB);
     await().atMost(TIMEOUT).until(() -> tables.stream().noneMatch(File::exists));
     store.close();

@@ -2,14 +2,20 @@ package io.replistore.raft.internal.data.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.raft.internal.data.space.SpacePlan.MissedLog;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each row is a situation that a member once got wrong, or the opposite of one. */
 class SpacePlanTest {
+  private static final long MIB = 1 << 20;
+
   private static final Consumer<Situation> LARGE_VOLUME =
       s -> {
         s.volume = 100_000;
@@ -37,6 +43,15 @@ class SpacePlanTest {
       s.data(data).log = log;
       s.alone().isReclaiming = true;
       s.isOverdue = true;
+    };
+  }
+
+  private static Consumer<Situation> longKeys(long mib) {
+    return s -> {
+      s.data(mib).latest = mib / 2 * 3;
+      s.index = 2 * mib;
+      s.keys = 2 * mib;
+      s.alone();
     };
   }
 
@@ -72,6 +87,12 @@ class SpacePlanTest {
               s.index = 400;
               s.alone();
             }),
+        row("the tombstones of long keys would not fit", "OUTGROWN NONE", longKeys(90))
+            .then(longKeys(120))
+            .then(s -> s.fruitlessRuns = 3),
+        row("an upgrade finds too many long keys", "LIMITED NONE", longKeys(120))
+            .then(longKeys(130)),
+        row("the tombstones of fewer long keys fit", "LIMITED NONE", longKeys(90)),
         row(
             "a merge takes free space only for a moment",
             "LIMITED WAIT",
@@ -100,6 +121,18 @@ class SpacePlanTest {
               s.data(1).compacted = 50;
               s.revisions = 51;
             });
+    Consumer<Situation> withGarbage =
+        s -> {
+          s.data(300).compacted = 100;
+          s.revisions = 400;
+          s.alone();
+        };
+    Consumer<Situation> withLargeTable =
+        s -> {
+          s.data(500).compacted = 200;
+          s.revisions = 700;
+          s.alone().removedElsewhere = 200;
+        };
     Consumer<Situation> longHistory =
         s -> {
           s.data(10).history = 400;
@@ -117,18 +150,42 @@ class SpacePlanTest {
             "a member that awaits a snapshot cannot apply a compaction",
             "LIMITED NONE",
             longHistory.andThen(s -> s.isSnapshotAwaited = true)),
-        row(
-            "compacted versions are reclaimed",
-            "LIMITED RECLAIM",
-            s -> s.data(300).alone().compacted = 100),
+        row("compacted versions are reclaimed", "LIMITED RECLAIM", withGarbage),
         row(
             "a few compacted versions are not worth the log of an absent member",
             "LIMITED NONE",
             s -> s.data(300).alone().compacted = 10),
+        row("versions that were merged are no garbage", "LIMITED NONE", withGarbage)
+            .then(s -> s.removed = 100),
+        row("a backup keeps the compacted versions", "LIMITED NONE", withGarbage)
+            .then(s -> s.pinned = 100),
+        row("a backup that has ended no longer keeps versions", "LIMITED RECLAIM", withGarbage)
+            .then(s -> s.pinned = 100)
+            .then(s -> s.pinned = 0),
+        row("a table that does not fit is not tried again", "LIMITED NONE", withLargeTable),
+        row("a table is merged once it fits", "LIMITED RECLAIM", withLargeTable)
+            .then(s -> s.free += 450),
         row(
-            "a backup that has ended no longer keeps versions",
+            "well compressed garbage is not worth a merge",
+            "LIMITED NONE",
+            s -> {
+              s.data(3_000).revisions = 300;
+              s.alone().compacted = 200;
+            }),
+        row(
+            "a snapshot that holds the old files is replaced",
             "LIMITED RECLAIM",
-            s -> s.data(300).alone().wasPinned = true),
+            s -> {
+              s.data(350).obsolete = 350;
+              s.alone();
+            }),
+        row(
+            "a long log keeps a member full although its data is large",
+            "OUTGROWN RECLAIM, writes wait",
+            s -> {
+              s.data(500).log = 350;
+              s.alone();
+            }),
         row("a new member must not copy mostly garbage", "AMPLE MERGE", mostlyCompacted),
         row(
             "a merge cannot remove what a backup reads",
@@ -149,6 +206,36 @@ class SpacePlanTest {
                   s.free += s.log;
                   s.log = 0;
                 }));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a large volume accepts any log, 100000, 100, 5000, 100, " + Long.MAX_VALUE / MIB,
+    "a log that fits arrives in parts, 1024, 160, 300, 100, 100",
+    "a log that does not fit is replaced by a snapshot, 1024, 160, 500, 100, 0",
+    "the log is replayed if no snapshot fits either, 1024, 160, 500, 700, 100",
+    "a full member replays no more, 1024, 850, 500, 700, 0"
+  })
+  void allowance(String name, long volume, long data, long missed, long snapshot, long expected) {
+    SpacePlan plan =
+        Situation.planAfter(
+            List.of(
+                s -> {
+                  s.volume = volume;
+                  s.data(data).alone().reserve = Math.min(s.reserve, 64);
+                }));
+
+    Optional<MissedLog> log = Optional.of(new MissedLog(missed * MIB, snapshot * MIB));
+
+    assertThat(plan.allowanceBytes(log, false) / MIB).isEqualTo(expected);
+  }
+
+  @Test
+  void allowance_whileASnapshotLacksSpace_isOnlyForTheEntriesThatFreeSpace() {
+    SpacePlan plan = Situation.planAfter(List.of(hanging(10, 950)));
+
+    assertThat(plan.allowanceBytes(Optional.empty(), false)).isZero();
+    assertThat(plan.allowanceBytes(Optional.empty(), true)).isPositive();
   }
 
   @ParameterizedTest

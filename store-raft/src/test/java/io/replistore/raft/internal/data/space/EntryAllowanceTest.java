@@ -6,19 +6,18 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** A measurement makes room for more entries only as far as it reflects the earlier ones. */
-class UnmeasuredLogTest {
+class EntryAllowanceTest {
   private static final long MIB = 1 << 20;
 
-  /** Allows 100 MiB of unmeasured entries. */
-  private static final Space SPACE = new Space(800 * MIB, 0, 0, 800 * MIB);
+  private static final long ALLOWED = 100 * MIB;
 
   private long pendingBytes;
   private CompletableFuture<Boolean> snapshot = CompletableFuture.completedFuture(true);
-  private final UnmeasuredLog log = new UnmeasuredLog(() -> pendingBytes, () -> snapshot);
+  private final EntryAllowance allowance = new EntryAllowance(() -> pendingBytes, () -> snapshot);
 
   @Test
   void measurement_whileEntriesArePending_makesRoomOnlyForTheStoredOnes() {
-    log.onAccepted(100 * MIB);
+    accept(100 * MIB);
     pendingBytes = 70 * MIB;
 
     measure();
@@ -29,13 +28,14 @@ class UnmeasuredLogTest {
 
   @Test
   void measurement_whileEntriesAreStoredAndAccepted_reflectsNeither() {
-    log.onAccepted(40 * MIB);
+    accept(40 * MIB);
     pendingBytes = 40 * MIB;
 
-    log.beforeMeasurement();
-    log.onAccepted(20 * MIB);
+    allowance.beforeMeasurement();
+    accept(20 * MIB);
     pendingBytes = 0;
-    log.onMeasured();
+    allowance.onMeasured();
+    allowance.renew();
 
     assertRoomFor(40 * MIB);
   }
@@ -51,45 +51,67 @@ class UnmeasuredLogTest {
 
   @Test
   void measurement_beginsDuringASnapshot_makesNoRoom() {
-    log.onAccepted(90 * MIB);
+    accept(90 * MIB);
     snapshot = new CompletableFuture<>();
 
-    log.beforeMeasurement();
+    allowance.beforeMeasurement();
     snapshot.complete(true);
-    log.onMeasured();
+    allowance.onMeasured();
+    allowance.renew();
 
     assertRoomFor(10 * MIB);
   }
 
   @Test
   void measurement_outlastsAWholeSnapshot_makesNoRoom() {
-    log.onAccepted(90 * MIB);
+    accept(90 * MIB);
 
-    log.beforeMeasurement();
+    allowance.beforeMeasurement();
     snapshot = CompletableFuture.completedFuture(true);
-    log.onMeasured();
+    allowance.onMeasured();
+    allowance.renew();
 
     assertRoomFor(10 * MIB);
   }
 
   @Test
   void requestAboveTheLimit_onceLittleIsUnmeasured_isAdmitted() {
-    log.onAccepted(50 * MIB);
-    assertThat(log.admits(200 * MIB, SPACE)).isFalse();
+    accept(50 * MIB);
+    assertThat(allowance.take(200 * MIB, ALLOWED)).isFalse();
 
     measure();
-    log.onAccepted(MIB);
+    accept(MIB);
 
-    assertThat(log.admits(200 * MIB, SPACE)).isTrue();
+    assertThat(allowance.take(200 * MIB, ALLOWED)).isTrue();
+  }
+
+  @Test
+  void measurement_beforeTheLeaderWasAsked_makesNoRoom() {
+    accept(90 * MIB);
+
+    allowance.beforeMeasurement();
+    allowance.onMeasured();
+
+    assertRoomFor(10 * MIB);
+  }
+
+  @Test
+  void noAllowance_admitsNoEntry() {
+    assertThat(allowance.take(1, 0)).isFalse();
+  }
+
+  private void accept(long bytes) {
+    assertThat(allowance.take(bytes, ALLOWED)).isTrue();
   }
 
   private void measure() {
-    log.beforeMeasurement();
-    log.onMeasured();
+    allowance.beforeMeasurement();
+    allowance.onMeasured();
+    allowance.renew();
   }
 
   private void assertRoomFor(long bytes) {
-    assertThat(log.admits(bytes, SPACE)).isTrue();
-    assertThat(log.admits(bytes + 1, SPACE)).isFalse();
+    assertThat(allowance.take(bytes + 1, ALLOWED)).isFalse();
+    assertThat(allowance.take(bytes, ALLOWED)).isTrue();
   }
 }

@@ -7,11 +7,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the accepted entries that the measured free space does not reflect yet. A leader sends a
- * backlog faster than a follower stores it, so a measurement can precede the writes of entries that
- * were accepted long before. One thread at a time measures.
+ * Counts the entries that a follower has accepted since its allowance was renewed. A renewal takes
+ * a measurement and then an exchange of reports with the leader, because a leader can send entries
+ * faster than a follower stores them, and faster than its report on their total size arrives. One
+ * thread at a time measures.
  */
-final class UnmeasuredLog {
+final class EntryAllowance {
   private final LongSupplier pendingBytes;
   private final Supplier<Future<?>> lastSnapshot;
   private final AtomicLong acceptedBytes = new AtomicLong();
@@ -21,6 +22,9 @@ final class UnmeasuredLog {
    * because the pending size is an estimate that each measurement replaces.
    */
   private volatile long measuredBytes;
+
+  /** The value of {@link #measuredBytes} at the last renewal. */
+  private volatile long renewedBytes;
 
   private volatile @Nullable Start start;
 
@@ -36,19 +40,28 @@ final class UnmeasuredLog {
    * @param lastSnapshot a snapshot flushes the applied entries, so a measurement that overlaps one
    *     does not count
    */
-  UnmeasuredLog(LongSupplier pendingBytes, Supplier<Future<?>> lastSnapshot) {
+  EntryAllowance(LongSupplier pendingBytes, Supplier<Future<?>> lastSnapshot) {
     this.pendingBytes = pendingBytes;
     this.lastSnapshot = lastSnapshot;
   }
 
-  /** While too little is unmeasured to cause a measurement, a request of any size is admitted. */
-  boolean admits(long bytes, Space space) {
-    long unmeasured = acceptedBytes.get() - measuredBytes;
-    return unmeasured < space.intervalBytes() || unmeasured + bytes <= space.unmeasuredBytesMax();
+  /**
+   * Counts entries of {@code bytes} if they are within {@code allowedBytes}. While too little is
+   * used to cause a measurement, a request of any size is.
+   */
+  boolean take(long bytes, long allowedBytes) {
+    long used = Math.max(0, acceptedBytes.get() - Math.min(measuredBytes, renewedBytes));
+    boolean fits =
+        used < allowedBytes / Space.MEASUREMENTS_PER_ALLOWANCE || used + bytes <= allowedBytes;
+    if (fits) {
+      acceptedBytes.addAndGet(bytes);
+    }
+    return fits;
   }
 
-  void onAccepted(long bytes) {
-    acceptedBytes.addAndGet(bytes);
+  /** The entries that the last measurement reflects no longer count. */
+  void renew() {
+    renewedBytes = measuredBytes;
   }
 
   void beforeMeasurement() {
