@@ -27,6 +27,15 @@ public interface MemberExtensions {
   }
 
   /**
+   * Whether the member raises {@link io.replistore.api.cluster.Alarm#SLOW_DISK}. Never blocks.
+   *
+   * @since 0.7.0
+   */
+  default boolean hasSlowDisk() {
+    return false;
+  }
+
+  /**
    * An ID for {@link #once}, with this member's current position in the log.
    *
    * @return empty on a client, and until this member knows the cluster ID

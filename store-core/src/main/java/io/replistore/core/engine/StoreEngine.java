@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.WriteCondition;
 import io.replistore.api.admin.Usage;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.PeerTraffic;
@@ -380,6 +381,11 @@ public final class StoreEngine implements ReplicatedStore {
     @Override
     public Usage usage(KeyRange keys, int prefixLength) {
       return usage.usage(keys, prefixLength);
+    }
+
+    @Override
+    public boolean hasSlowDisk() {
+      return state.alarms().contains(Alarm.SLOW_DISK);
     }
 
     @Override

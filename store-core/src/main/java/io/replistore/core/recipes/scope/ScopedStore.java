@@ -284,6 +284,11 @@ public final class ScopedStore implements ReplicatedStore {
     }
 
     @Override
+    public boolean hasSlowDisk() {
+      return extensions.hasSlowDisk();
+    }
+
+    @Override
     public Optional<AsyncStore> withReserve() {
       return extensions.withReserve().map(Async::new);
     }

@@ -3,6 +3,7 @@ package io.replistore.gateway.port;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.MemberExtensions;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
 import io.replistore.gateway.auth.Authenticator;
@@ -76,9 +77,14 @@ public final class GatewayCore implements AutoCloseable {
       counts = new CallCounts(calls);
       LeaderAbsence absence = new LeaderAbsence(store.cluster(), threads.timer(), ABSENCE_MAX);
       own(absence::close);
+      MemberExtensions member = MemberExtensions.of(store.async());
       limiter =
           new CallLimiter(
-              limits.callsMax(), absence, counts, new Authorizer(context), cluster::isReady);
+              limits.callsMax(),
+              absence,
+              counts,
+              new Authorizer(context),
+              () -> cluster.isReady() && !member.hasSlowDisk());
       budget =
           new SendBudget(limits.responseBytesMax(), memory.revisionBytesMax(), threads.responses());
       Future<?> unused =

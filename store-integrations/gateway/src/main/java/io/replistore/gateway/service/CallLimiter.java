@@ -61,7 +61,7 @@ public final class CallLimiter implements AutoCloseable {
    * @param absence ends the calls that need a leader
    * @param counts counts the calls
    * @param authorizer rejects unauthorized calls
-   * @param isReady whether the store is ready, which the probes of clients ask
+   * @param isReady whether the store is ready and its disk is fast, which the probes of clients ask
    */
   public CallLimiter(
       int callsMax,

@@ -95,7 +95,7 @@ public final class Endpoint {
   /** The gateway at the other end of the connection still serves, but has announced its stop. */
   private boolean isStopping;
 
-  /** Its member responds to probes from its own data, but is behind or stalled. */
+  /** Its member responds to probes from its own data, but is slow, behind or stalled. */
   private boolean isUnready;
 
   private State state = State.UNREACHABLE;
@@ -147,7 +147,7 @@ public final class Endpoint {
   /** Describes why it should not be used. The libraries' texts for TLS mismatches get a remedy. */
   public String problem() {
     if (isLastResort() && failure == null) {
-      return isStopping ? "the gateway is stopping" : "its member is not ready";
+      return isStopping ? "the gateway is stopping" : "its member is slow or not ready";
     }
     String text =
         failure != null

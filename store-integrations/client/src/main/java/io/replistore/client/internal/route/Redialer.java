@@ -33,11 +33,20 @@ final class Redialer {
     void adopt(Connection candidate);
   }
 
+  /**
+   * The first attempts may all fall into an election, and each later one may reach a sick member.
+   * So many attempts therefore follow each other promptly.
+   */
+  private static final int PROMPT_DIALS = 12;
+
+  private static final Duration PROMPT_DELAY_MAX = Duration.ofSeconds(1);
+
   private final Loop loop;
   private final Owner owner;
   private final Backoff backoff = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(8));
   private final Set<Connection> candidates = new HashSet<>();
   private Ticker.@Nullable Timer timer;
+  private int dials;
 
   Redialer(Loop loop, Owner owner) {
     this.loop = loop;
@@ -60,6 +69,7 @@ final class Redialer {
       timer.cancel();
     }
     backoff.reset();
+    dials = 0;
     timer = loop.schedule(headStart.plus(backoff.next()), this::dial);
   }
 
@@ -73,13 +83,19 @@ final class Redialer {
 
   private void dial() {
     if (owner.isWanted()) {
-      timer = loop.schedule(backoff.next(), this::dial);
+      timer = loop.schedule(nextDelay(), this::dial);
       if (owner.isUrgent() || candidates.isEmpty()) {
         CompletableFuture<?> unused = owner.connect().thenAccept(this::test);
       }
     } else {
       stop();
     }
+  }
+
+  private Duration nextDelay() {
+    Duration next = backoff.next();
+    boolean isPrompt = ++dials < PROMPT_DIALS && next.compareTo(PROMPT_DELAY_MAX) > 0;
+    return isPrompt ? Backoff.jittered(PROMPT_DELAY_MAX) : next;
   }
 
   private void test(Connection candidate) {

@@ -42,6 +42,18 @@ class RedialerTest {
   }
 
   @Test
+  void balancer_keepsRoutingToSickMembers_isDialedOftenAtFirstAndThenRarely() {
+    new Redialer(loop, new SilentBalancer()).start();
+
+    loop.advance(Duration.ofSeconds(10));
+    int prompt = dials;
+    loop.advance(Duration.ofSeconds(60));
+
+    assertThat(prompt).isBetween(11, 13);
+    assertThat(dials - prompt).isBetween(7, 16);
+  }
+
+  @Test
   void restartAfter_aStopNoticeHasRaisedTheBackoff_dialsSoonAgain() {
     Redialer redialer = new Redialer(loop, new SilentBalancer());
     redialer.start();
