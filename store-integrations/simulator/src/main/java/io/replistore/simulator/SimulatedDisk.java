@@ -93,6 +93,7 @@ public final class SimulatedDisk {
       drive.setSyncNanosMax(Drive.SYNC_NANOS_MAX);
       drive.setFailure(null);
       drive.setReadNanosMax(0);
+      drive.setCacheCold(false);
       drive.setWriteNanosMax(0);
       drive.failOneSync(Drive.NEVER);
       note("works again");

@@ -3,6 +3,7 @@ package io.replistore.simulator;
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 /** Gives the campaigns in other packages more control than the public API does. */
@@ -40,9 +41,33 @@ public final class Internals {
     process.disk().drive().setSize(process.disk().directory(), bytes, foreignBytes);
   }
 
+  /** Delays each lookup, as if the data were too large for RocksDB's caches. */
+  public static void slowDownColdReads(SimulatedProcess process, Duration max) {
+    process.disk().drive().setCacheCold(true);
+    process.disk().slowDownReads(max);
+  }
+
   /** Delays each write to the log and to the state, and so the apply thread. */
   public static void slowDownWrites(SimulatedProcess process, Duration max) {
     process.disk().slowDownWrites(max);
+  }
+
+  /** The threads that save snapshots hang in their next sync, until the process ends. */
+  public static void hangSnapshots(SimulatedProcess process) {
+    process
+        .disk()
+        .drive()
+        .setSyncListener(
+            () -> {
+              while (Thread.currentThread().getName().contains("-snapshot")) {
+                LockSupport.park();
+              }
+            });
+  }
+
+  /** Ends {@link #hangSnapshots} for the next start of the process. */
+  public static void resumeSnapshots(SimulatedProcess process) {
+    process.disk().drive().setSyncListener(() -> {});
   }
 
   /** How many writes to its disk have failed since {@code process} started. */

@@ -76,6 +76,7 @@ public final class Drive implements TaskGroup.Disk {
   private @Nullable Failure failure;
   private @Nullable Volume volume;
   private long readNanosMax;
+  private boolean isCacheCold;
   private long writeNanosMax;
   private long hangNanos = NEVER;
   private @Nullable Task hanging;
@@ -151,6 +152,11 @@ public final class Drive implements TaskGroup.Disk {
 
   public void setReadNanosMax(long nanos) {
     readNanosMax = nanos;
+  }
+
+  /** Whether a lookup that RocksDB's memory can answer is as slow as a read. */
+  public void setCacheCold(boolean isCold) {
+    isCacheCold = isCold;
   }
 
   public void setWriteNanosMax(long nanos) {
@@ -229,6 +235,10 @@ public final class Drive implements TaskGroup.Disk {
 
   void awaitRead() {
     await(readNanosMax);
+  }
+
+  void awaitCache() {
+    await(isCacheCold ? readNanosMax : 0);
   }
 
   /** Delays a write that only reaches memory, as when the page cache or a write buffer is full. */

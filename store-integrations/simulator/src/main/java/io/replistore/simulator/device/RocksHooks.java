@@ -70,6 +70,13 @@ public final class RocksHooks {
     }
   }
 
+  @Hook(value = BEFORE, type = DB, anyArguments = true)
+  public static void keyMayExist() {
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.awaitCache();
+    }
+  }
+
   private static void track(AutoCloseable resource) {
     if (SystemHooks.disk() instanceof Drive drive) {
       drive.opened(resource);

@@ -115,8 +115,8 @@ enum LastingFault {
       case SLOW_DISK -> broken.disk().slowDown(slow);
       case HUNG_DISK -> broken.disk().slowDown(forever);
       case FULL_DISK -> broken.disk().fill();
-      case SLOW_READS -> broken.disk().slowDownReads(slow);
-      case HUNG_READS -> broken.disk().slowDownReads(forever);
+      case SLOW_READS -> Internals.slowDownColdReads(broken, slow);
+      case HUNG_READS -> Internals.slowDownColdReads(broken, forever);
       case SLOW_WRITES -> Internals.slowDownWrites(broken, slow);
       case HUNG_WRITES -> Internals.slowDownWrites(broken, forever);
       case STALLS -> broken.stallThreads(slow);

@@ -1,5 +1,6 @@
 package io.replistore.simulator.campaign;
 
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedProcess;
@@ -9,13 +10,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Keeps writing and reading on every instance, and checks for how long each is not served. */
 final class ServiceCheck {
   /** With default options, a healthy majority serves within this time. */
   private static final Duration OUTAGE_MAX = Duration.ofSeconds(10);
 
-  /** A write and a read that have both timed out, and the grace period of readiness. */
+  /** A request that has timed out, and the grace period of readiness. */
   private static final Duration UNNOTICED_MAX = Duration.ofSeconds(15);
 
   private static final Duration POLL = Duration.ofMillis(100);
@@ -24,8 +26,9 @@ final class ServiceCheck {
   private final Simulation simulation;
   private final WriteLedger ledger;
 
-  /** When the last requests ended that an instance has served. */
-  private final Map<SimulatedProcess, Duration> served = new HashMap<>();
+  // When each instance has last served such a request.
+  private final Map<SimulatedProcess, Duration> written = new HashMap<>();
+  private final Map<SimulatedProcess, Duration> read = new HashMap<>();
 
   private Duration longestOutage = Duration.ZERO;
   private boolean isStopped;
@@ -35,18 +38,26 @@ final class ServiceCheck {
     simulation = operator.simulation;
     ledger = new WriteLedger(simulation);
     for (SimulatedProcess instance : operator.deployment.clients.instances()) {
-      served.put(instance, simulation.elapsed());
-      var unused = operator.start(() -> use(instance));
+      use(instance, ledger::write, written);
+      use(instance, ledger::read, read);
     }
   }
 
-  private void use(SimulatedProcess instance) {
-    while (!isStopped) {
-      if (operator.attempt(instance, ledger::writeAndRead)) {
-        served.put(instance, simulation.elapsed());
-      }
-      operator.dice.sleepUpTo(1_000);
-    }
+  private void use(
+      SimulatedProcess instance,
+      Consumer<ReplicatedStore> request,
+      Map<SimulatedProcess, Duration> served) {
+    served.put(instance, simulation.elapsed());
+    var unused =
+        operator.start(
+            () -> {
+              while (!isStopped) {
+                if (operator.attempt(instance, request)) {
+                  served.put(instance, simulation.elapsed());
+                }
+                operator.dice.sleepUpTo(1_000);
+              }
+            });
   }
 
   /**
@@ -79,7 +90,7 @@ final class ServiceCheck {
   }
 
   private Duration unserved(SimulatedProcess instance) {
-    return simulation.elapsed().minus(served.get(instance));
+    return simulation.elapsed().minus(min(written.get(instance), read.get(instance)));
   }
 
   private static Duration min(Duration one, Duration other) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** One sick member never stops a healthy majority, with default options. */
@@ -28,7 +29,13 @@ class SickMinorityTest {
 
   /** These make every request on the member slow, so the member must raise the alarm. */
   private static final List<LastingFault> BLOCKING =
-      List.of(LastingFault.HUNG_DISK, LastingFault.HUNG_READS, LastingFault.HUNG_WRITES);
+      List.of(
+          LastingFault.SLOW_DISK,
+          LastingFault.SLOW_READS,
+          LastingFault.SLOW_WRITES,
+          LastingFault.HUNG_DISK,
+          LastingFault.HUNG_READS,
+          LastingFault.HUNG_WRITES);
 
   /** The others cannot tell these from a member that is down. */
   private static final List<LastingFault> SILENCING =
@@ -45,27 +52,44 @@ class SickMinorityTest {
   private SimulatedCluster cluster;
   private ServiceCheck service;
   private final Map<SimulatedMember, LastingFault> sick = new LinkedHashMap<>();
+  private final List<SimulatedMember> unhealthy = new ArrayList<>();
 
   @Simulated(seeds = 4)
   void anyMinority_staysSickWhileTheOthersRestart_theMajorityServes(Simulation simulation) {
     Dice dice = new Dice(simulation);
     start(simulation, dice.oneIn(5) ? 5 : 3);
-    int count = (cluster.members().size() - 1) / 2;
-    List<SimulatedMember> chosen = new ArrayList<>(dice.some(cluster.members(), count));
-    if (!chosen.contains(cluster.leader()) && dice.oneIn(2)) {
-      chosen.set(0, cluster.leader());
-    }
-    chosen.forEach(member -> infect(member, dice.pick(List.of(LastingFault.values()))));
-    requireService();
+    chooseMinority(dice).forEach(one -> infect(one, dice.pick(List.of(LastingFault.values()))));
 
-    for (int i = 0; i < 2; i++) {
-      if (dice.oneIn(3)) {
-        transferTo(dice.pick(cluster.members()));
-      } else {
-        restart(dice.oneIn(2) ? leader() : dice.pick(healthy()), dice.oneIn(2));
-      }
+    requireServiceThroughChanges(dice);
+
+    finish();
+  }
+
+  @Simulated(seeds = 3)
+  void oneVoter_runsOutOfSpaceWhileTheOthersRestart_theMajorityServes(Simulation simulation) {
+    Dice dice = new Dice(simulation);
+    start(simulation, 3);
+    SimulatedMember full = dice.pick(cluster.members());
+    full.stop();
+    Internals.resizeDisk(full, SpaceFault.VOLUME_BYTES, 0);
+    full.restart();
+    cluster.awaitHealthy();
+    if (dice.oneIn(2)) {
+      transferTo(full);
+    }
+    unhealthy.add(full);
+    SpaceFault fault = SpaceFault.values()[(int) (simulation.seed() % SpaceFault.values().length)];
+    FutureTask<?> filling = operator.start(() -> fault.inject(operator, full, healthy()));
+    while (!filling.isDone()) {
       requireService();
     }
+
+    requireServiceThroughChanges(dice);
+
+    assertThat(full.call(() -> full.store().cluster().localHealth().healthy())).isFalse();
+    full.kill();
+    Internals.resumeSnapshots(full);
+    Internals.resizeDisk(full, 100 * SpaceFault.VOLUME_BYTES, 0);
     finish();
   }
 
@@ -147,14 +171,36 @@ class SickMinorityTest {
     simulation.sleep(Duration.ofSeconds(2));
   }
 
+  private List<SimulatedMember> chooseMinority(Dice dice) {
+    int count = (cluster.members().size() - 1) / 2;
+    List<SimulatedMember> chosen = new ArrayList<>(dice.some(cluster.members(), count));
+    if (!chosen.contains(cluster.leader()) && dice.oneIn(2)) {
+      chosen.set(0, cluster.leader());
+    }
+    return chosen;
+  }
+
+  private void requireServiceThroughChanges(Dice dice) {
+    requireService();
+    for (int i = 0; i < 2; i++) {
+      if (dice.oneIn(3)) {
+        transferTo(dice.pick(cluster.members()));
+      } else {
+        restart(dice.oneIn(2) ? leader() : dice.pick(healthy()), dice.oneIn(2));
+      }
+      requireService();
+    }
+  }
+
   private void infect(SimulatedMember member, LastingFault fault) {
     simulation.note(member + " stays " + fault);
     fault.inject(simulation.network(), member, operator.othersThan(List.of(member)));
     sick.put(member, fault);
+    unhealthy.add(member);
   }
 
   private List<SimulatedMember> healthy() {
-    return operator.othersThan(sick.keySet());
+    return operator.othersThan(unhealthy);
   }
 
   private void requireService() {
