@@ -49,5 +49,8 @@ public final class ExtensionNames {
   /** In a probe, asks for this reply if the gateway's member is not ready. */
   public static final String UNREADY = "unready";
 
+  /** In a probe, asks for this reply if the gateway's member has a slow disk. */
+  public static final String SLOW = "slow";
+
   private ExtensionNames() {}
 }

@@ -18,6 +18,7 @@ import io.replistore.gateway.service.CurrentTerm;
 import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.LeaderAbsence;
 import io.replistore.gateway.service.LeaseLists;
+import io.replistore.gateway.service.ProbeHints;
 import io.replistore.gateway.service.StopNotice;
 import io.replistore.gateway.service.flow.DelayedExecutor;
 import io.replistore.gateway.service.flow.SendBudget;
@@ -77,14 +78,13 @@ public final class GatewayCore implements AutoCloseable {
       counts = new CallCounts(calls);
       LeaderAbsence absence = new LeaderAbsence(store.cluster(), threads.timer(), ABSENCE_MAX);
       own(absence::close);
-      MemberExtensions member = MemberExtensions.of(store.async());
       limiter =
           new CallLimiter(
               limits.callsMax(),
               absence,
               counts,
               new Authorizer(context),
-              () -> cluster.isReady() && !member.hasSlowDisk());
+              new ProbeHints(cluster, MemberExtensions.of(store.async())));
       budget =
           new SendBudget(limits.responseBytesMax(), memory.revisionBytesMax(), threads.responses());
       Future<?> unused =

@@ -1,7 +1,6 @@
 package io.replistore.gateway.service;
 
 import io.replistore.api.cluster.Subscription;
-import io.replistore.api.internal.ExtensionNames;
 import io.replistore.gateway.service.flow.CancellableFuture;
 import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.service.flow.ResponseQueue;
@@ -20,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,7 +43,7 @@ public final class CallLimiter implements AutoCloseable {
   private final LeaderAbsence absence;
   private final CallCounts counts;
   private final Authorizer authorizer;
-  private final BooleanSupplier isReady;
+  private final Consumer<Caller> hints;
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicInteger streams = new AtomicInteger();
   private final AtomicInteger waiters = new AtomicInteger();
@@ -61,15 +59,15 @@ public final class CallLimiter implements AutoCloseable {
    * @param absence ends the calls that need a leader
    * @param counts counts the calls
    * @param authorizer rejects unauthorized calls
-   * @param isReady whether the store is ready and its disk is fast, which the probes of clients ask
+   * @param hints replies to the probes of clients
    */
   public CallLimiter(
       int callsMax,
       LeaderAbsence absence,
       CallCounts counts,
       Authorizer authorizer,
-      BooleanSupplier isReady) {
-    this.isReady = isReady;
+      Consumer<Caller> hints) {
+    this.hints = hints;
     this.callsMax = callsMax;
     this.absence = absence;
     this.counts = counts;
@@ -90,9 +88,7 @@ public final class CallLimiter implements AutoCloseable {
       Call.Single<Q, A> call, Q request, Caller caller, Predicate<Throwable> isRecovered) {
     CallCounts.Running running = counts.begin(call);
     stopNotice.onCall(caller);
-    if (caller.extensions().get(ExtensionNames.UNREADY) != null && !isReady.getAsBoolean()) {
-      caller.extensions().reply(ExtensionNames.UNREADY, "1");
-    }
+    hints.accept(caller);
     boolean hasCodes = !WITHOUT_CODES.contains(call.method().getServiceName());
     CompletableFuture<A> response =
         respondLike(

@@ -24,7 +24,7 @@ class CallLimiterTest {
     try (ReplicatedStore store = InMemoryStore.create();
         LeaderAbsence absence = new LeaderAbsence(store.cluster(), timer, timeout)) {
       CallLimiter limiter =
-          new CallLimiter(10, absence, new CallCounts(List.of()), null, () -> true);
+          new CallLimiter(10, absence, new CallCounts(List.of()), null, caller -> {});
       Caller caller =
           new CallerFactory(shown -> store, Runnable::run, timeout)
               .of(

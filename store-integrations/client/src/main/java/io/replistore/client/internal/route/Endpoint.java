@@ -49,7 +49,15 @@ public final class Endpoint {
   private static final int DOWNLOAD_BYTES_MIN = 4 << 10;
 
   private static final Map<String, String> PROBE_EXTENSIONS =
-      Map.of(ExtensionNames.TICKET, "1", ExtensionNames.STOPPING, "1", ExtensionNames.UNREADY, "1");
+      Map.of(
+          ExtensionNames.TICKET,
+          "1",
+          ExtensionNames.STOPPING,
+          "1",
+          ExtensionNames.UNREADY,
+          "1",
+          ExtensionNames.SLOW,
+          "1");
 
   /** What its last probes have shown. The names are those of {@code LocalHealth}. */
   public enum State {
@@ -60,7 +68,11 @@ public final class Endpoint {
   }
 
   private record Probe(
-      ResponseHeader header, @Nullable Ticket ticket, boolean isStopping, boolean isUnready) {}
+      ResponseHeader header,
+      @Nullable Ticket ticket,
+      boolean isStopping,
+      boolean isUnready,
+      boolean isSlow) {}
 
   /** Is notified of results. */
   interface Observer {
@@ -95,8 +107,10 @@ public final class Endpoint {
   /** The gateway at the other end of the connection still serves, but has announced its stop. */
   private boolean isStopping;
 
-  /** Its member responds to probes from its own data, but is slow, behind or stalled. */
+  /** Its member responds to probes from its own data, but is behind or stalled. */
   private boolean isUnready;
+
+  private boolean isSlow;
 
   private State state = State.UNREACHABLE;
   private @Nullable Throwable failure;
@@ -147,7 +161,10 @@ public final class Endpoint {
   /** Describes why it should not be used. The libraries' texts for TLS mismatches get a remedy. */
   public String problem() {
     if (isLastResort() && failure == null) {
-      return isStopping ? "the gateway is stopping" : "its member is slow or not ready";
+      return isStopping ? "the gateway is stopping" : "its member is not ready";
+    }
+    if (isSlow && failure == null && !isSuspect()) {
+      return "its member has a slow disk";
     }
     String text =
         failure != null
@@ -219,6 +236,11 @@ public final class Endpoint {
   /** Whether its gateway has asked the client to use another one. */
   boolean isLastResort() {
     return isStopping || isUnready;
+  }
+
+  /** Whether its member serves, but has a slow disk. */
+  boolean isSlow() {
+    return isSlow;
   }
 
   /** A request that needed the leader got a response. */
@@ -410,7 +432,8 @@ public final class Endpoint {
                     response.getHeader(),
                     Ticket.in(replies),
                     replies.containsKey(ExtensionNames.STOPPING),
-                    replies.containsKey(ExtensionNames.UNREADY)));
+                    replies.containsKey(ExtensionNames.UNREADY),
+                    replies.containsKey(ExtensionNames.SLOW)));
   }
 
   private void adaptTimeout(long latencyNanos) {
@@ -429,12 +452,13 @@ public final class Endpoint {
     reconnection.cancel();
     isStopping |= probe.isStopping();
     isUnready = probe.isUnready();
+    isSlow = probe.isSlow();
     last = probe.header();
     ticket = probe.ticket();
     cluster = new ClusterIdentity(last.getClusterId(), ticket == null ? 0 : ticket.history());
     misses = 0;
     if (!isUnready) {
-      backoff.reset(); // Otherwise the search goes on, and must not get faster.
+      backoff.reset(); // Otherwise the search continues, and must not get faster.
     }
     return observer.onProbed(this, last, floor, isLinearizable) && !isLinearizable
         ? probeOnce(over, true)

@@ -35,7 +35,7 @@ final class Redialer {
 
   /**
    * The first attempts may all fall into an election, and each later one may reach a sick member.
-   * So many attempts therefore follow each other promptly.
+   * This many attempts are therefore at most {@link #PROMPT_DELAY_MAX} apart.
    */
   private static final int PROMPT_DIALS = 12;
 

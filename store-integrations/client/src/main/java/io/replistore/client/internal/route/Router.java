@@ -52,6 +52,7 @@ public final class Router implements Endpoint.Observer {
   private boolean isClosed;
   private long failedNanos;
   private boolean wasSearching = true;
+  private boolean wasSlow;
   private @Nullable Long firstResponseNanos;
 
   public Router(List<Target> targets, Transport transport, Login login, Position position) {
@@ -203,6 +204,12 @@ public final class Router implements Endpoint.Observer {
     return current == null || current.isSuspect();
   }
 
+  /** No reason to keep searching, because all members may have the same kind of disk. */
+  private boolean isSlow() {
+    Endpoint current = current();
+    return current != null && current.isSlow();
+  }
+
   @Override
   public boolean onProbed(
       Endpoint endpoint, ResponseHeader header, Position.Floor floor, boolean isLinearizable) {
@@ -216,7 +223,10 @@ public final class Router implements Endpoint.Observer {
     if (position.clusterId() == 0 && !mayAdoptFirst(cluster)) {
       return false;
     }
-    boolean isBetter = endpoint.isLastResort() ? current() == null : isSearching();
+    boolean isBetter =
+        endpoint.isLastResort()
+            ? current() == null
+            : isSearching() || (isSlow() && !endpoint.isSlow());
     if (isBetter || !position.cluster().mayBe(cluster)) {
       choose(endpoint);
     }
@@ -284,7 +294,7 @@ public final class Router implements Endpoint.Observer {
       endpoint.probeIn(
           isSearching ? endpoint.nextBackoff() : Backoff.jittered(STANDBY_PROBE_INTERVAL));
     }
-    if (isSearching && !wasSearching) {
+    if ((isSearching && !wasSearching) || (isSlow() && !wasSlow)) {
       endpoints.values().stream()
           .filter(other -> !other.equals(endpoint))
           .forEach(other -> other.probeIn(Duration.ZERO));
@@ -296,6 +306,7 @@ public final class Router implements Endpoint.Observer {
       warnIfNeverUsable(endpoint);
     }
     wasSearching = isSearching;
+    wasSlow = isSlow();
     notifyListeners();
   }
 

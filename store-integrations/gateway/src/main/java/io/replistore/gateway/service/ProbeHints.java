@@ -1,0 +1,22 @@
+package io.replistore.gateway.service;
+
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.internal.ExtensionNames;
+import io.replistore.api.internal.MemberExtensions;
+import java.util.function.Consumer;
+
+/**
+ * Tells the clients that ask in their probes why another gateway may serve them better. A member
+ * responds to a probe from its own data, so the response alone does not show that. Never blocks.
+ */
+public record ProbeHints(Cluster cluster, MemberExtensions member) implements Consumer<Caller> {
+  @Override
+  public void accept(Caller caller) {
+    if (caller.extensions().get(ExtensionNames.UNREADY) != null && !cluster.isReady()) {
+      caller.extensions().reply(ExtensionNames.UNREADY, "1");
+    }
+    if (caller.extensions().get(ExtensionNames.SLOW) != null && member.hasSlowDisk()) {
+      caller.extensions().reply(ExtensionNames.SLOW, "1");
+    }
+  }
+}
