@@ -126,7 +126,7 @@ public enum Alarm {
   /**
    * At least 4 of the last 8 fsyncs of this member's Raft log took 500 ms or more. The alarm ends
    * with faster ones, or 5 minutes after the last slow one. It is also raised while applying
-   * entries, or reading or writing the Raft log, has kept requests waiting for 5 s.
+   * entries, using the Raft log or saving a vote has kept requests waiting for 5 s.
    *
    * @since 0.5.0
    */

@@ -190,7 +190,13 @@ public final class RocksDbStorage implements OrderedStorage {
     database.close();
     if (!database.uses().awaitFreed(readersTimeout)) {
       throw database.isFlushing()
-          ? new StorageException("a flush of " + root + " does not end; check the volume", null)
+          ? new StorageException(
+              "a flush of "
+                  + root
+                  + " has not ended within "
+                  + readersTimeout.toSeconds()
+                  + " s; check the volume",
+              null)
           : new IllegalStateException("the storage is still being read");
     }
   }

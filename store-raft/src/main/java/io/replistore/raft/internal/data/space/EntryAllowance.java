@@ -46,8 +46,8 @@ final class EntryAllowance {
   }
 
   /**
-   * Counts entries of {@code bytes} if they are within {@code allowedBytes}. While too little is
-   * used to cause a measurement, a request of any size is.
+   * Counts entries of {@code bytes} if they are within {@code allowedBytes}. A request of any size
+   * is accepted while too little of the allowance is used to cause a measurement.
    */
   boolean take(long bytes, long allowedBytes) {
     long used = Math.max(0, acceptedBytes.get() - Math.min(measuredBytes, renewedBytes));

@@ -25,10 +25,13 @@ record Measurement(
           new Snapshots(0, 0, 0, false, false),
           new Reclaims(false, false, false, false, 0, ReclaimHistory.NONE));
 
-  /** The reserve file. One that was released stays so until the member has enough space again. */
-  record Reserve(long bytes, boolean isReleased) {
-    static final Reserve NONE = new Reserve(0, false);
-    static final Reserve RELEASED = new Reserve(0, true);
+  /**
+   * The reserve file. One that was released stays so until the member has enough space again.
+   *
+   * @param isForKeys whether puts on this release have left too little space to delete all keys
+   */
+  record Reserve(long bytes, boolean isReleased, boolean isForKeys) {
+    static final Reserve NONE = new Reserve(0, false, false);
   }
 
   /**
@@ -109,8 +112,12 @@ record Measurement(
   long tombstoneBytes() {
     StoreSize size = state.size();
     long overhead = Math.min(size.liveBytes() / 3, state.bytesOf(Table.INDEX) / 2 * 5);
-    // The files may have compacted versions, and an old version takes only one more copy.
-    return Math.max(overhead, Math.min(keyCopyBytes(), 5 * size.latestBytes() + size.liveBytes()));
+    return Math.max(overhead, keyTombstoneBytes());
+  }
+
+  /** The files may have compacted versions, and an old version takes only one more copy. */
+  private long keyTombstoneBytes() {
+    return Math.min(keyCopyBytes(), 5 * state.size().latestBytes() + state.size().liveBytes());
   }
 
   /**
@@ -120,6 +127,16 @@ record Measurement(
   long keyCopyBytes() {
     // The write buffers have the same share of keys as the files.
     return (long) (3.0 * state.keyBytes() * space.stateBytes() / Math.max(1, state.fileBytes()));
+  }
+
+  /** Whether a merge or a delete of all keys would leave little space. */
+  boolean needsMargin() {
+    return space.isTightFor(Math.max(space.stateBytes(), keyTombstoneBytes()));
+  }
+
+  /** The reserve to create; 0 while the volume is far from full. */
+  long reserveBytes() {
+    return needsMargin() ? space.reserveBytes() : 0;
   }
 
   /** Whether the files have no compacted versions. */
@@ -141,6 +158,11 @@ record Measurement(
 
   Measurement withReleasedReserve() {
     return new Measurement(
-        space.without(reserve.bytes()), mayBeBrief, Reserve.RELEASED, state, snapshots, reclaims);
+        space.without(reserve.bytes()),
+        mayBeBrief,
+        new Reserve(0, true, reserve.isForKeys),
+        state,
+        snapshots,
+        reclaims);
   }
 }

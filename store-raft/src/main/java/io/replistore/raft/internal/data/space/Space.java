@@ -76,7 +76,8 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
 
   /**
    * The entries between two measurements. They are fewer once {@code tombstoneBytes} claim most of
-   * the free space, because an entry with a long key claims eight times its size.
+   * the free space, because a long key is stored three times, and its delete takes five more
+   * copies.
    */
   long intervalBytes(long tombstoneBytes) {
     return Math.max(MIB / 4, Math.max(freeBytes - tombstoneBytes, freeBytes / 8) / 32);
@@ -96,9 +97,9 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
     return Math.max(MIB, freeBytes / 8);
   }
 
-  /** The reserve to create; 0 while the volume is far from full. */
+  /** The reserve of a tight volume. */
   long reserveBytes() {
-    return isTight() ? Math.min(capacity() / 16, 128 * MIB) : 0;
+    return Math.min(capacity() / 16, 128 * MIB);
   }
 
   /**
@@ -121,7 +122,22 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
 
   /** Whether it is time to reclaim space. */
   boolean isTight() {
-    return spare() < Math.min(capacity() / 2, TIGHT_BYTES);
+    return isTightFor(stateBytes);
+  }
+
+  /** Whether little would be left after writing {@code bytes}. */
+  boolean isTightFor(long bytes) {
+    return freeBytes - bytes < Math.min(capacity() / 2, TIGHT_BYTES);
+  }
+
+  /** Whether the tombstones of a state that consists of keys would leave little. */
+  boolean mayBeTightWithKeys() {
+    return isTight() || (spare() <= AMPLE_BYTES && isTightFor(3 * stateBytes));
+  }
+
+  /** Whether other programs take a noticeable part of the volume, or of its pool. */
+  boolean isFilledByOthers() {
+    return !isMostOf(capacity(), volumeBytes);
   }
 
   /** Whether reclaiming may no longer have the space that it needs. */
@@ -147,7 +163,7 @@ record Space(long freeBytes, long usedBytes, long stateBytes, long volumeBytes) 
 
   /** A member that has outgrown its volume before it could create a reserve is full too. */
   SpaceReport.Level level(boolean isReserveReleased) {
-    boolean ownsVolume = isMostOf(capacity(), volumeBytes);
+    boolean ownsVolume = !isFilledByOthers();
     boolean hasShrunk = volumeBytes == UNLIMITED;
     if (isReserveReleased || ((ownsVolume || hasShrunk) && freeBytes < headroomBytes() / 3)) {
       return ownsVolume ? SpaceReport.Level.OUTGROWN : SpaceReport.Level.FULL;

@@ -21,6 +21,8 @@ import java.util.Optional;
  * whether this member catches up from the log or from a snapshot. Any thread; no method blocks.
  */
 public final class SpaceGuard {
+  static final String REMEDY = "; enlarge the volume, or delete keys and compact";
+
   private final MemberContext context;
   private final LocalState state;
   private final MemberDisk disk;
@@ -206,16 +208,13 @@ public final class SpaceGuard {
             + full.member()
             + " "
             + describe(full.usedBytes(), full.freeBytes())
+            + REMEDY
             + " until liveBytes is below 3/4 of that free space",
         full.usedBytes(),
         full.usedBytes() + full.freeBytes());
   }
 
   static String describe(long usedBytes, long freeBytes) {
-    return "uses "
-        + usedBytes
-        + " bytes, and "
-        + freeBytes
-        + " are free; enlarge the volume, or delete keys and compact";
+    return "uses " + usedBytes + " bytes, and " + freeBytes + " are free";
   }
 }

@@ -10,7 +10,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.LogThrottle;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
-import io.replistore.raft.internal.io.disk.ShrunkVolume;
+import io.replistore.raft.internal.io.disk.SpaceMark;
 import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.io.IOException;
@@ -47,7 +47,8 @@ public final class SpaceMonitor implements AutoCloseable {
   private final MemberSnapshots snapshots;
   private final SpaceReclaimer reclaimer;
   private final SpaceReserve reserve;
-  private final ShrunkVolume shrunk;
+  private final SpaceMark shrunk;
+  private final SpaceMark tooManyKeys;
   private final SpaceGuard guard;
   private final UsualCapacity capacity;
   private final Supplier<CompletableFuture<?>> compaction;
@@ -63,6 +64,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private volatile long reclaimBeganNanos;
   private volatile boolean isLow;
   private volatile boolean wasRejecting;
+  private volatile boolean wasFull;
   private volatile boolean closed;
 
   /** The size of the entries since they last caused a check; apply thread only. */
@@ -92,7 +94,8 @@ public final class SpaceMonitor implements AutoCloseable {
     this.compaction = compaction;
     this.executor = executor;
     reserve = new SpaceReserve(context.config().dataDirectory());
-    shrunk = new ShrunkVolume(context.config().dataDirectory());
+    shrunk = new SpaceMark(context.config().dataDirectory(), SpaceMark.SHRUNK);
+    tooManyKeys = new SpaceMark(context.config().dataDirectory(), SpaceMark.KEYS);
     guard = new SpaceGuard(context, state, disk, snapshots, this::checkSoon);
     warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
     checking = state.duties().get(DutyKind.SPACE_CHECK);
@@ -181,8 +184,8 @@ public final class SpaceMonitor implements AutoCloseable {
     return new Measurement(
         space,
         isKnown && capacity.hasJustDropped(space.capacity(), state.ticker().nanos()),
-        new Measurement.Reserve(reserve.bytes(), reserve.isReleased()),
-        reclaimer.measureState(space.isTight()),
+        new Measurement.Reserve(reserve.bytes(), reserve.isReleased(), tooManyKeys.isRecorded()),
+        reclaimer.measureState(space.mayBeTightWithKeys()),
         new Measurement.Snapshots(
             context.config().snapshotLogBytes(),
             isShort ? disk.logBytes() : 0,
@@ -204,6 +207,7 @@ public final class SpaceMonitor implements AutoCloseable {
     if (found.reserve().bytes() > 0 && plan.measured().reserve().isReleased()) {
       reserve.release();
     }
+    tooManyKeys.record(!plan.isInherited() && !SpacePlan.canDeleteAll(found));
     return plan;
   }
 
@@ -244,6 +248,16 @@ public final class SpaceMonitor implements AutoCloseable {
           state.self());
     }
     wasRejecting = rejection.isPresent();
+
+    boolean isFull = isFull();
+    if (isFull && !wasFull && rejection.isEmpty()) {
+      log.warn(
+          "disk is almost full: {} store={} member={}",
+          describe(last),
+          context.config().clusterName(),
+          state.self());
+    }
+    wasFull = isFull;
   }
 
   private void reclaim(SpacePlan plan) {
@@ -288,10 +302,11 @@ public final class SpaceMonitor implements AutoCloseable {
     }
   }
 
-  private void holdReserve(Measurement now) {
+  private void holdReserve(Measurement found) {
+    Measurement now = guard.plan().isInherited() ? found.withoutKeyBytes() : found;
     if (!closed && context.lifecycle().isActive() && SpacePlan.canHoldReserve(now)) {
       try {
-        reserve.hold(now.space().reserveBytes());
+        reserve.hold(now.reserveBytes());
         reserving.onSuccess();
       } catch (IOException e) {
         reserving.onFailure(e);
@@ -307,8 +322,14 @@ public final class SpaceMonitor implements AutoCloseable {
     }
   }
 
-  private static String describe(Space space) {
-    return "this member " + SpaceGuard.describe(space.usedBytes(), space.freeBytes());
+  private String describe(Space space) {
+    String sizes = "this member " + SpaceGuard.describe(space.usedBytes(), space.freeBytes());
+    if (guard.plan().isInherited()) {
+      return sizes + ", which is too little to delete most of its long keys; enlarge the volume";
+    }
+    return space.isFilledByOthers()
+        ? sizes + "; remove the files of other programs from the volume, or enlarge it"
+        : sizes + SpaceGuard.REMEDY;
   }
 
   /** The free space at the last check. */

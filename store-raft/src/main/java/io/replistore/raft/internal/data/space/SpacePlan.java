@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  * SpaceMonitor} measures and executes, and the {@link SpaceGuard} reports and admits.
  *
  * @param measured the measurement, with the reserve as it should be now
- * @param isInherited whether the tombstones of the member's keys have not fitted since its start.
- *     Releases up to 0.6.0 ignored the length of keys, and an upgrade must not stop their puts
+ * @param isInherited whether the member has started with, or received at once, more long keys than
+ *     it could delete. Releases up to 0.6.0 accepted those, and an upgrade must not stop their
+ *     puts, so {@code measured} then ignores the length of keys
  * @param attempts the attempts to free space that have left this member full
  * @param stateBytesMax the size of the state from which this member's volume needs a compaction
  * @param history the same limit for all volumes of the cluster
@@ -36,10 +37,13 @@ record SpacePlan(
   /** Even merged files store each key this often. */
   private static final int COPIES_MAX = 3;
 
+  /** A state that grows by this factor between two measurements was loaded, not written. */
+  private static final int GROWTH_BY_PUTS_MAX = 8;
+
   /** Before the first measurement. */
   static final SpacePlan UNLIMITED =
       new SpacePlan(
-          Measurement.NONE, Level.AMPLE, true, 0, Action.NONE, Space.UNLIMITED, DiskQuota.NONE);
+          Measurement.NONE, Level.AMPLE, false, 0, Action.NONE, Space.UNLIMITED, DiskQuota.NONE);
 
   /** From {@link #COMPACT} on, each action includes those before it. */
   enum Action {
@@ -66,10 +70,9 @@ record SpacePlan(
   record MissedLog(long bytes, long snapshotBytes) {}
 
   static SpacePlan of(Measurement found, ClusterSpace reports, SpacePlan previous) {
-    boolean isInherited =
-        previous.isInherited && !found.reserve().isReleased() && !canDeleteAll(found);
-    boolean needsReserve = needsReserve(isInherited ? found.withoutKeyBytes() : found);
-    Measurement now = needsReserve ? found.withReleasedReserve() : found;
+    boolean isInherited = previous.inherits(found);
+    Measurement counted = isInherited ? found.withoutKeyBytes() : found;
+    Measurement now = needsReserve(counted) ? counted.withReleasedReserve() : counted;
     Level level = levelOf(now);
     int attempts = previous.attemptsUntil(now);
     if (now.reclaims().isRunning()) {
@@ -95,6 +98,14 @@ record SpacePlan(
         action,
         stateBytesMax,
         history);
+  }
+
+  private boolean inherits(Measurement now) {
+    boolean hasJumped = now.space().stateBytes() / GROWTH_BY_PUTS_MAX > space().stateBytes();
+    return (isInherited || hasJumped)
+        && !now.reserve().isForKeys()
+        && !canDeleteAll(now)
+        && now.tombstoneBytes() > now.withoutKeyBytes().tombstoneBytes();
   }
 
   private static boolean needsReserve(Measurement now) {
@@ -140,10 +151,10 @@ record SpacePlan(
    * they take more than the reserve. Uses the capacity, because the free space drops during each
    * merge.
    */
-  private static boolean canDeleteAll(Measurement now) {
+  static boolean canDeleteAll(Measurement now) {
     Space space = now.space();
     long log = Math.min(space.logBytesMax(), now.snapshots().logBytesMax());
-    return !space.isTight() || space.stateBytes() + now.tombstoneBytes() < space.capacity() - log;
+    return !now.needsMargin() || space.stateBytes() + now.tombstoneBytes() < space.capacity() - log;
   }
 
   /** Whether to create the reserve now. A full member thereby accepts puts again. */
@@ -152,7 +163,7 @@ record SpacePlan(
     return now.space().fitsReserve()
         && (reserve.isReleased()
             ? canDeleteAll(now)
-            : reserve.bytes() == 0 && now.space().reserveBytes() > 0);
+            : reserve.bytes() == 0 && now.reserveBytes() > 0);
   }
 
   private static Action actionFor(
@@ -190,9 +201,9 @@ record SpacePlan(
   }
 
   /**
-   * The files that only the snapshot holds, and the share of the state that a merge would remove.
-   * The count of compacted bytes alone would be too high, because it ignores compression, and
-   * because RocksDB or an earlier process may have merged them.
+   * The files that only the snapshot holds, and what a merge would remove. The count of compacted
+   * bytes alone would be too high, because it ignores compression, and because RocksDB or an
+   * earlier process may have merged them. The files confirm it by its share, or by their growth.
    */
   private static long expectedGain(Measurement now) {
     Measurement.State state = now.state();
@@ -202,8 +213,10 @@ record SpacePlan(
             .mapToLong(table -> now.reclaims().history().garbageBytes(table, state))
             .max()
             .orElse(0);
-    double share = now.isMerged() ? 0 : garbage / (1.0 + garbage + state.keptBytes());
-    return now.snapshots().obsoleteBytes() + (long) (share * now.space().stateBytes());
+    long files = now.space().stateBytes();
+    long share = (long) (files * (garbage / (1.0 + garbage + state.keptBytes())));
+    long growth = Math.min(garbage, files - now.reclaims().history().stateBytes());
+    return now.snapshots().obsoleteBytes() + (now.isMerged() ? 0 : Math.max(share, growth));
   }
 
   private static boolean delaysWrites(Measurement now, Level level, int attempts) {
@@ -272,7 +285,7 @@ record SpacePlan(
    * measurement, also during a large delete, and the snapshot keeps its input.
    */
   long backgroundMergeBytesMax() {
-    return space().backgroundMergeBytesMax(isInherited ? 0 : measured.keyCopyBytes());
+    return space().backgroundMergeBytesMax(measured.keyCopyBytes());
   }
 
   /** The entries until the next measurement. */

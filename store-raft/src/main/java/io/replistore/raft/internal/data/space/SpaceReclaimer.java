@@ -126,7 +126,7 @@ public final class SpaceReclaimer {
       await(state.compactor().whenFinished(compacted)::isDone);
       long pinned = state.store().pinnedBytes();
       List<Table> merged = mergeTables(meta.size(), measure);
-      history = history.withMerge(meta, pinned, merged);
+      history = history.withMerge(meta, pinned, merged, measure.get().stateBytes());
       snapshots.onMerged();
     }
   }

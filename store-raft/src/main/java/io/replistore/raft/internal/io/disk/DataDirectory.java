@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * log        Raft's log
  * meta       Raft's term and vote, and the markers of Quarantine and Standing
  * snapshot   the last snapshot
- * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also DutyFile, UpgradeFile, SpaceReserve and ShrunkVolume
+ * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also DutyFile, UpgradeFile, SpaceReserve and SpaceMark
  * state      the data
  * </pre>
  *
@@ -252,14 +252,16 @@ final class DataDirectory implements AutoCloseable {
 
   private void clearStaging() throws IOException {
     List<String> kept =
-        identity.version() == ClusterVersion.CURRENT
-            ? List.of(SpaceReserve.NAME, ShrunkVolume.NAME, DutyFile.NAME, DutyFile.OVERLAP)
-            : List.of(
+        new ArrayList<>(
+            List.of(
                 SpaceReserve.NAME,
-                ShrunkVolume.NAME,
+                SpaceMark.SHRUNK,
+                SpaceMark.KEYS,
                 DutyFile.NAME,
-                DutyFile.OVERLAP,
-                UpgradeFile.NAME);
+                DutyFile.OVERLAP));
+    if (identity.version() != ClusterVersion.CURRENT) {
+      kept.add(UpgradeFile.NAME);
+    }
     if (kept.stream().map(stagingDirectory()::resolve).noneMatch(Files::exists)) {
       DurableFiles.deleteTree(stagingDirectory());
       return;

@@ -18,6 +18,7 @@ final class Situation {
   long free;
   long reserve;
   boolean isReserveReleased;
+  boolean isFullOfKeys;
   boolean mayBeBrief;
 
   long revisions;
@@ -36,6 +37,9 @@ final class Situation {
 
   /** The same for the other tables, if it is more. */
   long removedElsewhere;
+
+  /** The size of the files after the last merge. */
+  long afterMerge;
 
   boolean isReclaiming;
   boolean isOverdue;
@@ -65,12 +69,13 @@ final class Situation {
   Situation data(long mib) {
     latest = mib;
     revisions = mib;
+    afterMerge = mib;
     return this;
   }
 
   /** Gives the rest of the volume to this member, which holds its reserve. */
   Situation alone() {
-    reserve = volume / 16;
+    reserve = Math.min(volume / 16, 128);
     free = volume - used();
     return this;
   }
@@ -103,7 +108,7 @@ final class Situation {
     return new Measurement(
         new Space(bytes(free), bytes(used()), bytes(revisions + index), bytes(volume)),
         mayBeBrief,
-        new Measurement.Reserve(bytes(reserve), isReserveReleased),
+        new Measurement.Reserve(bytes(reserve), isReserveReleased, isFullOfKeys),
         new Measurement.State(
             size,
             compacted,
@@ -119,7 +124,7 @@ final class Situation {
             isOutrun,
             true,
             fruitlessRuns,
-            new ReclaimHistory(0, removedBytes)));
+            new ReclaimHistory(0, removedBytes, bytes(afterMerge))));
   }
 
   private static long bytes(long mib) {

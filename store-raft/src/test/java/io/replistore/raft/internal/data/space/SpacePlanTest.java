@@ -92,6 +92,19 @@ class SpacePlanTest {
             .then(s -> s.fruitlessRuns = 3),
         row("an upgrade finds too many long keys", "LIMITED NONE", longKeys(120))
             .then(longKeys(130)),
+        row("a new member receives too many long keys", "LIMITED NONE", s -> s.data(1).alone())
+            .then(longKeys(120)),
+        row(
+            "a restart does not excuse too many long keys",
+            "OUTGROWN RECLAIM, writes wait",
+            longKeys(120).andThen(s -> s.isFullOfKeys = true)),
+        row(
+                "long keys fill a large volume before it is tight",
+                "OUTGROWN NONE",
+                s -> s.volume = 8_192)
+            .then(longKeys(800))
+            .then(longKeys(1_000))
+            .then(s -> s.fruitlessRuns = 3),
         row("the tombstones of fewer long keys fit", "LIMITED NONE", longKeys(90)),
         row(
             "a merge takes free space only for a moment",
@@ -169,8 +182,17 @@ class SpacePlanTest {
             "well compressed garbage is not worth a merge",
             "LIMITED NONE",
             s -> {
-              s.data(3_000).revisions = 300;
+              s.data(300).latest = 3_000;
               s.alone().compacted = 200;
+            }),
+        row(
+            "garbage beside well compressed data is worth a merge",
+            "LIMITED RECLAIM",
+            s -> {
+              s.data(200).latest = 1_800;
+              s.revisions = 320;
+              s.compacted = 120;
+              s.alone();
             }),
         row(
             "a snapshot that holds the old files is replaced",
@@ -228,6 +250,16 @@ class SpacePlanTest {
     Optional<MissedLog> log = Optional.of(new MissedLog(missed * MIB, snapshot * MIB));
 
     assertThat(plan.allowanceBytes(log, false) / MIB).isEqualTo(expected);
+  }
+
+  @Test
+  void upgradedMemberWithLongKeys_hasReleasedItsReserve_takesItBack() {
+    SpacePlan plan =
+        Situation.planAfter(
+            List.of(longKeys(120), s -> s.isOutrun = true, s -> s.isOutrun = false));
+
+    assertThat(plan.level().isFull()).isTrue();
+    assertThat(SpacePlan.canHoldReserve(plan.measured())).isTrue();
   }
 
   @Test

@@ -18,7 +18,7 @@ class SpaceTest {
       Space space = new Space(free, 6 * GIB, 4 * GIB, 500 * GIB);
 
       assertThat(space.isLow() || space.isTight()).isFalse();
-      assertThat(space.reserveBytes()).isZero();
+      assertThat(space.mayBeTightWithKeys()).isFalse();
       assertThat(space.snapshotLogBytes()).isGreaterThan(256 * MIB);
       assertThat(historyToRetain(space, new StoreSize(MIB, 2 * GIB, 0))).isEmpty();
     }

@@ -137,11 +137,16 @@ public final class LeaderFitness {
 
     long nextStep = log.work() + (log.applied() < log.committed() ? 1 : 0);
     long paused = pause.ageNanos(log.work(), nextStep, nanos);
-    long stuckNanos = stuck.with(Math.max(paused, Math.max(write, call)), elapsed);
+    long stall = Math.max(paused, Math.max(write, call));
+    long stuckNanos = stuck.with(stall, elapsed);
     if (stuckNanos < UNFIT_NANOS) {
       stuckSinceNanos = nanos;
     }
-    isSick = nanos - stuckSinceNanos >= SICK_NANOS || (isSick && stuckNanos >= DOUBTFUL_NANOS);
+    // The debt of one stall lasts for seconds, so a member must still be waiting to become sick.
+    isSick =
+        isSick
+            ? stuckNanos >= DOUBTFUL_NANOS
+            : stall >= Delay.LATE_NANOS && nanos - stuckSinceNanos >= SICK_NANOS;
   }
 
   /** What has kept this member stuck for several seconds; empty while it only has much work. */

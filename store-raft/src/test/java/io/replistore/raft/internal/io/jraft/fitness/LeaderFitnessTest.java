@@ -101,6 +101,18 @@ class LeaderFitnessTest {
   }
 
   @Test
+  void oneStallOfFourSeconds_isNoSickness() {
+    delayAfter(4, () -> written = ++last);
+
+    delayAfter(
+        10,
+        () -> {
+          keepUp();
+          assertThat(fitness.sickness()).isEmpty();
+        });
+  }
+
+  @Test
   void processIsPausedOnce_staysFit() {
     delayAfter(1, this::keepUp);
 
