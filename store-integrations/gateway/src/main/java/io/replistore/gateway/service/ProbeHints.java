@@ -6,8 +6,8 @@ import io.replistore.api.internal.MemberExtensions;
 import java.util.function.Consumer;
 
 /**
- * Tells the clients that ask in their probes why another gateway may serve them better. A member
- * responds to a probe from its own data, so the response alone does not show that. Never blocks.
+ * Adds the member's readiness and disk alarm to the response to a client's probe. A member responds
+ * to a probe from its own data, so success alone does not show that it can serve. Never blocks.
  */
 public record ProbeHints(Cluster cluster, MemberExtensions member) implements Consumer<Caller> {
   @Override
