@@ -9,6 +9,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeOptions;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -595,5 +597,31 @@ class SimulatedFaultsTest {
 
     assertThat(current().id).isEqualTo(3);
     assertThat(position.epoch()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ExtensionNames.SLOW, ExtensionNames.UNREADY})
+  void probe_reportsASickMember_theClientMovesToAHealthyOne(String hint) {
+    start(1);
+    SimulatedServers.Member healthy = servers.members.get(current().id % 3);
+    servers.members.forEach(one -> one.hints = one.equals(healthy) ? Set.of() : Set.of(hint));
+
+    loop.advance(Duration.ofSeconds(2));
+
+    assertThat(current()).isSameAs(healthy);
+  }
+
+  @Test
+  void probe_reportsThatAllDisksAreSlow_theClientStaysAndDoesNotSearch() {
+    start(1);
+    SimulatedServers.Member first = current();
+    servers.members.forEach(one -> one.hints = Set.of(ExtensionNames.SLOW));
+    loop.advance(Duration.ofSeconds(2));
+    int calls = servers.calls;
+
+    loop.advance(Duration.ofMinutes(1));
+
+    assertThat(current()).isSameAs(first);
+    assertThat(servers.calls - calls).as("probes").isLessThan(100);
   }
 }

@@ -143,6 +143,10 @@ final class SimulatedServers implements Transport {
     boolean isBroken;
 
     boolean isStalled;
+
+    /** What it adds to the response to a probe that asks for it. */
+    Set<String> hints = Set.of();
+
     int streamsMax = Integer.MAX_VALUE;
 
     /** With a pause, this is a slow link on which all responses wait behind a large one. */
@@ -307,6 +311,9 @@ final class SimulatedServers implements Transport {
         if (member.historyId != 0) {
           listener.onReplies(Map.of("ticket", "%016x".formatted(member.historyId)));
         }
+        member.hints.stream()
+            .filter(headers.extensions()::containsKey)
+            .forEach(hint -> listener.onReplies(Map.of(hint, "1")));
         respond(KvPb.TxnResponse.newBuilder().setHeader(member.header()).build());
       } else if (request instanceof ClusterPb.MemberListRequest) {
         respond(ClusterPb.MemberListResponse.newBuilder().setHeader(member.header()).build());

@@ -10,13 +10,17 @@ import java.util.function.Consumer;
  * to a probe from its own data, so success alone does not show that it can serve. Never blocks.
  */
 public record ProbeHints(Cluster cluster, MemberExtensions member) implements Consumer<Caller> {
+  void addTo(Extensions extensions) {
+    if (extensions.get(ExtensionNames.UNREADY) != null && !cluster.isReady()) {
+      extensions.reply(ExtensionNames.UNREADY, "1");
+    }
+    if (extensions.get(ExtensionNames.SLOW) != null && member.hasSlowDisk()) {
+      extensions.reply(ExtensionNames.SLOW, "1");
+    }
+  }
+
   @Override
   public void accept(Caller caller) {
-    if (caller.extensions().get(ExtensionNames.UNREADY) != null && !cluster.isReady()) {
-      caller.extensions().reply(ExtensionNames.UNREADY, "1");
-    }
-    if (caller.extensions().get(ExtensionNames.SLOW) != null && member.hasSlowDisk()) {
-      caller.extensions().reply(ExtensionNames.SLOW, "1");
-    }
+    addTo(caller.extensions());
   }
 }
