@@ -54,6 +54,24 @@ record Plan(
         tuning);
   }
 
+  /** Voters on one machine with default options, for a test that chooses the incident itself. */
+  static Plan ofDefaults(
+      int voters, Optional<Duration> gracePeriod, List<Clients.Routing> clients) {
+    return new Plan(
+        voters,
+        false,
+        1,
+        gracePeriod,
+        false,
+        false,
+        false,
+        false,
+        true,
+        false,
+        clients,
+        Tuning.DEFAULTS);
+  }
+
   boolean hasAutopilot() {
     return gracePeriod.isPresent();
   }

@@ -51,20 +51,7 @@ class RareIncidentTest {
     Simulation simulation = Simulation.current();
     simulation.checkInvariants();
     Optional<Duration> gracePeriod = Optional.of(Duration.ofSeconds(2)).filter(any -> hasAutopilot);
-    Plan plan =
-        new Plan(
-            voters,
-            false,
-            1,
-            gracePeriod,
-            false,
-            false,
-            false,
-            false,
-            true,
-            false,
-            List.of(),
-            Tuning.DEFAULTS);
+    Plan plan = Plan.ofDefaults(voters, gracePeriod, List.of());
     Deployment deployment = new Deployment(simulation, plan, store -> {});
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
     return new ClusterOperator(simulation, deployment, Runnable::run);

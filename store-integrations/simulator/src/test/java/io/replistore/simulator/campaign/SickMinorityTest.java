@@ -146,20 +146,7 @@ class SickMinorityTest {
   private void start(Simulation started, int voters) {
     simulation = started;
     simulation.checkInvariants();
-    Plan plan =
-        new Plan(
-            voters,
-            false,
-            1,
-            Optional.empty(),
-            false,
-            false,
-            false,
-            false,
-            true,
-            false,
-            List.of(Clients.Routing.values()),
-            Tuning.DEFAULTS);
+    Plan plan = Plan.ofDefaults(voters, Optional.empty(), List.of(Clients.Routing.values()));
     Deployment deployment =
         new Deployment(simulation, plan, store -> operator.deployment.clients.openGateway(store));
     operator = new ClusterOperator(simulation, deployment, Runnable::run);
