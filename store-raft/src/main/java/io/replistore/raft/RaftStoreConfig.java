@@ -65,6 +65,7 @@ public final class RaftStoreConfig {
   private final Duration electionTimeout;
   private final long snapshotEntries;
   private final long snapshotLogBytes;
+  private final boolean reservesForLongKeys;
   private final long snapshotBytesPerSecond;
   private final long memoryBytes;
   private final long rocksDbMemoryBytes;
@@ -105,6 +106,7 @@ public final class RaftStoreConfig {
     this.electionTimeout = builder.electionTimeout;
     this.snapshotEntries = builder.snapshotEntries;
     this.snapshotLogBytes = builder.snapshotLogBytes;
+    this.reservesForLongKeys = builder.reservesForLongKeys;
     this.snapshotBytesPerSecond = builder.snapshotBytesPerSecond;
     MemoryBudget memory = MemoryBudget.ofMember(builder.memoryBytes);
     this.memoryBytes = memory.totalBytes();
@@ -254,6 +256,15 @@ public final class RaftStoreConfig {
   /** The size of applied entries, in bytes, after which a snapshot is taken. */
   public long snapshotLogBytes() {
     return snapshotLogBytes;
+  }
+
+  /**
+   * Whether puts must leave the disk space that deleting all keys takes, however long they are.
+   *
+   * @since 0.7.0
+   */
+  public boolean reservesForLongKeys() {
+    return reservesForLongKeys;
   }
 
   /** The rate limit for sending and receiving snapshots, in bytes/s. */
@@ -443,6 +454,7 @@ public final class RaftStoreConfig {
             "electionTimeout=" + electionTimeout,
             "snapshotEntries=" + snapshotEntries,
             "snapshotLogBytes=" + snapshotLogBytes,
+            "reservesForLongKeys=" + reservesForLongKeys,
             "snapshotBytesPerSecond=" + snapshotBytesPerSecond,
             "memoryBytes=" + memoryBytes,
             "rocksDbMemoryBytes=" + rocksDbMemoryBytes,
@@ -488,6 +500,7 @@ public final class RaftStoreConfig {
     private Duration electionTimeout = Duration.ofMillis(400);
     private long snapshotEntries = 100_000;
     private long snapshotLogBytes = 256L << 20;
+    private boolean reservesForLongKeys;
     private long snapshotBytesPerSecond = 200L << 20;
     private OptionalLong memoryBytes = OptionalLong.empty();
     private OptionalLong rocksDbMemoryBytes = OptionalLong.empty();
@@ -876,6 +889,20 @@ public final class RaftStoreConfig {
      */
     public Builder snapshotLogBytes(long bytes) {
       snapshotLogBytes = bytes;
+      return this;
+    }
+
+    /**
+     * Rejects puts before the keys become too large to be deleted on this member's volume. A delete
+     * and a compaction write each key five more times, so data that consists mostly of keys can
+     * then fill only about a third of the volume. Default: the member accepts such puts, and raises
+     * {@code LOW_DISK_SPACE}. Deleting most keys can then fill the volume, which stops the member
+     * until the volume is enlarged.
+     *
+     * @since 0.7.0
+     */
+    public Builder reservesForLongKeys() {
+      reservesForLongKeys = true;
       return this;
     }
 

@@ -19,6 +19,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.core.Backup;
 import io.replistore.core.LoopDisk;
 import io.replistore.core.NeedsPrograms;
+import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +108,21 @@ class FullDiskTest {
    */
   @Test
   void smallValues_fillTheVolume_canBeDeletedWithoutAFailure() throws IOException {
+    fillAndDelete(config -> config, 0);
+
+    assertThat(number).as("the accepted keys").isGreaterThan(90_000);
+  }
+
+  @Test
+  void longKeys_fillTheVolumeOfAMemberThatReservesForThem_canBeDeletedWithoutAFailure()
+      throws IOException {
+    fillAndDelete(RaftStoreConfig.Builder::reservesForLongKeys, 600);
+
+    assertThat(number).as("the accepted keys").isGreaterThan(5_000);
+  }
+
+  private void fillAndDelete(UnaryOperator<RaftStoreConfig.Builder> options, int keyPadding)
+      throws IOException {
     try (LoopDisk disk =
             LoopDisk.create(directory.resolve("image"), directory.resolve("disk"), 48 << 20);
         TestCluster cluster =
@@ -114,13 +131,13 @@ class FullDiskTest {
                     o.size(1)
                         .directory(disk.root())
                         .awaitTimeout(TIMEOUT)
-                        .config(c -> c.requestTimeout(TIMEOUT)))) {
+                        .config(c -> options.apply(c.requestTimeout(TIMEOUT))))) {
       ReplicatedStore store = cluster.members().get(0).store();
       // A merge can cause a brief rejection before the volume is full.
       await()
           .during(Duration.ofSeconds(5))
           .atMost(TIMEOUT.multipliedBy(2))
-          .until(() -> putUntilRejected(store) == 0);
+          .until(() -> putUntilRejected(store, keyPadding) == 0);
 
       store.kv().deleteInSteps(KeyRange.prefix("k"));
 
@@ -131,20 +148,22 @@ class FullDiskTest {
                   store.monitoring().diskFreeBytes().orElse(0) > 20 << 20
                       && store.cluster().localHealth().healthy());
       store.kv().put("after", "1");
-      assertThat(number).as("the accepted keys").isGreaterThan(90_000);
     }
   }
 
   /** Returns how many keys were accepted. */
-  private int putUntilRejected(ReplicatedStore store) {
+  private int putUntilRejected(ReplicatedStore store, int keyPadding) {
     int before = number;
     Random random = new Random(before);
     byte[] value = new byte[100];
+    byte[] padding = new byte[keyPadding];
     while (true) {
       Op[] puts = new Op[100];
       for (int i = 0; i < puts.length; i++) {
         random.nextBytes(value);
-        puts[i] = Op.put(Bytes.utf8("k" + i + "/" + (number + i)), Bytes.of(value));
+        random.nextBytes(padding);
+        Bytes key = Bytes.utf8("k" + i + "/" + (number + i)).concat(Bytes.of(padding));
+        puts[i] = Op.put(key, Bytes.of(value));
       }
       try {
         store.txn().when().then(puts).commit();

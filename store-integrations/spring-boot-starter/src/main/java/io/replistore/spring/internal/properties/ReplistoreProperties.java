@@ -72,6 +72,8 @@ import org.springframework.util.unit.DataSize;
  *     clock drift. The same for all instances.
  * @param snapshotEntries Number of applied entries after which a snapshot is taken.
  * @param snapshotLogBytes Size of applied entries after which a snapshot is taken.
+ * @param reservesForLongKeys Whether puts are rejected before the keys become too large to be
+ *     deleted on this instance's volume.
  * @param snapshotBytesPerSecond Rate limit for sending a snapshot.
  * @param rocksDbMemoryBytes Native memory for RocksDB. By default a share of the memory budget.
  * @param cacheBytes Size of the cache on the heap. By default a share of the memory budget.
@@ -122,6 +124,7 @@ public record ReplistoreProperties(
     @DefaultValue("false") boolean leaderLeaseReads,
     @Nullable Long snapshotEntries,
     @Nullable DataSize snapshotLogBytes,
+    @DefaultValue("false") boolean reservesForLongKeys,
     @Nullable DataSize snapshotBytesPerSecond,
     @Nullable DataSize rocksDbMemoryBytes,
     @Nullable DataSize cacheBytes,

@@ -28,9 +28,9 @@ record Measurement(
   /**
    * The reserve file. One that was released stays so until the member has enough space again.
    *
-   * @param isForKeys whether puts on this release have left too little space to delete all keys
+   * @param isForLongKeys the option {@code reservesForLongKeys}
    */
-  record Reserve(long bytes, boolean isReleased, boolean isForKeys) {
+  record Reserve(long bytes, boolean isReleased, boolean isForLongKeys) {
     static final Reserve NONE = new Reserve(0, false, false);
   }
 
@@ -105,14 +105,23 @@ record Measurement(
       int fruitlessRuns,
       ReclaimHistory history) {}
 
-  /**
-   * An estimate of what deleting and compacting all keys writes. With short keys, that is mostly
-   * the overhead of the entries.
-   */
+  /** An estimate of what deleting and compacting all keys writes. */
   long tombstoneBytes() {
-    StoreSize size = state.size();
-    long overhead = Math.min(size.liveBytes() / 3, state.bytesOf(Table.INDEX) / 2 * 5);
-    return Math.max(overhead, keyTombstoneBytes());
+    return Math.max(overheadTombstoneBytes(), keyTombstoneBytes());
+  }
+
+  /**
+   * The size of the state after such a delete. The estimate for short keys was measured against the
+   * files, so it covers the write buffers already.
+   */
+  long stateBytesAfterDelete() {
+    return Math.max(
+        state.fileBytes() + overheadTombstoneBytes(), space.stateBytes() + keyTombstoneBytes());
+  }
+
+  /** With short keys, tombstones are mostly the overhead of their entries. */
+  private long overheadTombstoneBytes() {
+    return Math.min(state.size().liveBytes() / 3, state.bytesOf(Table.INDEX) / 2 * 5);
   }
 
   /** The files may have compacted versions, and an old version takes only one more copy. */
@@ -160,7 +169,7 @@ record Measurement(
     return new Measurement(
         space.without(reserve.bytes()),
         mayBeBrief,
-        new Reserve(0, true, reserve.isForKeys),
+        new Reserve(0, true, reserve.isForLongKeys),
         state,
         snapshots,
         reclaims);

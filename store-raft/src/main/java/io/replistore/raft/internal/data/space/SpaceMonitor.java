@@ -48,7 +48,6 @@ public final class SpaceMonitor implements AutoCloseable {
   private final SpaceReclaimer reclaimer;
   private final SpaceReserve reserve;
   private final SpaceMark shrunk;
-  private final SpaceMark tooManyKeys;
   private final SpaceGuard guard;
   private final UsualCapacity capacity;
   private final Supplier<CompletableFuture<?>> compaction;
@@ -95,7 +94,6 @@ public final class SpaceMonitor implements AutoCloseable {
     this.executor = executor;
     reserve = new SpaceReserve(context.config().dataDirectory());
     shrunk = new SpaceMark(context.config().dataDirectory(), SpaceMark.SHRUNK);
-    tooManyKeys = new SpaceMark(context.config().dataDirectory(), SpaceMark.KEYS);
     guard = new SpaceGuard(context, state, disk, snapshots, this::checkSoon);
     warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
     checking = state.duties().get(DutyKind.SPACE_CHECK);
@@ -184,7 +182,8 @@ public final class SpaceMonitor implements AutoCloseable {
     return new Measurement(
         space,
         isKnown && capacity.hasJustDropped(space.capacity(), state.ticker().nanos()),
-        new Measurement.Reserve(reserve.bytes(), reserve.isReleased(), tooManyKeys.isRecorded()),
+        new Measurement.Reserve(
+            reserve.bytes(), reserve.isReleased(), context.config().reservesForLongKeys()),
         reclaimer.measureState(space.mayBeTightWithKeys()),
         new Measurement.Snapshots(
             context.config().snapshotLogBytes(),
@@ -207,7 +206,6 @@ public final class SpaceMonitor implements AutoCloseable {
     if (found.reserve().bytes() > 0 && plan.measured().reserve().isReleased()) {
       reserve.release();
     }
-    tooManyKeys.record(!plan.isInherited() && !SpacePlan.canDeleteAll(found));
     return plan;
   }
 
@@ -303,7 +301,7 @@ public final class SpaceMonitor implements AutoCloseable {
   }
 
   private void holdReserve(Measurement found) {
-    Measurement now = guard.plan().isInherited() ? found.withoutKeyBytes() : found;
+    Measurement now = guard.plan().hasTooLongKeys() ? found.withoutKeyBytes() : found;
     if (!closed && context.lifecycle().isActive() && SpacePlan.canHoldReserve(now)) {
       try {
         reserve.hold(now.reserveBytes());
@@ -316,7 +314,7 @@ public final class SpaceMonitor implements AutoCloseable {
 
   /** Not called while space is being reclaimed, which takes more of it for a moment. */
   private void report(Space space) {
-    isLow = space.isLow() || guard.plan().isInherited();
+    isLow = space.isLow() || guard.plan().hasTooLongKeys();
     if (isLow && warnings.isDue()) {
       log.warn("disk space is low: {} member={}", describe(space), state.self());
     }
@@ -324,8 +322,9 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private String describe(Space space) {
     String sizes = "this member " + SpaceGuard.describe(space.usedBytes(), space.freeBytes());
-    if (guard.plan().isInherited()) {
-      return sizes + ", which is too little to delete most of its long keys; enlarge the volume";
+    if (guard.plan().hasTooLongKeys()) {
+      return sizes
+          + ", which is too little to delete most of its long keys; enlarge the volume, and see the option reservesForLongKeys";
     }
     return space.isFilledByOthers()
         ? sizes + "; remove the files of other programs from the volume, or enlarge it"

@@ -11,9 +11,8 @@ import java.util.stream.Stream;
  * SpaceMonitor} measures and executes, and the {@link SpaceGuard} reports and admits.
  *
  * @param measured the measurement, with the reserve as it should be now
- * @param isInherited whether the member has started with, or received at once, more long keys than
- *     it could delete. Releases up to 0.6.0 accepted those, and an upgrade must not stop their
- *     puts, so {@code measured} then ignores the length of keys
+ * @param hasTooLongKeys whether the keys are too large to be deleted, on a member that does not
+ *     reserve space for that. {@code measured} then ignores their length
  * @param attempts the attempts to free space that have left this member full
  * @param stateBytesMax the size of the state from which this member's volume needs a compaction
  * @param history the same limit for all volumes of the cluster
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 record SpacePlan(
     Measurement measured,
     Level level,
-    boolean isInherited,
+    boolean hasTooLongKeys,
     int attempts,
     Action action,
     long stateBytesMax,
@@ -36,9 +35,6 @@ record SpacePlan(
 
   /** Even merged files store each key this often. */
   private static final int COPIES_MAX = 3;
-
-  /** A state that grows by this factor between two measurements was loaded, not written. */
-  private static final int GROWTH_BY_PUTS_MAX = 8;
 
   /** Before the first measurement. */
   static final SpacePlan UNLIMITED =
@@ -70,15 +66,21 @@ record SpacePlan(
   record MissedLog(long bytes, long snapshotBytes) {}
 
   static SpacePlan of(Measurement found, ClusterSpace reports, SpacePlan previous) {
-    boolean isInherited = previous.inherits(found);
-    Measurement counted = isInherited ? found.withoutKeyBytes() : found;
+    boolean hasTooLongKeys = hasTooLongKeys(found);
+    Measurement counted = hasTooLongKeys ? found.withoutKeyBytes() : found;
     Measurement now = needsReserve(counted) ? counted.withReleasedReserve() : counted;
     Level level = levelOf(now);
     int attempts = previous.attemptsUntil(now);
     if (now.reclaims().isRunning()) {
       // A merge takes more space for a moment, which is no reason to give up history.
       return new SpacePlan(
-          now, level, isInherited, attempts, Action.WAIT, previous.stateBytesMax, previous.history);
+          now,
+          level,
+          hasTooLongKeys,
+          attempts,
+          Action.WAIT,
+          previous.stateBytesMax,
+          previous.history);
     }
 
     long stateBytesMax = now.mayBeBrief() ? Space.UNLIMITED : now.space().stateBytesMax();
@@ -93,19 +95,17 @@ record SpacePlan(
     return new SpacePlan(
         now,
         level,
-        isInherited,
+        hasTooLongKeys,
         isHopeless ? ATTEMPTS_MAX : attempts,
         action,
         stateBytesMax,
         history);
   }
 
-  private boolean inherits(Measurement now) {
-    boolean hasJumped = now.space().stateBytes() / GROWTH_BY_PUTS_MAX > space().stateBytes();
-    return (isInherited || hasJumped)
-        && !now.reserve().isForKeys()
+  private static boolean hasTooLongKeys(Measurement now) {
+    return !now.reserve().isForLongKeys()
         && !canDeleteAll(now)
-        && now.tombstoneBytes() > now.withoutKeyBytes().tombstoneBytes();
+        && now.stateBytesAfterDelete() > now.withoutKeyBytes().stateBytesAfterDelete();
   }
 
   private static boolean needsReserve(Measurement now) {
@@ -154,7 +154,7 @@ record SpacePlan(
   static boolean canDeleteAll(Measurement now) {
     Space space = now.space();
     long log = Math.min(space.logBytesMax(), now.snapshots().logBytesMax());
-    return !now.needsMargin() || space.stateBytes() + now.tombstoneBytes() < space.capacity() - log;
+    return !now.needsMargin() || now.stateBytesAfterDelete() < space.capacity() - log;
   }
 
   /** Whether to create the reserve now. A full member thereby accepts puts again. */

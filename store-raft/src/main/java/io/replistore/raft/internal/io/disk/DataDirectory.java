@@ -253,12 +253,7 @@ final class DataDirectory implements AutoCloseable {
   private void clearStaging() throws IOException {
     List<String> kept =
         new ArrayList<>(
-            List.of(
-                SpaceReserve.NAME,
-                SpaceMark.SHRUNK,
-                SpaceMark.KEYS,
-                DutyFile.NAME,
-                DutyFile.OVERLAP));
+            List.of(SpaceReserve.NAME, SpaceMark.SHRUNK, DutyFile.NAME, DutyFile.OVERLAP));
     if (identity.version() != ClusterVersion.CURRENT) {
       kept.add(UpgradeFile.NAME);
     }

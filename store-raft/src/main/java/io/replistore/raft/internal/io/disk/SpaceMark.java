@@ -14,9 +14,6 @@ public final class SpaceMark {
   /** The volume has shrunk. It would otherwise look like a small one that the store has filled. */
   public static final String SHRUNK = "SHRUNK";
 
-  /** Puts have added too many keys. They would otherwise look like those of an older release. */
-  public static final String KEYS = "KEYS";
-
   private static final Logger log = LoggerFactory.getLogger(SpaceMark.class);
 
   private final Path file;

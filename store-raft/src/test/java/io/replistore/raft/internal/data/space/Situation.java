@@ -18,12 +18,13 @@ final class Situation {
   long free;
   long reserve;
   boolean isReserveReleased;
-  boolean isFullOfKeys;
+  boolean reservesForLongKeys;
   boolean mayBeBrief;
 
   long revisions;
   long index;
   long keys;
+  long buffers;
   long log;
   long obsolete;
 
@@ -106,9 +107,9 @@ final class Situation {
           table, bytes(table == Table.REVISIONS ? removed : Math.max(removed, removedElsewhere)));
     }
     return new Measurement(
-        new Space(bytes(free), bytes(used()), bytes(revisions + index), bytes(volume)),
+        new Space(bytes(free), bytes(used()), bytes(revisions + index + buffers), bytes(volume)),
         mayBeBrief,
-        new Measurement.Reserve(bytes(reserve), isReserveReleased, isFullOfKeys),
+        new Measurement.Reserve(bytes(reserve), isReserveReleased, reservesForLongKeys),
         new Measurement.State(
             size,
             compacted,

@@ -17,10 +17,19 @@ import io.replistore.core.recipes.Proxies;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.common.wire.MessageHeader;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.common.wire.RpcCodec;
 import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.disk.DirectoryDisk;
 import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.transport.Connection;
+import io.replistore.raft.internal.io.transport.ConnectionListener;
+import io.replistore.raft.internal.io.transport.Frame;
+import io.replistore.raft.internal.io.transport.LocalMember;
+import io.replistore.raft.internal.io.transport.Network;
+import io.replistore.raft.internal.io.transport.NetworkPort;
 import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.io.File;
 import java.io.IOException;
@@ -28,9 +37,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -49,6 +61,9 @@ class SmallVolumeTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Bytes KEY = Bytes.utf8("key");
 
+  /** The frame type of a {@link PeerCall}. */
+  private static final int CALL_WITH_HEADER = 8;
+
   @TempDir Path root;
   private final InProcessNetwork network = new InProcessNetwork(1);
   private final List<ReplicatedStore> opened = new ArrayList<>();
@@ -60,6 +75,11 @@ class SmallVolumeTest {
 
   private volatile boolean wasOverfilled;
 
+  /** Whether the members reject each other's reports on space, as releases up to 0.4.0 do. */
+  private boolean rejectsReports;
+
+  private final AtomicInteger rejectedReports = new AtomicInteger();
+
   @AfterEach
   void close() {
     opened.forEach(ReplicatedStore::close);
@@ -70,14 +90,7 @@ class SmallVolumeTest {
     ReplicatedStore small = open("a", c -> c.peers("a=a:1", "b=b:1"));
     ReplicatedStore large = open("b", c -> c.peers("a=a:1", "b=b:1"));
     large.kv().put("first", "kept");
-    await()
-        .atMost(TIMEOUT)
-        .ignoreExceptions()
-        .until(
-            () -> {
-              large.cluster().transferLeadership(MemberId.of("b"));
-              return large.status().isLeader();
-            });
+    makeLeader(large);
 
     for (int i = 0; i < 8; i++) {
       overwrite(large, 4);
@@ -87,6 +100,19 @@ class SmallVolumeTest {
     assertThat(large.status().compactRevision()).isPresent();
     assertThat(large.status().alarms()).isEmpty();
     assertThat(small.kv().range(KeyRange.prefix("first")).keyValues()).hasSize(1);
+  }
+
+  /** Each put needs the follower, whose allowance for entries is 4 MiB at most. */
+  @Test
+  void smallFollower_behindALeaderThatNeverReports_keepsAcceptingEntries() {
+    rejectsReports = true;
+    open("a", c -> c.peers("a=a:1", "b=b:1"));
+    ReplicatedStore large = open("b", c -> c.peers("a=a:1", "b=b:1"));
+    makeLeader(large);
+
+    overwrite(large, 6);
+
+    assertThat(rejectedReports).hasPositiveValue();
   }
 
   @Test
@@ -181,6 +207,49 @@ class SmallVolumeTest {
     }
   }
 
+  private static void makeLeader(ReplicatedStore store) {
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptions()
+        .until(
+            () -> {
+              store.cluster().transferLeadership(MemberId.of("b"));
+              return store.status().isLeader();
+            });
+  }
+
+  private NetworkPort openPort(LocalMember local, Network.Acceptor acceptor) {
+    return network.open(
+        local, rejectsReports ? from -> withoutReports(acceptor.accept(from)) : acceptor);
+  }
+
+  private ConnectionListener withoutReports(ConnectionListener real) {
+    AtomicReference<Connection> connection = new AtomicReference<>();
+    return Proxies.of(
+        ConnectionListener.class,
+        real,
+        (method, args) -> {
+          if (args[0] instanceof Connection opened) {
+            connection.set(opened);
+          } else if (args[0] instanceof Frame frame && isReport(frame)) {
+            rejectedReports.incrementAndGet();
+            return connection
+                .get()
+                .send(new Frame(Frame.Kind.REJECTION, 0, frame.id(), new byte[0]));
+          }
+          return Proxies.call(real, method, args);
+        });
+  }
+
+  private static boolean isReport(Frame frame) {
+    byte[] body = frame.body();
+    return frame.kind() == Frame.Kind.REQUEST
+        && frame.type() == CALL_WITH_HEADER
+        && RpcCodec.decodeRequest(Arrays.copyOfRange(body, MessageHeader.LENGTH, body.length))
+            .call()
+            .equals(PeerCall.SPACE);
+  }
+
   private void awaitFull(ReplicatedStore store) {
     await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.NO_SPACE));
     assertThatThrownBy(() -> overwrite(store, 1))
@@ -268,7 +337,8 @@ class SmallVolumeTest {
                     ? OptionalLong.of(free.getAsLong())
                     : Proxies.call(real, method, args));
     ReplicatedStore store =
-        RaftMember.open(config, MemberEnvironment.on(disk, network, new PauseGate())).store();
+        RaftMember.open(config, MemberEnvironment.on(disk, this::openPort, new PauseGate()))
+            .store();
     opened.add(store);
     await().atMost(TIMEOUT).until(() -> store.monitoring().diskFreeBytes().isPresent());
     return store;

@@ -55,6 +55,10 @@ class SpacePlanTest {
     };
   }
 
+  private static Consumer<Situation> reservedLongKeys(long mib) {
+    return longKeys(mib).andThen(s -> s.reservesForLongKeys = true);
+  }
+
   static Stream<Row> levels() {
     return Stream.of(
         row("a large volume limits nothing", "AMPLE NONE", LARGE_VOLUME),
@@ -87,25 +91,31 @@ class SpacePlanTest {
               s.index = 400;
               s.alone();
             }),
-        row("the tombstones of long keys would not fit", "OUTGROWN NONE", longKeys(90))
+        row(
+            "the write buffers do not count against small keys",
+            "LIMITED NONE",
+            s -> {
+              s.latest = 900;
+              s.revisions = 250;
+              s.index = 400;
+              s.keys = 40;
+              s.buffers = 50;
+              s.alone();
+            }),
+        row("by default, long keys stop no put that 0.6.0 accepts", "LIMITED NONE", longKeys(90))
+            .then(longKeys(120))
+            .then(longKeys(240)),
+        row("the tombstones of long keys would not fit", "OUTGROWN NONE", reservedLongKeys(90))
             .then(longKeys(120))
             .then(s -> s.fruitlessRuns = 3),
-        row("an upgrade finds too many long keys", "LIMITED NONE", longKeys(120))
-            .then(longKeys(130)),
-        row("a new member receives too many long keys", "LIMITED NONE", s -> s.data(1).alone())
-            .then(longKeys(120)),
-        row(
-            "a restart does not excuse too many long keys",
-            "OUTGROWN RECLAIM, writes wait",
-            longKeys(120).andThen(s -> s.isFullOfKeys = true)),
         row(
                 "long keys fill a large volume before it is tight",
                 "OUTGROWN NONE",
                 s -> s.volume = 8_192)
-            .then(longKeys(800))
+            .then(reservedLongKeys(800))
             .then(longKeys(1_000))
             .then(s -> s.fruitlessRuns = 3),
-        row("the tombstones of fewer long keys fit", "LIMITED NONE", longKeys(90)),
+        row("the tombstones of fewer long keys fit", "LIMITED NONE", reservedLongKeys(90)),
         row(
             "a merge takes free space only for a moment",
             "LIMITED WAIT",
@@ -253,7 +263,7 @@ class SpacePlanTest {
   }
 
   @Test
-  void upgradedMemberWithLongKeys_hasReleasedItsReserve_takesItBack() {
+  void memberWithTooLongKeys_hasReleasedItsReserve_takesItBack() {
     SpacePlan plan =
         Situation.planAfter(
             List.of(longKeys(120), s -> s.isOutrun = true, s -> s.isOutrun = false));
