@@ -13,6 +13,7 @@ import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.LoggedFailure;
 import io.replistore.core.recipes.session.FailureStreak;
+import io.replistore.core.recipes.session.InterruptibleCall;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.threads.DaemonPool;
 import io.replistore.core.threads.Tasks;
@@ -195,20 +196,13 @@ final class StoreLeaderWorker implements LeaderWorker {
     @GuardedBy("this")
     private boolean isElected;
 
-    @GuardedBy("this")
-    private boolean isInterrupted;
-
-    /** The thread while it is in the handler. No interrupt may reach it afterwards. */
-    @GuardedBy("this")
-    private @Nullable Thread running;
-
-    @GuardedBy("this")
-    private Ticker.Timer grace = () -> {};
+    private final InterruptibleCall call =
+        new InterruptibleCall(ticker::schedule, INTERRUPT_TIMEOUT, reason -> reportIfHung());
 
     @Override
     public void onElected(Leadership leadership) {
       synchronized (this) {
-        if (isElected || isInterrupted) {
+        if (isElected || call.isInterrupted()) {
           return; // It is about to withdraw.
         }
         isElected = true;
@@ -224,17 +218,16 @@ final class StoreLeaderWorker implements LeaderWorker {
 
     /** Returns whether the handler was started. */
     synchronized boolean interrupt() {
-      if (!isInterrupted && running != null) {
-        running.interrupt();
-        grace = ticker.schedule(INTERRUPT_TIMEOUT, this::onHung);
-      }
-      isInterrupted = true;
+      call.evict("its term has ended");
       return isElected;
     }
 
-    private synchronized void onHung() {
-      if (running != null) {
+    /** Synchronized, so that the last report has the latest state of the call. */
+    private synchronized void reportIfHung() {
+      if (call.isRunning()) {
         hung.onBlocked("its handler ignores its interrupt, so it does not campaign");
+      } else {
+        hung.onWorking();
       }
     }
 
@@ -246,7 +239,7 @@ final class StoreLeaderWorker implements LeaderWorker {
     private void run(Leadership leadership) {
       Throwable failure = null;
       try {
-        if (begin()) {
+        if (call.begin()) {
           onStarted();
           handler.lead(leadership);
         }
@@ -277,18 +270,12 @@ final class StoreLeaderWorker implements LeaderWorker {
       return failure instanceof InterruptedException || failure instanceof StoreException;
     }
 
-    private synchronized boolean begin() {
-      running = isInterrupted ? null : Thread.currentThread();
-      return running != null;
-    }
-
     /** Returns whether the handler was interrupted. */
-    private synchronized boolean end() {
-      running = null;
-      grace.cancel();
-      hung.onWorking();
+    private boolean end() {
+      boolean wasInterrupted = call.end().interruption() != null;
       Thread.interrupted();
-      return isInterrupted;
+      reportIfHung();
+      return wasInterrupted;
     }
   }
 }

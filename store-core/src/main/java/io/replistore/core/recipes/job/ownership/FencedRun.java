@@ -1,9 +1,10 @@
 package io.replistore.core.recipes.job.ownership;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.core.recipes.session.InterruptibleCall;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,28 +14,33 @@ public final class FencedRun {
 
   private final Object owner;
   private final Hold hold;
-  private final Thread thread = Thread.currentThread();
+  private final InterruptibleCall call;
   private final @Nullable FencedRun caller = INNERMOST.get();
-
-  // Guarded so that no interrupt reaches the thread after the run has ended.
-  @GuardedBy("this")
-  private boolean interrupted;
-
-  @GuardedBy("this")
-  private boolean ended;
 
   private volatile boolean isTimedOut;
   private volatile Runnable onAbandoned = () -> {};
   private @Nullable Supplier<Instant> due;
 
-  private FencedRun(Object owner, Hold hold) {
+  private FencedRun(Ownership owner, Hold hold, Consumer<FencedRun> abandoned) {
     this.owner = owner;
     this.hold = hold;
+    call =
+        new InterruptibleCall(
+            (delay, task) -> owner.host().after(delay, task)::close,
+            JobShutdown.INTERRUPT_TIMEOUT,
+            reason -> {
+              onAbandoned.run();
+              abandoned.accept(this);
+            });
   }
 
-  /** Begins a run on this thread, which must {@link #end} it. */
-  static FencedRun begin(Object owner, Hold hold) {
-    FencedRun run = new FencedRun(owner, hold);
+  /**
+   * Begins a run on this thread, which must {@link #end} it. {@code abandoned} takes a run that
+   * ignores its eviction.
+   */
+  static FencedRun begin(Ownership owner, Hold hold, Consumer<FencedRun> abandoned) {
+    FencedRun run = new FencedRun(owner, hold, abandoned);
+    run.call.begin();
     INNERMOST.set(run);
     return run;
   }
@@ -80,29 +86,12 @@ public final class FencedRun {
     isTimedOut = true;
   }
 
-  public synchronized boolean isInterrupted() {
-    return interrupted;
+  public boolean isInterrupted() {
+    return call.isInterrupted();
   }
 
-  /** Returns false if it has ended by itself. */
-  boolean abandon() {
-    synchronized (this) {
-      if (ended) {
-        return false;
-      }
-    }
-    onAbandoned.run();
-    return true;
-  }
-
-  /** Interrupts the thread, at most once. Returns whether this call did. */
-  synchronized boolean interrupt() {
-    if (ended || interrupted) {
-      return false;
-    }
-    interrupted = true;
-    thread.interrupt();
-    return true;
+  InterruptibleCall call() {
+    return call;
   }
 
   /** Clears an interrupt that was meant for this run only: the thread belongs to the caller. */
@@ -112,19 +101,9 @@ public final class FencedRun {
     } else {
       INNERMOST.set(caller);
     }
-    boolean cleared;
-    synchronized (this) {
-      ended = true;
-      cleared = interrupted && Thread.interrupted();
-    }
-    for (FencedRun outer = caller; cleared && outer != null; outer = outer.caller) {
-      outer.repeatInterrupt();
-    }
-  }
-
-  private synchronized void repeatInterrupt() {
-    if (interrupted) {
-      thread.interrupt();
+    boolean wasInterrupted = call.end().interruption() != null;
+    for (FencedRun outer = caller; wasInterrupted && outer != null; outer = outer.caller) {
+      outer.call.repeatInterrupt();
     }
   }
 }

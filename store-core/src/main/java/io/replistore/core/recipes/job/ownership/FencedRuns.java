@@ -102,7 +102,7 @@ final class FencedRuns {
       if (!admits(hold)) {
         return;
       }
-      run = FencedRun.begin(ownership, hold);
+      run = FencedRun.begin(ownership, hold, this::onAbandoned);
       runs.add(run);
     }
     Subscription timer =
@@ -135,12 +135,13 @@ final class FencedRuns {
    * Interrupts a run, and stops waiting for it if it ignores that. Only its guard then fences it.
    */
   private void evict(FencedRun run, String reason) {
-    interrupt(run, reason);
-    ownership.host().after(JobShutdown.INTERRUPT_TIMEOUT, () -> abandon(run));
+    if (run.call().evict(reason)) {
+      logInterrupt(run, reason);
+    }
   }
 
-  private void abandon(FencedRun run) {
-    if (run.abandon() && remove(run)) {
+  private void onAbandoned(FencedRun run) {
+    if (remove(run)) {
       log.warn(
           "a run ignores its interrupt, and may overlap with the next owner {}", ownership.scope());
       ownership.host().fitness().addHungRuns(1);
@@ -226,17 +227,18 @@ final class FencedRuns {
   /** Interrupts all runs except the caller's own, because the shutdown cannot wait longer. */
   void interruptAll() {
     FencedRun own = FencedRun.current(ownership).orElse(null);
-    running().stream().filter(run -> run != own).forEach(run -> interrupt(run, "shutdown"));
+    for (FencedRun run : running()) {
+      if (run != own && run.call().interrupt("shutdown")) {
+        logInterrupt(run, "shutdown");
+      }
+    }
   }
 
   private synchronized List<FencedRun> running() {
     return List.copyOf(runs);
   }
 
-  private void interrupt(FencedRun run, String reason) {
-    if (!run.interrupt()) {
-      return;
-    }
+  private void logInterrupt(FencedRun run, String reason) {
     log.warn(
         "interrupted a run {} partition={} reason=\"{}\"",
         ownership.scope(),
