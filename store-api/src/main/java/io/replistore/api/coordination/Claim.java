@@ -51,8 +51,10 @@ public interface Claim extends Fenced, AutoCloseable {
   /**
    * How often the item has been claimed, including this claim; 1 for its first delivery. The count
    * is written with the claim, so it includes consumers that crashed, and claims that were undone
-   * because their response was lost. A delivery does not count if a {@link QueueWorker} was the
-   * cause of its failure, as at shutdown. Claims by versions before 0.4.0 are not counted.
+   * because their response was lost. It also includes the deliveries that a {@link QueueWorker} has
+   * forgiven, so it rises with every delivery, and can exceed {@link QueueOptions#deliveriesMax}. A
+   * claim by 0.5.0 or 0.6.0 drops the forgiven ones. Claims by versions before 0.4.0 are not
+   * counted.
    *
    * @since 0.4.0
    */

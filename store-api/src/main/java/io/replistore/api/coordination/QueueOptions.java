@@ -13,8 +13,9 @@ import io.replistore.api.error.InvalidArgumentException;
  *     {@link #UNLIMITED}. The limit is enforced exactly even if several members add items at the
  *     same time. A process counts the items again only when the slots that were free have been
  *     used. The limit is not stored, so a producer without a limit is never rejected
- * @param deliveriesMax how often an item is {@linkplain Claim#deliveries delivered} at most;
- *     positive, or {@link #UNLIMITED}. If the last delivery ends without a completion, the item
+ * @param deliveriesMax how often an item is {@linkplain Claim#deliveries delivered} at most, apart
+ *     from the deliveries that a {@link QueueWorker} forgives, which it never does with a limit of
+ *     1; positive, or {@link #UNLIMITED}. If the last delivery ends without a completion, the item
  *     moves to the {@linkplain ItemQueue#deadLetters dead-letter queue}: with the release, or after
  *     a crash when the next consumer reaches it. The limit is not stored, so set it on every
  *     consumer. Since 0.4.0

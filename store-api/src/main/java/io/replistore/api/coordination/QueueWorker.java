@@ -20,22 +20,41 @@ package io.replistore.api.coordination;
  * place. There are at most twice as many threads as the concurrency; health shows if that is too
  * few.
  *
- * <p><b>Failures.</b> If the handler fails for three different items in a row, the store's health
- * shows that, and the worker probes with one item at a time until one succeeds.
+ * <p><b>Failures.</b> A failed delivery counts toward {@link QueueOptions#deliveriesMax}, unless
+ * the worker <em>forgives</em> it. {@link Claim#deliveries} counts both kinds. Nothing is forgiven
+ * with a limit of 1, or if the handler has released or closed the claim itself. If the handler
+ * fails for three different items in a row, the store's health shows that until one succeeds.
+ *
+ * <p>The option {@link WorkerOptions#outage(java.util.function.Predicate) outage} says what an
+ * exception means:
  *
  * <ul>
- *   <li>If another worker or consumer takes items, the probes are up to 10 seconds apart. A failed
- *       probe does not count as a delivery, unless the handler has released or closed the claim
- *       itself.
- *   <li>Otherwise the items may be bad after all, so each probe counts. First deliveries continue
- *       in order and without a pause, so that bad items do not stall good ones. Retries are up to
- *       10 seconds apart, and go to the items with the fewest deliveries.
- *   <li>A worker that finds no item to probe for a minute takes its share again, until its next
- *       failure.
+ *   <li>An exception that it does not match belongs to its item, and slows no other item.
+ *   <li>After three outages without a success, the worker <em>probes</em>: it leaves its share to
+ *       the other workers, and tries one item at a time, up to 10 seconds apart, until one
+ *       succeeds.
+ *   <li>An outage is forgiven, unless the item was forgiven before, and another item has started
+ *       and succeeded on this worker since the item's previous failure.
  * </ul>
  *
- * <p>A worker that has just failed an item leaves the item's last delivery to another worker for a
- * minute, if there is one.
+ * <p>Without that option, the worker probes once three different items have failed in a row:
+ *
+ * <ul>
+ *   <li>Retries are up to 10 seconds apart, and go to the items with the fewest deliveries.
+ *   <li>All threads keep taking items that were never delivered, without a pause. They leave those
+ *       to another worker or consumer if three such items have failed here too. With a limit of 1,
+ *       only the probing thread takes them.
+ *   <li>A failure is forgiven while another worker or consumer takes items. Otherwise the items may
+ *       be bad after all.
+ *   <li>A worker that has just failed an item leaves the item's last delivery to another worker for
+ *       a minute, if there is one.
+ * </ul>
+ *
+ * <p>A thread whose retry has failed next takes the item with the fewest deliveries, within the
+ * same priority, so that retries cannot take all threads.
+ *
+ * <p>A worker that finds no item to probe for a minute takes its share again, until its next
+ * failure.
  *
  * <p><b>Poison messages.</b> A crash uses up a delivery of every item in progress. To protect the
  * others, a suspect item is processed while this store instance holds no other item of the queue.
@@ -52,9 +71,9 @@ public interface QueueWorker extends AutoCloseable {
   /**
    * Stops claiming items, and waits until the running handlers have returned and their items are
    * completed. After {@link WorkerOptions#drainTimeout}, or if the caller is interrupted, this
-   * method interrupts the handlers, waits at most two more seconds, and returns their items without
-   * counting those deliveries. Close the worker before closing the store. A call from a handler
-   * does not wait. Closing twice does nothing.
+   * method interrupts the handlers, waits at most two more seconds, and forgives those deliveries,
+   * unless the limit is 1: those items become dead letters. Close the worker before closing the
+   * store. A call from a handler does not wait. Closing twice does nothing.
    */
   @Override
   void close();

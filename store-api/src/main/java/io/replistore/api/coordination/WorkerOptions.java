@@ -3,6 +3,9 @@ package io.replistore.api.coordination;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.internal.MessageText;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Options for a {@link QueueWorker}. Durations are at most {@link SharedDelayQueue#DELAY_MAX}.
@@ -13,6 +16,8 @@ import java.time.Duration;
  * @param backoffMax the longest backoff
  * @param itemTimeout how long a handler may take for one item before it is interrupted
  * @param drainTimeout how long {@link QueueWorker#close} waits for running handlers; may be zero
+ * @param outage which exceptions mean an {@linkplain #outage(Predicate) outage}; empty if the
+ *     application does not say. Since 0.7.0
  * @since 0.5.0
  */
 public record WorkerOptions(
@@ -20,7 +25,8 @@ public record WorkerOptions(
     Duration backoffMin,
     Duration backoffMax,
     Duration itemTimeout,
-    Duration drainTimeout) {
+    Duration drainTimeout,
+    Optional<Predicate<Throwable>> outage) {
   private static final int CONCURRENCY_MAX = 1_000;
 
   /** One item at a time, a backoff from 1 s to 5 min, 30 min per item, and 20 s to drain. */
@@ -46,6 +52,17 @@ public record WorkerOptions(
     check("backoffMax", backoffMax, backoffMin);
     check("itemTimeout", itemTimeout, Duration.ofMillis(1));
     check("drainTimeout", drainTimeout, Duration.ZERO);
+    Objects.requireNonNull(outage, "outage");
+  }
+
+  /** Options that do not say which exceptions mean an outage. */
+  public WorkerOptions(
+      int concurrency,
+      Duration backoffMin,
+      Duration backoffMax,
+      Duration itemTimeout,
+      Duration drainTimeout) {
+    this(concurrency, backoffMin, backoffMax, itemTimeout, drainTimeout, Optional.empty());
   }
 
   private static void check(String name, Duration value, Duration min) {
@@ -60,21 +77,44 @@ public record WorkerOptions(
 
   /** Processes up to {@code items} items at a time. */
   public WorkerOptions concurrency(int items) {
-    return new WorkerOptions(items, backoffMin, backoffMax, itemTimeout, drainTimeout);
+    return new WorkerOptions(items, backoffMin, backoffMax, itemTimeout, drainTimeout, outage);
   }
 
   /** Sets the first and the longest backoff. */
   public WorkerOptions backoff(Duration min, Duration max) {
-    return new WorkerOptions(concurrency, min, max, itemTimeout, drainTimeout);
+    return new WorkerOptions(concurrency, min, max, itemTimeout, drainTimeout, outage);
   }
 
   /** Sets the longest time per item. */
   public WorkerOptions itemTimeout(Duration timeout) {
-    return new WorkerOptions(concurrency, backoffMin, backoffMax, timeout, drainTimeout);
+    return new WorkerOptions(concurrency, backoffMin, backoffMax, timeout, drainTimeout, outage);
   }
 
   /** Sets how long closing waits for running handlers. */
   public WorkerOptions drainTimeout(Duration timeout) {
-    return new WorkerOptions(concurrency, backoffMin, backoffMax, itemTimeout, timeout);
+    return new WorkerOptions(concurrency, backoffMin, backoffMax, itemTimeout, timeout, outage);
+  }
+
+  /**
+   * Says which exceptions of the handler mean an outage, such as a database that is down. All other
+   * exceptions then belong to their item; see {@link QueueWorker}.
+   *
+   * <pre>{@code
+   * o -> o.outage(e -> e instanceof ConnectException)
+   * }</pre>
+   *
+   * @param isOutage is tested with the exception and each of its causes, until one matches. For a
+   *     handler that exceeds its {@link #itemTimeout()}, it is tested with a {@link
+   *     java.util.concurrent.TimeoutException}. It must not block
+   * @since 0.7.0
+   */
+  public WorkerOptions outage(Predicate<Throwable> isOutage) {
+    return new WorkerOptions(
+        concurrency,
+        backoffMin,
+        backoffMax,
+        itemTimeout,
+        drainTimeout,
+        Optional.of(Objects.requireNonNull(isOutage, "isOutage")));
   }
 }

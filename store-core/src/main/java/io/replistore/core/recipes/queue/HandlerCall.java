@@ -1,12 +1,13 @@
 package io.replistore.core.recipes.queue;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.QueueHandler;
 import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.recipes.queue.WorkerPace.Failure;
 import io.replistore.core.recipes.request.LoggedFailure;
+import io.replistore.core.recipes.session.InterruptibleCall;
 import io.replistore.core.threads.NeverBlocks;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Deadline;
@@ -14,9 +15,11 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,27 +43,15 @@ final class HandlerCall implements LossListener, NeverBlocks {
   private final Owner owner;
   private final Deadline realTimeout;
   private final CountDownLatch returned = new CountDownLatch(1);
-  private final Thread thread = Thread.currentThread();
-
-  /** Why the handler was interrupted; null if it was not. */
-  @GuardedBy("this")
-  private @Nullable String interruption;
-
-  /**
-   * Whether the handler has returned or was abandoned. The thread is not interrupted after that.
-   */
-  @GuardedBy("this")
-  private boolean isOver;
-
+  private final InterruptibleCall call;
   private volatile boolean isClosing;
-  private volatile Ticker.Timer grace = () -> {};
 
   /** The worker's side of a call. No method may block. */
   interface Owner {
-    void onSuccess();
+    void onSuccess(StoreClaim claim);
 
-    /** Returns whether the failure is the worker's, so that it costs the item no delivery. */
-    boolean onFailure(StoreClaim claim, Throwable cause);
+    /** Returns whether the delivery is forgiven. */
+    boolean onFailure(StoreClaim claim, Failure failure, Throwable cause);
 
     void onAbandoned();
   }
@@ -73,6 +64,10 @@ final class HandlerCall implements LossListener, NeverBlocks {
     this.owner = owner;
     this.realTimeout =
         Deadline.inRealTime(Collections.min(List.of(options.itemTimeout(), REAL_TIME_MIN)));
+    String thread = Thread.currentThread().getName();
+    this.call =
+        new InterruptibleCall(
+            storage.ticker()::schedule, GRACE, error -> onAbandoned(thread, error));
   }
 
   /**
@@ -80,6 +75,10 @@ final class HandlerCall implements LossListener, NeverBlocks {
    * abandoned meanwhile.
    */
   boolean run(QueueHandler handler) {
+    if (!call.begin()) {
+      claim.giveBack();
+      return true;
+    }
     Throwable failure = null;
     Ticker.Timer timeout = () -> {};
     try {
@@ -89,64 +88,85 @@ final class HandlerCall implements LossListener, NeverBlocks {
     } catch (Throwable e) { // an Error of the application stops nothing
       failure = e;
     }
-    boolean isAbandoned;
-    String error;
-    synchronized (this) {
-      isAbandoned = isOver;
-      isOver = true;
-      error = interruption;
-    }
+    InterruptibleCall.End end = call.end();
     returned.countDown();
     Thread.interrupted();
     timeout.cancel();
-    grace.cancel();
-    if (isAbandoned) {
+    if (end.wasAbandoned()) {
       return false;
     }
-    if (error != null) {
-      fail(error, error, failure);
+    String interruption = end.interruption();
+    if (interruption != null) {
+      release(interruption, new TimeoutException(interruption), true);
+      logFailure(interruption, failure);
     } else if (failure != null) {
-      fail(withRootCause(failure), "the handler threw", failure);
+      release(withRootCause(failure), failure, true);
+      logFailure("the handler threw", failure);
     } else if (claim.finish()) {
-      owner.onSuccess();
+      owner.onSuccess(claim);
     }
     return true;
   }
 
+  /** {@code failure} and its causes. */
+  private static List<Throwable> chainOf(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(CAUSES_MAX + 1)
+        .toList();
+  }
+
   private static String withRootCause(Throwable failure) {
-    Throwable root = failure;
-    for (int depth = 0; depth < CAUSES_MAX && root.getCause() != null; depth++) {
-      root = root.getCause();
-    }
+    List<Throwable> chain = chainOf(failure);
+    Throwable root = chain.get(chain.size() - 1);
     String text = failure.toString();
     return text.contains(root.toString()) ? text : text + "; caused by " + root;
   }
 
-  private void fail(String error, String logged, @Nullable Throwable cause) {
-    release(error, cause, true);
+  private void logFailure(String reason, @Nullable Throwable cause) {
     log.warn(
         "queue '{}': delivery {} of the item added at revision {} {}: {}",
         storage.printableName(),
         claim.deliveries(),
         claim.added().value(),
-        isClosing ? "was interrupted, and does not count" : "failed",
-        logged,
+        isClosing ? "was interrupted" : "failed",
+        reason,
         cause == null ? null : LoggedFailure.of(cause));
   }
 
-  private void release(String error, @Nullable Throwable cause, boolean waits) {
+  private void release(String error, Throwable cause, boolean waits) {
     if (isClosing) {
-      claim.giveBack(waits); // An item that a deployment has interrupted is not at fault.
-    } else if ((claim.isHeld() || claim.isReleased())
-        && owner.onFailure(claim, cause == null ? new TimeoutException(error) : cause)) {
-      claim.giveBack(waits);
+      // An item that a deployment has interrupted is not at fault.
+      claim.forgive(Duration.ZERO, error, waits);
+      return;
+    }
+    Failure failure = meaningOf(cause);
+    if ((claim.isHeld() || claim.isReleased()) && owner.onFailure(claim, failure, cause)) {
+      // A peer that works may take the item at once, but in an outage it would probably fail too.
+      claim.forgive(failure == Failure.OUTAGE ? backoff() : Duration.ZERO, error, waits);
     } else {
       claim.release(backoff(), error, waits);
     }
   }
 
+  private Failure meaningOf(Throwable cause) {
+    try {
+      return options
+          .outage()
+          .map(
+              isOutage ->
+                  chainOf(cause).stream().anyMatch(isOutage) ? Failure.OUTAGE : Failure.ITEM)
+          .orElse(Failure.UNKNOWN);
+    } catch (RuntimeException | Error e) {
+      log.warn(
+          "queue '{}': the worker's option outage threw, so the failure counts as an outage",
+          storage.printableName(),
+          LoggedFailure.of(e));
+      return Failure.OUTAGE; // which can delay items, but loses none
+    }
+  }
+
   private Duration backoff() {
-    double millis = options.backoffMin().toMillis() * Math.pow(2, claim.deliveries() - 1.0);
+    double millis = options.backoffMin().toMillis() * Math.pow(2, claim.charged() - 1.0);
     return Backoff.jittered(
         Duration.ofMillis(Math.min((long) millis, options.backoffMax().toMillis())));
   }
@@ -160,48 +180,35 @@ final class HandlerCall implements LossListener, NeverBlocks {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    interrupt(
+    call.evict(
         "the handler took longer than the itemTimeout of "
             + MessageText.duration(options.itemTimeout()));
   }
 
   @Override
   public void onLost(LossReason reason) {
-    interrupt("the claim was lost: " + reason);
+    call.evict("the claim was lost: " + reason);
   }
 
   void onDrainTimeout() {
     isClosing = true;
-    interrupt(
+    call.evict(
         "the worker was closed; drainTimeout: " + MessageText.duration(options.drainTimeout()));
-  }
-
-  private synchronized void interrupt(String why) {
-    if (!isOver && interruption == null) {
-      interruption = why;
-      grace = storage.ticker().schedule(GRACE, this::abandon);
-      thread.interrupt();
-    }
   }
 
   /** Gives up on an interrupted handler that has not returned. Does not block. */
   void abandon() {
-    String error;
-    synchronized (this) {
-      error = interruption;
-      if (isOver || error == null) {
-        return;
-      }
-      isOver = true;
-    }
-    grace.cancel();
+    call.abandon();
+  }
+
+  private void onAbandoned(String thread, String error) {
     log.warn(
         "queue '{}': abandoned the handler of the item added at revision {}, which ignores its interrupt; thread: {}; {}",
         storage.printableName(),
         claim.added().value(),
-        MessageText.line(thread.getName()),
+        MessageText.line(thread),
         error);
-    release(error, null, false);
+    release(error, new TimeoutException(error), false);
     owner.onAbandoned();
   }
 }

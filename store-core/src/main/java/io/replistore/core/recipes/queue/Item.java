@@ -22,6 +22,11 @@ record Item(
     return new Item(id, added, modified, deliveries, dueMillis, nanos);
   }
 
+  /** Whether it was never delivered. */
+  boolean isNew() {
+    return deliveries.count() == 0;
+  }
+
   /** How long it has been both due and unclaimed. */
   long waitedNanos(long nowMillis, long nowNanos) {
     long sinceDue =

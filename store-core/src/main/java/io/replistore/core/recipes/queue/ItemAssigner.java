@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,11 @@ final class ItemAssigner {
     hasLostLastClaim = !isWon;
   }
 
+  /** Whether a waiting thread needs a listing that looks past the retries. */
+  boolean lacksNewItems() {
+    return index.mayHideNewItems() && workers.stream().anyMatch(Waiter::passesRetries);
+  }
+
   private void remove(Waiter waiter) {
     (waiter.worker == null ? consumers : workers).remove(waiter);
     byPlace.remove(waiter.place);
@@ -178,15 +184,39 @@ final class ItemAssigner {
       Set<String> unserved = new HashSet<>(); // The threads of one worker would find the same.
       for (Waiter waiter : workers) {
         Worker worker = Objects.requireNonNull(waiter.worker);
-        if (waiter.isProbe() || unserved.add(worker.placePrefix())) {
-          Deadline pause = worker.probePause();
-          Item item = pause == null ? share(worker, waiter.deliveriesMax) : probe(worker, pause);
+        if (waiter.isOutdated()) {
+          waiter.changed.release();
+        } else if (waiter.isProbe() || unserved.add(worker.placePrefix())) {
+          Item item = itemFor(worker, waiter.deliveriesMax);
           if (item != null && offer(waiter, item)) {
             return true;
           }
         }
       }
       return false;
+    }
+
+    private @Nullable Item itemFor(Worker worker, long deliveriesMax) {
+      if (!worker.takesShare()) {
+        return whileProbing(worker);
+      }
+      Item next = share(worker, deliveriesMax);
+      if (next == null || next.isNew() || !worker.followsFailedRetry()) {
+        return next;
+      }
+      // Retries come first in the queue, so a few that fail slowly could take all threads forever.
+      return leastDelivered(
+          index.free(),
+          item ->
+              index.haveSamePriority(next, item) && !isLeftToPeers(worker, deliveriesMax, item));
+    }
+
+    /** One worker alone must not use up the deliveries of an item. */
+    private boolean isLeftToPeers(Worker worker, long deliveriesMax, Item item) {
+      return item.deliveries().charged() + 1 == deliveriesMax
+          && worker.pace().hasJustFailed(item)
+          && index.hasPeers(worker.placePrefix())
+          && !hasWaited(item, LAST_DELIVERY_NANOS);
     }
 
     /**
@@ -201,11 +231,8 @@ final class ItemAssigner {
         if (bestRank == 0 || seen == WINDOW || !isDue(item)) {
           break;
         }
-        if (item.deliveries().count() + 1 == deliveriesMax
-            && worker.failedDelivery().applyAsLong(item) == item.deliveries().count()
-            && index.hasPeers(worker.placePrefix())
-            && !hasWaited(item, LAST_DELIVERY_NANOS)) {
-          continue; // One worker alone must not use up its deliveries.
+        if (isLeftToPeers(worker, deliveriesMax, item)) {
+          continue;
         }
         first = first == null ? item : first;
         if (nowNanos >= contendedUntilNanos && !index.haveSamePriority(first, item)) {
@@ -222,23 +249,31 @@ final class ItemAssigner {
       return best;
     }
 
-    /**
-     * The first item with the fewest deliveries, which can best afford a failure. Without peers, a
-     * first delivery ignores the pause, so that bad items do not stall the good ones behind them.
-     */
-    private @Nullable Item probe(Worker worker, Deadline pause) {
-      long fewest = Long.MAX_VALUE;
-      if (pause.nanos() > nowNanos) {
+    private @Nullable Item whileProbing(Worker worker) {
+      Deadline pause = worker.probePause();
+      if (pause != null && pause.nanos() > nowNanos) {
         rerunIn(pause.nanos() - nowNanos);
-        fewest = index.hasPeers(worker.placePrefix()) ? 0 : 1;
       }
+      boolean isProbeDue = pause != null && pause.nanos() <= nowNanos;
+      boolean takesNew =
+          isProbeDue
+              || worker.pace().takesNewItems(pause != null, index.hasPeers(worker.placePrefix()));
+      Item item = takesNew ? leastDelivered(index.newItems(), any -> true) : null;
+      return item == null && isProbeDue ? leastDelivered(index.free(), any -> true) : item;
+    }
+
+    /** The first of the items with the fewest deliveries, which can best afford a failure. */
+    private @Nullable Item leastDelivered(Iterable<Item> items, Predicate<Item> isWanted) {
+      long fewest = Long.MAX_VALUE;
       Item best = null;
-      for (Item item : index.free()) {
+      for (Item item : items) {
         if (fewest == 0 || !isDue(item)) {
           break;
         }
-        long count = Math.max(item.deliveries().count(), worker.failedDelivery().applyAsLong(item));
-        if (count < fewest && isTurnOf(index.line().rank(instance, item), item)) {
+        long count = item.deliveries().count();
+        if (count < fewest
+            && isWanted.test(item)
+            && isTurnOf(index.line().rank(instance, item), item)) {
           best = item;
           fewest = count;
         }

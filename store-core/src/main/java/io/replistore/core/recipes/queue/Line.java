@@ -84,7 +84,7 @@ final class Line {
     for (String other : instances) {
       ahead += score(other, item) > own ? 1 : 0;
     }
-    return Math.floorMod(ahead - item.deliveries().count(), instances.size());
+    return Math.floorMod(ahead - item.deliveries().charged(), instances.size());
   }
 
   /** Java specifies {@link String#hashCode}, so it is the same in every JVM. */

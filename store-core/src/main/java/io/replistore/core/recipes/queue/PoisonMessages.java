@@ -38,8 +38,8 @@ final class PoisonMessages {
     Deliveries state = item.deliveries();
     return (waiter.worker != null || waiter.deliveriesMax != QueueOptions.UNLIMITED)
         && !state.isReleased()
-        && state.count() >= Math.min(SUSPICIOUS_DELIVERIES, waiter.deliveriesMax - 1)
-        && state.count() < waiter.deliveriesMax;
+        && state.charged() >= Math.min(SUSPICIOUS_DELIVERIES, waiter.deliveriesMax - 1)
+        && state.charged() < waiter.deliveriesMax;
   }
 
   /** Until when {@code waiter} must not get {@code item}; {@link Long#MIN_VALUE} if it may. */

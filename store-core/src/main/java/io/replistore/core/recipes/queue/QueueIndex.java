@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class QueueIndex {
   private final ItemOrder order;
   private final QueueKeys keys;
-  private final int freeMax;
   private final Comparator<Item> inOrder;
 
   private Map<String, Item> items = new HashMap<>();
@@ -31,15 +29,12 @@ final class QueueIndex {
   private Line line = new Line();
 
   /** The items that can be claimed, in their order. */
-  private TreeSet<Item> free;
+  private FreeItems free;
 
   /** The unclaimed items that wait for the end of a delay, as of {@link #nowMillis}. */
   private DelayedItems delayed;
 
   private long nowMillis = Long.MIN_VALUE;
-
-  /** The position from which items are unknown; null if all are known. */
-  private @Nullable Item firstOmitted;
 
   /** The last in order of all items that this process has ever reserved. */
   private @Nullable Item lastTaken;
@@ -59,14 +54,18 @@ final class QueueIndex {
    *     concurrently. It also holds a quarter as many delayed items
    */
   QueueIndex(ItemOrder order, QueueKeys keys, int freeMax) {
+    this(order, keys, freeMax, false);
+  }
+
+  /** As above; see {@link FreeItems} for {@code looksPastRetries}. */
+  QueueIndex(ItemOrder order, QueueKeys keys, int freeMax, boolean looksPastRetries) {
     this.order = order;
     this.keys = keys;
-    this.freeMax = freeMax;
     this.inOrder =
         Comparator.<Item, String>comparing(item -> order.prefix(item.id()))
             .thenComparing(Item::added)
             .thenComparing(Item::id);
-    this.free = new TreeSet<>(inOrder);
+    this.free = new FreeItems(inOrder, freeMax, looksPastRetries);
     this.delayed = new DelayedItems(freeMax / 4, inOrder);
   }
 
@@ -89,7 +88,6 @@ final class QueueIndex {
     free = read.free;
     delayed = read.delayed;
     nowMillis = read.nowMillis;
-    firstOmitted = read.firstOmitted;
     reserved.forEach(this::update);
     settled.keySet().forEach(this::update);
     revision = now; // may go back, because changes were applied during the listing
@@ -103,12 +101,16 @@ final class QueueIndex {
 
   /** Whether all known items are taken, but there may be more. */
   boolean isUsedUp() {
-    return free.isEmpty() && firstOmitted != null;
+    return free.isUsedUp();
   }
 
   /** Whether another listing would add items that may be due. */
   boolean canGrow(long millis) {
-    return firstOmitted != null && free.size() < freeMax / 2 && first(millis).isPresent();
+    return free.canGrow() && first(millis).isPresent();
+  }
+
+  boolean mayHideNewItems() {
+    return free.mayHideNewItems();
   }
 
   /**
@@ -116,7 +118,8 @@ final class QueueIndex {
    * claimable and there is space for more.
    */
   @Nullable Item lastOnceThereAre(int count, @Nullable Item other) {
-    return free.size() < Math.min(count, freeMax) ? null : later(free.last(), other);
+    Item last = free.lastOnceThereAre(count);
+    return last == null ? null : later(last, other);
   }
 
   /**
@@ -135,21 +138,18 @@ final class QueueIndex {
     Revision after = RevisionStamps.createdAfter(entry, id.substring(prefix.length()));
     Item earliestUnread =
         new Item(prefix, after.next(), after.next(), Deliveries.NONE, ItemOrder.ALWAYS_DUE, 0);
-    if (firstOmitted != null && inOrder.compare(earliestUnread, firstOmitted) > 0) {
+    if (free.isBeyond(earliestUnread)) {
       return true;
     }
     if (inOrder.compare(earliestUnread, lastWanted) <= 0) {
       return false;
     }
-    omitFrom(earliestUnread);
+    free.omitFrom(earliestUnread, this::drop);
     return true;
   }
 
-  private void omitFrom(Item position) {
-    if (firstOmitted == null || inOrder.compare(position, firstOmitted) < 0) {
-      firstOmitted = position;
-      List.copyOf(free.tailSet(position)).forEach(item -> forget(item.id()));
-    }
+  private void drop(Item item) {
+    items.remove(item.id());
   }
 
   /** Makes the items whose delay has ended claimable. The index may then be used up. */
@@ -157,7 +157,7 @@ final class QueueIndex {
     nowMillis = millis;
     Item unknown = delayed.pollEvicted(millis);
     if (unknown != null) {
-      omitFrom(unknown);
+      free.omitRetriesFrom(unknown, this::drop);
     }
     for (Item item = delayed.pollEnded(millis); item != null; item = delayed.pollEnded(millis)) {
       open(item.openSince(nanos));
@@ -259,19 +259,7 @@ final class QueueIndex {
         items.remove(evicted.id());
       }
     } else {
-      addFree(item);
-    }
-  }
-
-  private void addFree(Item item) {
-    if (firstOmitted != null && inOrder.compare(item, firstOmitted) >= 0) {
-      items.remove(item.id());
-      return;
-    }
-    free.add(item);
-    if (free.size() > freeMax) {
-      firstOmitted = free.last();
-      forget(firstOmitted.id());
+      free.add(item, this::drop);
     }
   }
 
@@ -329,7 +317,12 @@ final class QueueIndex {
 
   /** The items that can be claimed, in their order; those that are not due yet are the last. */
   Iterable<Item> free() {
-    return free;
+    return free.head();
+  }
+
+  /** Those that were never delivered. They can include items behind unknown retries. */
+  Iterable<Item> newItems() {
+    return free.newItems();
   }
 
   boolean haveSamePriority(Item one, Item other) {
@@ -338,6 +331,6 @@ final class QueueIndex {
 
   /** The first one that can be claimed now. */
   Optional<Item> first(long nowMillis) {
-    return free.stream().findFirst().filter(item -> item.dueMillis() <= nowMillis);
+    return free.head().stream().findFirst().filter(item -> item.dueMillis() <= nowMillis);
   }
 }

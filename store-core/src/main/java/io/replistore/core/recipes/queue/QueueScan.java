@@ -24,8 +24,7 @@ final class QueueScan {
   private final long epoch;
   private final long nanos;
   private final Iterator<KeyValue> entries;
-  private final int wanted;
-  private final @Nullable Item lastTaken;
+  private final Extent extent;
 
   /** The listing continues until it has all items up to this one; null until there are enough. */
   private @Nullable Item lastWanted;
@@ -33,40 +32,37 @@ final class QueueScan {
   private boolean isDone;
 
   /**
+   * How far a listing goes.
+   *
+   * @param items how many claimable items are enough
+   * @param lastTaken listed in any case, so that a lost claim can be told from a completed one
+   * @param looksPastRetries whether it continues until it has found an item that is new
+   */
+  record Extent(int items, @Nullable Item lastTaken, boolean looksPastRetries) {}
+
+  /**
    * Continues {@code begun} if that is still possible, and otherwise starts a listing. Returns when
    * that {@link #isDone}, or at the timeout of {@code timing}.
    */
   static QueueScan advance(
-      @Nullable QueueScan begun,
-      QueueStorage storage,
-      int wanted,
-      @Nullable Item lastTaken,
-      RequestTimeouts timing) {
+      @Nullable QueueScan begun, QueueStorage storage, Extent extent, RequestTimeouts timing) {
     boolean resumes =
         begun != null && begun.epoch == storage.sessions().context().epoch().getAsLong();
     try {
-      QueueScan scan =
-          begun != null && resumes ? begun : new QueueScan(storage, timing, wanted, lastTaken);
+      QueueScan scan = begun != null && resumes ? begun : new QueueScan(storage, timing, extent);
       scan.resume(timing.next().map(time -> BlockingWaits.deadline(time, storage.ticker())));
       return scan;
     } catch (CompactedException e) {
       if (resumes) {
-        return advance(null, storage, wanted, lastTaken, timing);
+        return advance(null, storage, extent, timing);
       }
       throw new UnavailableException("the queue was compacted while it was read", e);
     }
   }
 
-  /**
-   * Only reads the newest revision.
-   *
-   * @param wanted how many claimable items are enough
-   * @param lastTaken listed in any case, so that a lost claim can be told from a completed one
-   */
-  private QueueScan(
-      QueueStorage storage, RequestTimeouts timing, int wanted, @Nullable Item lastTaken) {
-    this.wanted = wanted;
-    this.lastTaken = lastTaken;
+  /** Only reads the newest revision. */
+  private QueueScan(QueueStorage storage, RequestTimeouts timing, Extent extent) {
+    this.extent = extent;
     this.storage = storage;
     this.epoch = storage.sessions().context().epoch().getAsLong();
     this.revision =
@@ -75,7 +71,7 @@ final class QueueScan {
             .kv()
             .get(storage.keys().added(), o -> timing.next().map(o::timeout).orElse(o))
             .revision();
-    this.index = storage.newIndex();
+    this.index = storage.newIndex(extent.looksPastRetries());
     this.nanos = storage.ticker().nanos();
     index.endDelays(storage.ticker().epochMillis(), nanos);
     QueueKeys keys = storage.keys();
@@ -88,7 +84,7 @@ final class QueueScan {
 
   private boolean isEnd(KeyValue next) {
     if (lastWanted == null) {
-      lastWanted = index.lastOnceThereAre(wanted, lastTaken);
+      lastWanted = index.lastOnceThereAre(extent.items(), extent.lastTaken());
     }
     return index.endBefore(next, lastWanted);
   }

@@ -99,7 +99,7 @@ final class QueueState {
     this.ticker = storage.ticker();
     this.onEnd = onEnd;
     this.writes = new ClaimWrites(storage);
-    this.index = storage.newIndex();
+    this.index = storage.newIndex(false);
     this.held = new HeldClaims(storage.keys(), index);
     this.assigner =
         new ItemAssigner(index, held, ticker, storage.instance(), () -> after(List.of()));
@@ -167,10 +167,16 @@ final class QueueState {
           if (item != null) {
             return Optional.of(item);
           }
-          needsListing = !isFollowing || canGrow || index.isUsedUp();
+          needsListing =
+              !isFollowing
+                  || canGrow
+                  || index.isUsedUp()
+                  || (waiter.passesRetries() && index.mayHideNewItems());
           seen = needsListing ? stopFollowing() : 0;
         }
-        if (needsListing ? !list(seen, timing) : isOver || mustReturn.getAsBoolean()) {
+        if (needsListing
+            ? !list(seen, timing, waiter.passesRetries())
+            : isOver || mustReturn.getAsBoolean()) {
           break;
         } else if (!needsListing) {
           sleep(waiter.changed);
@@ -205,7 +211,7 @@ final class QueueState {
         }
         seen = stopFollowing();
       }
-      list(seen, RequestTimeouts.DEFAULT);
+      list(seen, RequestTimeouts.DEFAULT, false);
     }
   }
 
@@ -306,7 +312,7 @@ final class QueueState {
   private synchronized boolean onChange() {
     assigner.match();
     observers.forEach(Semaphore::release);
-    if (!isFollowing || index.isUsedUp()) {
+    if (!isFollowing || index.isUsedUp() || assigner.lacksNewItems()) {
       takers.forEach(Semaphore::release); // One of them lists the queue.
     }
     boolean ends = !closed && consumers == 0 && held.isEmpty() && !index.hasReserved();
@@ -326,11 +332,11 @@ final class QueueState {
   }
 
   /** Lists the queue, unless that has happened since listing {@code seen}. False on timeout. */
-  private boolean list(long seen, RequestTimeouts timing) {
+  private boolean list(long seen, RequestTimeouts timing, boolean looksPastRetries) {
     boolean isListed = false;
     if (BlockingWaits.tryLock(listing, timing)) {
       try {
-        isListed = !isCurrent(seen) || scan(seen, timing);
+        isListed = !isCurrent(seen) || scan(seen, timing, looksPastRetries);
       } finally {
         listing.unlock();
       }
@@ -342,7 +348,7 @@ final class QueueState {
   }
 
   @GuardedBy("listing")
-  private boolean scan(long seen, RequestTimeouts timing) {
+  private boolean scan(long seen, RequestTimeouts timing, boolean looksPastRetries) {
     // The cast saturates, and the capacity of the index is the upper limit.
     int wanted = (int) (FIRST_LISTING_ITEMS * Math.pow(LISTING_GROWTH, (double) seen));
     Item lastTaken;
@@ -351,7 +357,8 @@ final class QueueState {
     }
     QueueScan begun = unfinished;
     unfinished = null; // Start over after a failure.
-    QueueScan scan = QueueScan.advance(begun, storage, wanted, lastTaken, timing);
+    QueueScan.Extent extent = new QueueScan.Extent(wanted, lastTaken, looksPastRetries);
+    QueueScan scan = QueueScan.advance(begun, storage, extent, timing);
     if (!scan.isDone()) {
       unfinished = scan;
       return false;

@@ -42,7 +42,7 @@ public record QueueStorage(
   private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(5);
 
   /** The heap size of an item in the consumers' index, plus its share of the delayed items. */
-  private static final int ITEM_BYTES = 550;
+  private static final int ITEM_BYTES = 600;
 
   public QueueStorage(SessionSource sessions, ItemOrder order, String name, QueueOptions options) {
     this(sessions, order, name, options, order.keys(name), indexCapacity(sessions), null);
@@ -122,8 +122,8 @@ public record QueueStorage(
     return RecipeName.of(keys.items().start());
   }
 
-  QueueIndex newIndex() {
-    return new QueueIndex(order, keys, knownItemsMax);
+  QueueIndex newIndex(boolean looksPastRetries) {
+    return new QueueIndex(order, keys, knownItemsMax, looksPastRetries);
   }
 
   long size() {

@@ -124,8 +124,18 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     return taken.since();
   }
 
+  /** The item before this claim. */
+  Item item() {
+    return taken.item();
+  }
+
   private Deliveries before() {
-    return taken.item().deliveries();
+    return item().deliveries();
+  }
+
+  /** The deliveries that count toward the limit, including this one. */
+  long charged() {
+    return before().charged() + 1;
   }
 
   @Override
@@ -400,7 +410,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
    * after a crash during the last one. Returns whether it had.
    */
   boolean releaseIfOverLimit() {
-    boolean isOver = deliveries() > storage.options().deliveriesMax();
+    boolean isOver = charged() > storage.options().deliveriesMax();
     if (isOver) {
       end(toDeadLetters(before().count(), before().isReleased() ? "" : NOT_RELEASED), true);
     }
@@ -423,20 +433,30 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   void release(Duration delay, String error, boolean waits) {
+    release(before().next(), delay, error, waits);
+  }
+
+  /** Returns an item that is not at fault. A limit of 1 rules out a second delivery even then. */
+  void forgive(Duration delay, String error, boolean waits) {
+    boolean mayRepeat = storage.options().deliveriesMax() > 1;
+    release(mayRepeat ? before().nextForgiven() : before().next(), delay, error, waits);
+  }
+
+  private void release(Deliveries next, Duration delay, String error, boolean waits) {
     Objects.requireNonNull(error, "error");
     long dueMillis = delay.isZero() ? ItemOrder.ALWAYS_DUE : storage.dueMillis(delay);
     if (state().phase() == Phase.HELD) {
       end(
-          deliveries() >= storage.options().deliveriesMax()
+          next.charged() >= storage.options().deliveriesMax()
               ? toDeadLetters(deliveries(), error)
-              : toQueue(before().next().releasedUntil(dueMillis)),
+              : toQueue(next.releasedUntil(dueMillis)),
           waits);
     }
   }
 
-  /** Returns an item that is not at fault, so that this claim costs it no delivery. */
-  void giveBack(boolean waits) {
-    end(toQueue(before()), waits);
+  /** Returns an item that no handler has seen, so that this claim is no delivery. */
+  void giveBack() {
+    end(toQueue(before()), true);
   }
 
   private Write toQueue(Deliveries next) {

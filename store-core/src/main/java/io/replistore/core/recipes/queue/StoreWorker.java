@@ -7,6 +7,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.recipes.queue.Waiter.Worker;
+import io.replistore.core.recipes.queue.WorkerPace.Failure;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
@@ -27,7 +28,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +51,7 @@ final class StoreWorker implements QueueWorker {
   private final QueueHandler handler;
   private final WorkerOptions options;
   private final StoreConsumer consumer;
+  private final WorkerPace pace;
   private final WorkerHealth health;
   private final Place place;
 
@@ -71,7 +72,8 @@ final class StoreWorker implements QueueWorker {
     this.handler = handler;
     this.options = options;
     this.consumer = new StoreConsumer(storage);
-    this.health = new WorkerHealth(storage, options);
+    this.pace = new WorkerPace(storage.ticker(), options, storage.options().deliveriesMax());
+    this.health = new WorkerHealth(storage, options, pace);
     this.place = new Place(storage, /* isOfWorker= */ true);
     this.threads =
         new DaemonPool(
@@ -81,13 +83,13 @@ final class StoreWorker implements QueueWorker {
   static QueueWorker start(QueueStorage storage, QueueHandler handler, WorkerOptions options) {
     StoreWorker worker = new StoreWorker(storage, handler, options);
     for (int i = 0; i < options.concurrency(); i++) {
-      worker.addSlot();
+      worker.addSlot(false);
     }
     return worker;
   }
 
-  private void addSlot() {
-    Tasks.executeOrRetry(threads, storage.ticker(), new Slot(), () -> {});
+  private void addSlot(boolean followsFailedRetry) {
+    Tasks.executeOrRetry(threads, storage.ticker(), new Slot(followsFailedRetry), () -> {});
   }
 
   /** Takes no further item. Returns false if that was already so. */
@@ -148,6 +150,13 @@ final class StoreWorker implements QueueWorker {
 
     private boolean hasFailed;
 
+    /** Whether its last item was a retry that has failed again. A replacement inherits this. */
+    private volatile boolean followsFailedRetry;
+
+    Slot(boolean followsFailedRetry) {
+      this.followsFailedRetry = followsFailedRetry;
+    }
+
     @Override
     public void run() {
       slots.add(this);
@@ -164,8 +173,6 @@ final class StoreWorker implements QueueWorker {
           } catch (RuntimeException | Error e) {
             failure = e;
             completeInBackground();
-          } catch (InterruptedException stray) {
-            log.debug("ignored an interrupt outside of a handler", stray);
           }
         }
         completeInBackground(); // the drain may have ended before its completion
@@ -184,58 +191,54 @@ final class StoreWorker implements QueueWorker {
       return previous != null && previous.isFinished();
     }
 
-    private void step() throws InterruptedException {
+    private void step() {
       if (previous != null && previous.isFinished() && isStopping.get()) {
         previous.complete();
         return;
       }
-      if (!health.beginTurn(this)) {
-        completeInBackground();
-        health.awaitTurn();
-        return;
-      }
       try {
-        previous = take(health.probePause(this));
+        previous = take(pace.beginProbe(this));
         if (previous != null) {
           process(previous);
         }
       } finally {
-        health.endTurn(this);
+        pace.endProbe(this);
       }
     }
 
     private @Nullable StoreClaim take(@Nullable Deadline pause) {
       boolean isProbe = pause != null;
+      boolean takesShare = !isProbe && !pace.isProbing();
       BoundSession current = storage.sessions().now();
-      if (!isProbe) {
+      if (takesShare) {
         place.join(current, RequestTimeouts.DEFAULT);
       }
-      if (isStopping.get() || health.isProbing()) {
+      if (isStopping.get() || pace.isProbing()) {
         place.leave(); // It may have joined just after another thread had left.
       }
       Duration timeout = hasFailed ? RECHECK : isProbe ? FailureStreak.PAUSE_MAX : FOREVER;
       Deadline deadline = Deadline.after(timeout, storage.ticker());
-      BooleanSupplier isOutdated = () -> health.isProbing() != isProbe;
       Worker worker =
           new Worker(
-              pause, place.prefix(), options.itemTimeout(), health::failedDelivery, isOutdated);
+              pace, takesShare, followsFailedRetry, pause, place.prefix(), options.itemTimeout());
       StoreClaim next = consumer.takeFor(new Waiter(deadline, storage, worker), current, previous);
       if (hasFailed) {
         hasFailed = false;
         backoff.reset();
         health.requests.onWorking();
       } else if (next == null && deadline.isOver()) {
-        health.endProbing();
+        pace.endProbing();
       }
       return next;
     }
 
     private void process(StoreClaim claim) {
+      followsFailedRetry = false;
       try {
         HandlerCall current = new HandlerCall(storage, options, claim, this);
         call = current; // first, so that close() either sees the call or prevents it
         if (isStopping.get() || !claim.isHeld()) {
-          claim.giveBack(true);
+          claim.giveBack();
         } else if (!current.run(handler)) {
           ended.join();
           health.onAbandonedHandlerReturned();
@@ -276,27 +279,29 @@ final class StoreWorker implements QueueWorker {
     }
 
     @Override
-    public void onSuccess() {
-      health.onItemSucceeded();
+    public void onSuccess(StoreClaim claim) {
+      pace.onSuccess(claim.since());
+      health.onHandlerEnded();
     }
 
     @Override
-    public boolean onFailure(StoreClaim claim, Throwable cause) {
-      boolean keepsFailing = health.onItemFailed(claim.id(), claim.deliveries(), cause);
-      if (keepsFailing) {
+    public boolean onFailure(StoreClaim claim, Failure failure, Throwable cause) {
+      followsFailedRetry = !claim.item().isNew();
+      boolean isForgiven = pace.onFailure(claim.item(), failure, cause, consumer.hasPeers(place));
+      health.onHandlerEnded();
+      if (pace.isProbing()) {
         place.leave();
       }
-      // Without a peer that works, bad items could never become dead letters.
-      return keepsFailing && consumer.hasPeers(place);
+      return isForgiven;
     }
 
     @Override
     public void onAbandoned() {
       health.onHandlerAbandoned();
-      health.endTurn(this);
+      pace.endProbe(this);
       end();
       if (!isStopping.get()) {
-        addSlot();
+        addSlot(followsFailedRetry);
       }
     }
 

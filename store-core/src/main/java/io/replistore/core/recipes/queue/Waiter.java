@@ -3,8 +3,6 @@ package io.replistore.core.recipes.queue;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One call that waits for an item. The lock of its {@code QueueState} guards what can change. */
@@ -28,18 +26,18 @@ final class Waiter {
   /**
    * What the thread of a worker adds to a wait.
    *
-   * @param probePause the pause of a worker that keeps failing; null for any other worker
+   * @param takesShare false while its worker probes
+   * @param followsFailedRetry whether the thread's previous item was a retry, and has failed again
+   * @param probePause the pause before its probe; null unless it is the thread that probes
    * @param placePrefix how the places of its worker begin
-   * @param failedDelivery the last delivery of an item that has failed on this worker since its
-   *     last success, even if it did not count; -1 for none
-   * @param isOutdated whether the worker has begun or ended probing since
    */
   record Worker(
+      WorkerPace pace,
+      boolean takesShare,
+      boolean followsFailedRetry,
       @Nullable Deadline probePause,
       String placePrefix,
-      Duration itemTimeout,
-      ToLongFunction<Item> failedDelivery,
-      BooleanSupplier isOutdated) {}
+      Duration itemTimeout) {}
 
   Waiter(Deadline deadline, QueueStorage storage, @Nullable Worker worker) {
     this.deadline = deadline;
@@ -47,8 +45,15 @@ final class Waiter {
     this.worker = worker;
   }
 
+  /** Whether its worker has begun or ended probing since, or needs another thread for that. */
   boolean isOutdated() {
-    return worker != null && worker.isOutdated().getAsBoolean();
+    return worker != null
+        && (worker.takesShare() == worker.pace().isProbing() || worker.pace().lacksProber());
+  }
+
+  /** Whether it passes the retries, and so needs the new items behind them. */
+  boolean passesRetries() {
+    return worker != null && !worker.takesShare() && worker.pace().letsNewItemsPass();
   }
 
   boolean isProbe() {

@@ -4,6 +4,8 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.time.Backoff;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * The one rule for an owner whose work fails, such as a leader or the owner of a partition. A few
@@ -17,6 +19,9 @@ public final class FailureStreak {
   /** The longest time between two trials of an owner that keeps failing. */
   public static final Duration PAUSE_MAX = Duration.ofMinutes(1);
 
+  /** Shorter for a queue worker, because good items wait for its next probe. */
+  private static final Duration PROBE_PAUSE_MAX = Duration.ofSeconds(10);
+
   private static final int CAUSE_CHARS_MAX = 200;
 
   private int count;
@@ -25,6 +30,12 @@ public final class FailureStreak {
   /** The times between the trials of an owner that keeps failing. */
   public static Backoff trials() {
     return new Backoff(Duration.ofSeconds(2), PAUSE_MAX);
+  }
+
+  /** The times between the probes of a queue worker, within the backoff of its items. */
+  public static Backoff probes(Duration backoffMin, Duration backoffMax) {
+    Duration max = Collections.min(List.of(backoffMax, PROBE_PAUSE_MAX));
+    return new Backoff(Collections.min(List.of(backoffMin, max)), max);
   }
 
   /** For health: the listener of an election has thrown, which does not end the leadership. */

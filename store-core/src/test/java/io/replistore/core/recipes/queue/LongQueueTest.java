@@ -56,7 +56,7 @@ class LongQueueTest extends QueueFixture {
   @Test
   void index_holdsOnlyTheFirstItems() {
     addMany();
-    QueueIndex index = storage.newIndex();
+    QueueIndex index = storage.newIndex(false);
 
     store.kv().range(storage.keys().followed()).keyValues().forEach(entry -> index.put(entry, 0));
 
@@ -66,10 +66,10 @@ class LongQueueTest extends QueueFixture {
   /** Otherwise it would treat newer claims as lost. */
   @Test
   void index_changedWhileTheQueueWasRead_revertsToTheRevisionOfTheRead() {
-    QueueIndex index = storage.newIndex();
+    QueueIndex index = storage.newIndex(false);
     index.moveTo(Revision.of(5));
 
-    index.reset(storage.newIndex(), Revision.of(3));
+    index.reset(storage.newIndex(false), Revision.of(3));
 
     assertThat(index.revision()).isEqualTo(Revision.of(3));
   }

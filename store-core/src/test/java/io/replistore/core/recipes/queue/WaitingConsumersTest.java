@@ -204,7 +204,7 @@ class WaitingConsumersTest {
         new SessionRegistry(RecipeStores.of(store), TestContexts.of(Runnable::run, fixture.clock));
     SessionSource sessions = new SharedSession(RecipeStores.of(store), new Recipes(context));
     QueueStorage storage = new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
-    QueueIndex index = storage.newIndex();
+    QueueIndex index = storage.newIndex(false);
     ItemAssigner assigner =
         new ItemAssigner(
             index, new HeldClaims(storage.keys(), index), fixture.clock, "self", () -> {});
@@ -212,7 +212,7 @@ class WaitingConsumersTest {
     Deadline deadline = Deadline.after(Duration.ofHours(1), fixture.clock);
     List<Waiter> two = Stream.generate(() -> new Waiter(deadline, storage, null)).limit(2).toList();
     Revision added = queue.add("a");
-    QueueIndex read = storage.newIndex();
+    QueueIndex read = storage.newIndex(false);
     store.kv().range(storage.keys().followed()).keyValues().forEach(entry -> read.put(entry, 0));
 
     assertThat(two).allSatisfy(waiter -> assertThat(assigner.next(waiter)).isNull());

@@ -9,6 +9,7 @@ import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueHandler;
+import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedPriorityQueue;
@@ -21,6 +22,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.recipes.OtherProcess;
 import io.replistore.core.recipes.ScriptedFixture;
 import java.io.IOException;
 import java.time.Duration;
@@ -379,11 +381,11 @@ class WorkerTest extends ScriptedFixture {
   }
 
   @Test
-  void close_afterTheDrainTimeout_returnsTheItemsWithoutABackoffOrADelivery() {
+  void close_afterTheDrainTimeout_returnsTheItemsWithoutABackoff_andForgivesTheDelivery() {
     add("polite", "deaf");
     QueueWorker worker =
         start(
-            5,
+            2,
             o -> o.concurrency(2).drainTimeout(Duration.ZERO),
             claim -> {
               if (claim.utf8().equals("polite")) {
@@ -395,10 +397,25 @@ class WorkerTest extends ScriptedFixture {
 
     worker.close();
 
-    QueueConsumer next = queue.consumer();
-    for (String value : List.of("polite", "deaf")) {
-      assertThat(next.poll().map(claim -> claim.utf8() + claim.deliveries())).contains(value + 1);
-    }
+    QueueConsumer next = store.coordination().queue("work", o -> o.deliveriesMax(2)).consumer();
+    List<Claim> again = List.of(next.poll().orElseThrow(), next.poll().orElseThrow());
+    assertThat(again)
+        .extracting(claim -> claim.utf8() + claim.deliveries())
+        .containsExactly("polite2", "deaf2");
+    again.forEach(Claim::release);
+    assertThat(queue.deadLetters().size()).isZero();
+  }
+
+  @Test
+  void close_afterTheDrainTimeout_withALimitOfOne_makesADeadLetter() {
+    add("payment");
+    QueueWorker worker = start(1, o -> o.drainTimeout(Duration.ZERO), claim -> gate.get());
+    eventually(() -> begun.size() == 1);
+
+    worker.close();
+
+    assertThat(queue.size()).isZero();
+    assertThat(deadLetter().error()).contains("the worker was closed");
   }
 
   @Test
@@ -492,7 +509,7 @@ class WorkerTest extends ScriptedFixture {
   }
 
   @Test
-  void workerKeepsFailing_onlyOneOfItsThreadsTakesItems_untilOneSucceeds() {
+  void workerKeepsFailing_withALimitOfOne_onlyOneThreadTakesItems_untilOneSucceeds() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     CountDownLatch together = new CountDownLatch(2);
     startProbingWithThreeThreads(
@@ -516,7 +533,7 @@ class WorkerTest extends ScriptedFixture {
 
     worker.close();
 
-    eventually(() -> threadsIn("awaitTurn") == 0);
+    eventually(() -> threadsIn("sleep") == 0);
     assertThat(registry.blocked().describe()).isEmpty();
   }
 
@@ -531,11 +548,71 @@ class WorkerTest extends ScriptedFixture {
               rejectBad(claim);
               good.handle(claim);
             });
-    eventually(
-        () -> queue.deadLetters().size() == 3 && threadsIn("sleep") + threadsIn("awaitTurn") == 3);
+    eventually(() -> queue.deadLetters().size() == 3 && threadsIn("sleep") == 3);
     numbered("good", 3).forEach(queue::add);
-    eventually(() -> threadsIn("awaitTurn") == 2 && begun.size() == 4);
+    eventually(() -> threadsIn("sleep") == 2 && begun.size() == 4);
     return worker;
+  }
+
+  @Test
+  void workerKeepsFailing_moreRetriesThanItsIndexHolds_takesNewItemsAtOnce() {
+    numbered("bad", 30).forEach(queue::add);
+    QueueStorage small =
+        new QueueStorage(
+            new OtherProcess(store, store, clock).sessions(),
+            ItemOrder.FIFO,
+            "work",
+            QueueOptions.DEFAULT,
+            ItemOrder.FIFO.keys("work"),
+            8,
+            null);
+    QueueHandler handler =
+        claim -> {
+          begun.add(claim.utf8());
+          rejectBad(claim);
+          gate.join();
+        };
+    workers.add(StoreWorker.start(small, handler, WorkerOptions.DEFAULT.concurrency(3)));
+    eventually(() -> begun.size() == 30 && threadsIn("sleep") == 3);
+    clock.advance(SECOND);
+    eventually(() -> begun.size() > 30 && threadsIn("sleep") == 3);
+
+    add("good0", "good1", "good2");
+
+    eventually(() -> begun.containsAll(numbered("good", 3)));
+  }
+
+  @Test
+  void outageOption_throws_theItemIsKept_andTheAlarmNamesTheOutage() {
+    add("bad");
+    start(
+        2,
+        o ->
+            o.outage(
+                e -> {
+                  throw new UnsupportedOperationException("a bug of the application");
+                }),
+        WorkerTest::rejectBad);
+
+    advanceUntil(() -> registry.blocked().describe().contains("with an outage"));
+
+    assertThat(queue.size()).isOne();
+  }
+
+  @Test
+  void outage_ofOneItemWhileOthersSucceed_usesUpItsDeliveries() {
+    add("bad");
+    start(2, o -> o.outage(e -> true), WorkerTest::rejectBad);
+
+    advanceUntil(
+        () -> {
+          if (queue.size() < 2) {
+            add("good");
+          }
+          return queue.deadLetters().size() == 1;
+        });
+
+    assertThat(deadLetter().deliveries()).as("the first is forgiven").isGreaterThan(2);
   }
 
   @Test
@@ -574,7 +651,7 @@ class WorkerTest extends ScriptedFixture {
   void busyConsumerExists_theNextProbeFollowsThePause() {
     add("held", "bad0", "bad1", "bad2");
     assertThat(queue.consumer().poll()).isPresent();
-    start(1, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
+    start(5, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
     eventually(
         () ->
             begun.size() == 3
@@ -626,7 +703,7 @@ class WorkerTest extends ScriptedFixture {
 
     eventually(() -> begun.size() == 3 && keys("queue/work/claim").size() == 1);
     assertThat(busy.poll().map(claim -> claim.utf8() + "/" + claim.deliveries()))
-        .contains("bad2/1");
+        .contains("bad2/2");
   }
 
   @Test
@@ -714,11 +791,11 @@ class WorkerTest extends ScriptedFixture {
   void anotherWorkerExists_aWorkerThatKeepsFailingCostsNoDelivery() {
     addBusyWorker("other");
     numbered("bad", 10).forEach(queue::add);
-    start(1, o -> o, WorkerTest::rejectBad);
+    start(2, o -> o, WorkerTest::rejectBad);
 
-    advanceUntil(() -> begun.size() >= 10);
+    advanceUntil(() -> begun.size() >= 25);
 
-    assertThat(queue.deadLetters().size()).as("those before it kept failing").isEqualTo(2);
+    assertThat(queue.deadLetters().size()).isZero();
   }
 
   @Test

@@ -1,0 +1,193 @@
+package io.replistore.core.recipes.queue;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.Revision;
+import io.replistore.api.coordination.WorkerOptions;
+import io.replistore.core.recipes.session.FailureStreak;
+import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Deadline;
+import io.replistore.core.time.Ticker;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the failures of its handler mean for a worker and for the items. A worker that may be at
+ * fault <em>probes</em>: one of its threads takes one item after each pause, until an item
+ * succeeds.
+ *
+ * <table>
+ *   <caption>The meaning of a failure</caption>
+ *   <tr><th>failure<th>the worker probes<th>the delivery is forgiven
+ *   <tr><td>{@link Failure#ITEM}<td>never<td>never
+ *   <tr><td>{@link Failure#OUTAGE}<td>after three<td>unless another item has succeeded meanwhile
+ *   <tr><td>{@link Failure#UNKNOWN}<td>after three items, but new items pass<td>while it probes beside a peer
+ * </table>
+ */
+final class WorkerPace {
+  private static final int REMEMBERED_ITEMS_MAX = 1_000;
+
+  /** What the option {@code outage} says about an exception. */
+  enum Failure {
+    ITEM,
+    OUTAGE,
+    /** The option is not set. */
+    UNKNOWN
+  }
+
+  private final Ticker ticker;
+  private final boolean isDeclared;
+  private final boolean hasRetries;
+
+  /** The items that have failed since the last success, each with its budget before that. */
+  @GuardedBy("this")
+  private final Map<String, Long> failed = new HashMap<>();
+
+  /** Counts the failed items, and each outage. */
+  @GuardedBy("this")
+  private final FailureStreak streak = new FailureStreak();
+
+  @GuardedBy("this")
+  private final FailureStreak outages = new FailureStreak();
+
+  @GuardedBy("this")
+  private final FailureStreak ofNewItems = new FailureStreak();
+
+  /** The latest revision at which an item was claimed that has then succeeded. */
+  @GuardedBy("this")
+  private Revision lastSuccess = Revision.ZERO;
+
+  @GuardedBy("this")
+  private final Backoff pauses;
+
+  /** The latest pause between probes; null while the worker runs normally. */
+  @GuardedBy("this")
+  private @Nullable Deadline pause;
+
+  @GuardedBy("this")
+  private @Nullable Object prober;
+
+  WorkerPace(Ticker ticker, WorkerOptions options, long deliveriesMax) {
+    this.ticker = ticker;
+    isDeclared = options.outage().isPresent();
+    hasRetries = deliveriesMax > 1;
+    pauses = FailureStreak.probes(options.backoffMin(), options.backoffMax());
+  }
+
+  /** The pause, if the worker probes and no other thread does. {@link #endProbe} must follow. */
+  synchronized @Nullable Deadline beginProbe(Object thread) {
+    if (isProbing() && prober == null) {
+      prober = thread;
+    }
+    return thread.equals(prober) ? pause : null;
+  }
+
+  synchronized void endProbe(Object thread) {
+    if (thread.equals(prober)) {
+      prober = null;
+    }
+  }
+
+  synchronized boolean isProbing() {
+    return pause != null;
+  }
+
+  /** Whether the worker probes, and the thread that did so has left. */
+  synchronized boolean lacksProber() {
+    return isProbing() && prober == null;
+  }
+
+  /**
+   * Whether a thread of a probing worker may take an item that was never delivered, without a
+   * pause. Such an item can afford a failure, and bad items must not stall it. The worker leaves it
+   * to a working peer only if new items fail here too.
+   */
+  synchronized boolean takesNewItems(boolean isProber, boolean hasPeers) {
+    return letsNewItemsPass()
+        && (hasRetries ? !hasPeers || !ofNewItems.keepsFailing() : isProber && !hasPeers);
+  }
+
+  /** In an outage that the application has declared, new items would fail too. */
+  boolean letsNewItemsPass() {
+    return !isDeclared;
+  }
+
+  /** Whether the last delivery of {@code item} has failed here, and the worker may be at fault. */
+  synchronized boolean hasJustFailed(Item item) {
+    return !isDeclared && failed.getOrDefault(item.id(), -2L) + 1 == item.deliveries().charged();
+  }
+
+  /**
+   * Returns whether the delivery is forgiven.
+   *
+   * @param item its state before the failed claim
+   */
+  synchronized boolean onFailure(Item item, Failure failure, Throwable cause, boolean hasPeers) {
+    if (failed.size() == REMEMBERED_ITEMS_MAX) {
+      failed.clear();
+    }
+    // One item that fails again and again proves nothing, unless the application says so.
+    boolean isAnotherItem = failed.put(item.id(), item.deliveries().charged()) == null;
+    if (isAnotherItem || failure == Failure.OUTAGE || streak.keepsFailing()) {
+      streak.onFailure(cause);
+    }
+    if (item.isNew()) {
+      ofNewItems.onFailure(cause);
+    }
+    return switch (failure) {
+      case ITEM -> false;
+      case OUTAGE -> {
+        outages.onFailure(cause);
+        pauseIf(outages.keepsFailing());
+        yield item.deliveries().forgiven() == 0 || !lastSuccess.isAfter(item.modified());
+      }
+      case UNKNOWN -> {
+        pauseIf(streak.keepsFailing());
+        // Without a peer that works, bad items could never become dead letters.
+        yield streak.keepsFailing() && hasPeers;
+      }
+    };
+  }
+
+  @GuardedBy("this")
+  private void pauseIf(boolean keepsFailing) {
+    if (keepsFailing && (pause == null || pause.isOver())) {
+      pause = Deadline.after(pauses.next(), ticker);
+    }
+  }
+
+  /** An item that was claimed at {@code claimed} has succeeded. */
+  synchronized void onSuccess(Revision claimed) {
+    lastSuccess = claimed.isAfter(lastSuccess) ? claimed : lastSuccess;
+    failed.clear();
+    streak.reset();
+    outages.reset();
+    ofNewItems.reset();
+    endProbing();
+  }
+
+  /**
+   * Also called when a probe finds no item, because the worker then needs its share to show that it
+   * works. The streaks last until it does.
+   */
+  synchronized void endProbing() {
+    pause = null;
+    pauses.reset();
+  }
+
+  /** Why the worker does not work; null if it does. */
+  synchronized @Nullable String problem() {
+    if (outages.keepsFailing()) {
+      return "its handler keeps failing with an outage, so it tries one item at a time: "
+          + outages.cause();
+    }
+    if (!streak.keepsFailing()) {
+      return null;
+    }
+    String consequence =
+        isDeclared
+            ? "with exceptions that its option outage does not match, so the items use up their deliveries"
+            : "and without the option outage it cannot tell bad items from an outage, so it retries one item at a time";
+    return "its handler keeps failing, " + consequence + ": " + streak.cause();
+  }
+}
