@@ -24,6 +24,8 @@ import io.replistore.core.value.Outcome;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
+import io.replistore.simulator.campaign.DeliveryLedger.Cost;
+import io.replistore.simulator.campaign.DeliveryLedger.Delivery;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -33,22 +35,27 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Each acknowledged item is either completed once or a dead letter, and has one consumer at a time.
- * Its delivery count increases with each claim up to the limit, and no delay is cut short. A
- * rejected completion has no later effect, a worker never releases an item that its handler has
- * finished, and a redrive neither loses nor duplicates an item.
+ * Its delivery count increases with each claim, its charged deliveries stay within the limit, and
+ * no delay is cut short. A rejected completion has no later effect, a worker never releases an item
+ * that its handler has finished, and a redrive neither loses nor duplicates an item.
  */
 final class QueueWorkload extends RecipeWorkload {
   private static final String NAME = "jobs";
   private static final int RETRIES_MAX = 5;
+
+  /** The key of a released item: the charged deliveries, the end of its delay, and the forgiven. */
+  private static final Pattern RELEASED = Pattern.compile("(\\d+) (-?\\d+)(?:\n\\+(\\d+))?");
 
   private enum Kind {
     FIFO,
@@ -64,9 +71,6 @@ final class QueueWorkload extends RecipeWorkload {
     /** By the revision that added it, which a redrive changes. */
     final Map<Revision, Stay> stays = new HashMap<>();
 
-    /** Whether a worker may have given a claim back without counting it, by its token. */
-    final Map<Long, BooleanSupplier> spared = new HashMap<>();
-
     Outcome added = Outcome.UNKNOWN;
     long dueMillis;
     boolean wasDelivered;
@@ -79,26 +83,31 @@ final class QueueWorkload extends RecipeWorkload {
     int possibleCompletions;
 
     Stay stay(Claim claim) {
-      return stays.computeIfAbsent(claim.added(), first -> new Stay());
+      return stays.computeIfAbsent(
+          claim.added(), first -> new Stay(new DeliveryLedger(simulation, name, deliveriesMax)));
     }
   }
 
   /** The time of an item in the queue, from its addition or redrive. */
   private static final class Stay {
-    /** The delivery counts that consumers saw, by fencing token. */
-    final TreeMap<Long, Long> deliveries = new TreeMap<>();
+    final DeliveryLedger ledger;
 
     /** When the delay of a release ends, by the delivery that was released. */
     final Map<Long, Long> delayEnds = new HashMap<>();
 
     /** The deliveries that a handler has left to its worker, and whether it may be abandoned. */
     final Map<Long, BooleanSupplier> finished = new HashMap<>();
+
+    Stay(DeliveryLedger ledger) {
+      this.ledger = ledger;
+    }
   }
 
   private final Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
   private final long sizeMax = oneIn(3) ? 4 : QueueOptions.UNLIMITED;
   private final long deliveriesMax = oneIn(3) ? QueueOptions.UNLIMITED : 1 + random.nextInt(3);
   private final boolean hasDelays = kind == Kind.DELAY || oneIn(2);
+  private final boolean declaresOutages = simulation.seed() % 2 == 0;
   private final Map<String, Item> items = new LinkedHashMap<>();
   private boolean isDraining;
 
@@ -188,6 +197,7 @@ final class QueueWorkload extends RecipeWorkload {
           try (Claim claim = next.get()) {
             Item item = Objects.requireNonNull(items.get(claim.utf8()), claim.utf8());
             check(!completed.contains(item), item.name + " was delivered after its completion");
+            item.stay(claim).ledger.onDelivery(claim).cost = Cost.CHARGED;
             if (process(store, claim, item)) {
               finish(store, claim, item);
             }
@@ -204,7 +214,8 @@ final class QueueWorkload extends RecipeWorkload {
         queue.worker(
             claim -> handle(store, claim, mayAbandon),
             o ->
-                o.concurrency(1 + random.nextInt(3))
+                (declaresOutages ? o.outage(e -> e instanceof TimeoutException) : o)
+                    .concurrency(1 + random.nextInt(3))
                     .backoff(Duration.ofMillis(100), Duration.ofSeconds(2))
                     .itemTimeout(Duration.ofSeconds(timesOut ? 2 : 60))
                     .drainTimeout(Duration.ofSeconds(oneIn(3) ? 0 : 10)));
@@ -217,16 +228,15 @@ final class QueueWorkload extends RecipeWorkload {
     }
   }
 
-  /** A worker can give back only a claim whose handler it has abandoned, or that is left to it. */
+  /** A worker can forgive only a claim whose handler it has abandoned, or that is left to it. */
   private void handle(ReplicatedStore store, Claim claim, AtomicBoolean mayAbandon) {
     Item item = items.get(claim.utf8());
     check(item != null, "an unknown item: " + claim.utf8());
-    item.spared.put(claim.token().value(), mayAbandon::get);
+    Delivery delivery = item.stay(claim).ledger.onDelivery(claim);
     try {
       handleItem(store, claim, item, mayAbandon);
     } finally {
-      boolean mayBeSpared = claim.isHeld() || mayAbandon.get();
-      item.spared.put(claim.token().value(), () -> mayBeSpared);
+      delivery.cost = claim.isHeld() || mayAbandon.get() ? Cost.EITHER : Cost.CHARGED;
     }
   }
 
@@ -295,7 +305,6 @@ final class QueueWorkload extends RecipeWorkload {
   private boolean process(ReplicatedStore store, Claim claim, Item item) {
     item.wasDelivered = true;
     check(System.currentTimeMillis() >= item.dueMillis, item.name + " was delivered early");
-    checkDeliveries(claim, item);
     checkPreviousDelivery(store, claim, item);
     Holders.Holder holder = item.consumers.add(claim, 1);
     holder.observe();
@@ -321,21 +330,6 @@ final class QueueWorkload extends RecipeWorkload {
     }
   }
 
-  private void checkDeliveries(Claim claim, Item item) {
-    Map<Long, Long> deliveries = item.stay(claim).deliveries;
-    deliveries.put(claim.token().value(), claim.deliveries());
-    long previous = 0;
-    boolean isGivenBack = false;
-    for (Map.Entry<Long, Long> delivery : deliveries.entrySet()) {
-      long count = delivery.getValue();
-      check(
-          count >= previous + (isGivenBack ? 0 : 1) && count <= deliveriesMax,
-          item.name + " has the delivery counts " + deliveries.values());
-      previous = count;
-      isGivenBack = item.spared.getOrDefault(delivery.getKey(), () -> false).getAsBoolean();
-    }
-  }
-
   /** The end of a session cuts a delay short and undoes a completion, so the history decides. */
   private void checkPreviousDelivery(ReplicatedStore store, Claim claim, Item item) {
     long previous = claim.deliveries() - 1;
@@ -355,18 +349,22 @@ final class QueueWorkload extends RecipeWorkload {
   /** Whether the previous delivery ended with a release whose delay {@code matches}. */
   private boolean wasReleased(ReplicatedStore store, Claim claim, LongPredicate matches) {
     Revision before = Revision.of(claim.token().value() - 1);
-    String released = (claim.deliveries() - 1) + " ";
     try {
       return store.kv().stream(
               KeyRange.prefix("/coordination/"), o -> o.serializable().atRevision(before))
           .filter(key -> key.createRevision().equals(claim.added()))
-          .map(key -> key.value().utf8())
-          .filter(state -> state.startsWith(released))
-          .anyMatch(state -> matches.test(Long.parseLong(state.substring(released.length()))));
+          .map(key -> RELEASED.matcher(key.value().utf8()))
+          .filter(state -> state.matches() && deliveriesIn(state) == claim.deliveries() - 1)
+          .anyMatch(state -> matches.test(Long.parseLong(state.group(2))));
     } catch (CompactedException e) {
       simulation.note("cannot check the previous delivery of " + claim.utf8());
       return false;
     }
+  }
+
+  private static long deliveriesIn(Matcher state) {
+    return Long.parseLong(state.group(1))
+        + (state.group(3) == null ? 0 : Long.parseLong(state.group(3)));
   }
 
   private boolean complete(Claim claim, Item item) {
