@@ -7,15 +7,18 @@ import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +59,7 @@ public final class JobHost {
             new PostedTasks());
   }
 
-  /** Each job posts its own steps, and sends its own requests. */
+  /** Jobs are independent, so each posts its own steps, and retries with {@link #retry}. */
   private static final class PostedTasks implements RecipeLoop.Recipe {
     @Override
     public void step() {}
@@ -160,6 +163,41 @@ public final class JobHost {
       timers.remove(this);
       timer.cancel();
     }
+  }
+
+  /**
+   * Makes a request until it succeeds or this host closes. The first attempt starts on the caller's
+   * thread; all else runs on the loop, where the result completes.
+   *
+   * @param pause the delay before the next attempt; empty if the result is to fail with that cause
+   */
+  public <T> CompletableFuture<T> retry(
+      Supplier<CompletableFuture<T>> request, Function<Throwable, Optional<Duration>> pause) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    attempt(request, pause, result);
+    return result;
+  }
+
+  private <T> void attempt(
+      Supplier<CompletableFuture<T>> request,
+      Function<Throwable, Optional<Duration>> pause,
+      CompletableFuture<T> result) {
+    CompletableFuture<?> unused =
+        Futures.of(request)
+            .whenCompleteAsync(
+                (value, failure) -> {
+                  if (failure == null) {
+                    result.complete(value);
+                    return;
+                  }
+                  Throwable cause = Futures.cause(failure);
+                  pause
+                      .apply(cause)
+                      .ifPresentOrElse(
+                          delay -> after(delay, () -> attempt(request, pause, result)),
+                          () -> result.completeExceptionally(cause));
+                },
+                this::post);
   }
 
   /** Runs a task that may wait for the store. */

@@ -148,7 +148,7 @@ final class FailingOwner {
     if (!ownsAny) {
       endStreak();
     }
-    if (active.stream().anyMatch(partition -> succeededAfter(partition.record, lastFailure))) {
+    if (active.stream().anyMatch(partition -> succeededAfter(partition.record(), lastFailure))) {
       allowTrial();
     }
     events.onFailing(streak.keepsFailing() || (isAbsent() && !ownsAny) ? streak.cause() : null);

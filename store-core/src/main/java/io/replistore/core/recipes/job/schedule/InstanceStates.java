@@ -9,19 +9,20 @@ import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKind;
-import io.replistore.core.util.Futures;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,7 +80,7 @@ public final class InstanceStates {
   private final JobHost host;
   private final String keyName;
   private final AtomicBoolean isAnnounced = new AtomicBoolean();
-  private final AtomicBoolean isRetryScheduled = new AtomicBoolean();
+  private final AtomicLong refreshes = new AtomicLong();
   private final Set<String> switchedOff = new ConcurrentSkipListSet<>();
 
   /** Includes the jobs that were switched off in the previous process of this instance. */
@@ -135,25 +136,22 @@ public final class InstanceStates {
     return isAnnounced.get() || !switchedOff.isEmpty();
   }
 
-  /** Writes the state until that succeeds. Does not block. */
+  /** Writes the state until that succeeds, or a later call takes over. Does not block. */
   void refresh() {
+    long own = refreshes.incrementAndGet();
     CompletableFuture<?> unused =
-        write("running")
-            .whenComplete(
-                (written, failure) -> {
-                  if (failure != null && !isRetryScheduled.getAndSet(true)) {
-                    boolean isOutage = RequestFailures.isUnreached(Futures.cause(failure));
-                    host.after(
-                        isOutage ? RETRY_AFTER_OUTAGE : RETRY_AFTER_REJECTION,
-                        () -> {
-                          isRetryScheduled.set(false);
-                          refresh();
-                        });
-                  }
-                });
+        host.retry(
+            () -> write("running"),
+            cause ->
+                own == refreshes.get()
+                    ? Optional.of(
+                        RequestFailures.isUnreached(cause)
+                            ? RETRY_AFTER_OUTAGE
+                            : RETRY_AFTER_REJECTION)
+                    : Optional.empty());
   }
 
-  private CompletableFuture<?> write(String phase) {
+  private CompletableFuture<Void> write(String phase) {
     CompletableFuture<Void> over = new CompletableFuture<>();
     return lastWrite
         .getAndSet(over)

@@ -238,7 +238,7 @@ public final class JobRunner implements HoldListener, RunListener {
     ownTick = cadence.after(now);
     nextHere =
         active.stream()
-            .map(partition -> partition.plan.startAt())
+            .map(partition -> partition.plan().startAt())
             .reduce(Times::min)
             .orElse(ownTick);
     reruns.poll(active);
@@ -267,15 +267,15 @@ public final class JobRunner implements HoldListener, RunListener {
   }
 
   private Instant startOf(PartitionSchedule partition, Instant now) {
-    Instant planned = partition.isRerunning ? Times.NEVER : partition.plan.startAt();
-    return partition.openRuns == 0
-        ? planned
-        : Times.max(planned, now.plusNanos(overlapFromNanos - host.nanos()));
+    Instant planned = partition.isRerunning() ? Times.NEVER : partition.plan().startAt();
+    return partition.hasOpenRuns()
+        ? Times.max(planned, now.plusNanos(overlapFromNanos - host.nanos()))
+        : planned;
   }
 
   private boolean dispatch(List<PartitionSchedule> due, Instant now) {
     Map<PartitionSchedule, NextRun> calls = new LinkedHashMap<>();
-    due.forEach(partition -> calls.put(partition, cadence.onDue(partition.plan, now)));
+    due.forEach(partition -> calls.put(partition, cadence.onDue(partition.plan(), now)));
     DueRun run = new DueRun(this, this, calls);
     long begun = host.nanos();
     if (!submit(run, () -> planNext(due, run, begun))) {
@@ -288,11 +288,9 @@ public final class JobRunner implements HoldListener, RunListener {
               partition,
               plan,
               "this instance waited for the store, was paused or busy, or its clock was set");
-          partition.isDispatched = true;
-          partition.lastDispatched = plan.due();
-          partition.openRuns++;
+          partition.dispatched();
         });
-    Instant first = due.get(0).plan.due();
+    Instant first = due.get(0).plan().due();
     Duration period = Times.bounded(Duration.between(first, cadence.following(first, first)));
     // Slightly less, or the timer's lateness would add up over runs that always overlap.
     overlapFromNanos = begun + period.minus(period.dividedBy(10)).toNanos();
@@ -306,7 +304,7 @@ public final class JobRunner implements HoldListener, RunListener {
     if (!submit(run, this::onSchedulerReady)) {
       return;
     }
-    calls.keySet().forEach(partition -> partition.isRerunning = true);
+    calls.keySet().forEach(PartitionSchedule::rerunDispatched);
     Subscription expiry = host.after(RERUN_QUEUED_MAX, run::withdraw);
     CompletableFuture<?> unused =
         rerun
@@ -314,7 +312,7 @@ public final class JobRunner implements HoldListener, RunListener {
             .thenAccept(
                 isComplete -> {
                   expiry.close();
-                  calls.keySet().forEach(partition -> partition.isRerunning = false);
+                  calls.keySet().forEach(PartitionSchedule::rerunEnded);
                   afterRerun(active, isComplete);
                 });
   }
@@ -323,8 +321,8 @@ public final class JobRunner implements HoldListener, RunListener {
   private void afterRerun(List<PartitionSchedule> delayed, boolean isComplete) {
     Instant now = partitions.now();
     delayed.stream()
-        .filter(partition -> !partition.plan.due().isAfter(now))
-        .forEach(partition -> partition.plan = partition.plan.asBacklog(true));
+        .filter(partition -> !partition.plan().due().isAfter(now))
+        .forEach(partition -> partition.planned(partition.plan().asBacklog(true)));
     if (!isComplete) {
       reruns.postpone();
     }
@@ -367,16 +365,15 @@ public final class JobRunner implements HoldListener, RunListener {
         Duration.ofNanos(
             host.nanos() - begunNanos - Math.min(run.storeWait().toNanos(), FAILOVER.toNanos()));
     for (PartitionSchedule partition : dispatched) {
-      if (partition.isDispatched && !isCancelled && ownership.admits(partition.hold)) {
+      if (partition.schedulerFreed() && !isCancelled && ownership.admits(partition.hold)) {
         // A slow run, as in a cold JVM, must not cost the ticks that this instance has inherited.
         boolean isNextInherited =
-            partition.plan.isBacklog()
-                && !cadence.after(partition.plan.due()).isAfter(partition.since);
+            partition.plan().isBacklog()
+                && !cadence.after(partition.plan().due()).isAfter(partition.since);
         partitions.advance(
             partition,
-            cadence.afterRun(partition.plan.due(), isNextInherited ? Duration.ZERO : took, now));
+            cadence.afterRun(partition.plan().due(), isNextInherited ? Duration.ZERO : took, now));
       }
-      partition.isDispatched = false;
     }
     onSchedulerReady();
   }
@@ -404,12 +401,11 @@ public final class JobRunner implements HoldListener, RunListener {
     host.post(
         () -> {
           partitions.end(partition, due, outcome);
-          if (outcome == Outcome.INTERRUPTED && partition.record.isLastDueAt(due)) {
+          if (outcome == Outcome.INTERRUPTED && partition.record().isLastDueAt(due)) {
             Instant now = partitions.now();
-            partition.plan =
+            partition.interrupted(
                 NextRun.catchingUp(due, cadence.catchUp)
-                    .notBefore(Times.min(now.plus(REPEAT_PAUSE), cadence.following(due, now)));
-            partition.isDispatched = false;
+                    .notBefore(Times.min(now.plus(REPEAT_PAUSE), cadence.following(due, now))));
           }
         });
   }
@@ -421,7 +417,7 @@ public final class JobRunner implements HoldListener, RunListener {
         () -> {
           calls.forEach(
               (partition, plan) -> {
-                partition.openRuns--;
+                partition.ended();
                 if (!started.contains(partition)) {
                   onNotStarted(partition, plan);
                 }
@@ -433,7 +429,7 @@ public final class JobRunner implements HoldListener, RunListener {
 
   private void onNotStarted(PartitionSchedule partition, NextRun plan) {
     boolean isRepeated =
-        partition.record.isUnfinished() && !partitions.now().isAfter(plan.deadline());
+        partition.record().isUnfinished() && !partitions.now().isAfter(plan.deadline());
     boolean isPassedOn =
         (isCancelled || !ownership.admits(partition.hold)) && !partition.isOvertaken(plan.due());
     if (isPassedOn || isRepeated) {

@@ -19,31 +19,22 @@ final class PartitionSchedule {
   /** When this instance took the job over. */
   final Instant since;
 
-  volatile JobRecord record;
-  NextRun plan;
+  private volatile JobRecord record;
+  private NextRun plan;
 
   /** The last run according to the store. */
-  @Nullable LastRun storedRun;
+  private @Nullable LastRun storedRun;
 
-  /** Whether the next checkpoint must write the record. */
-  boolean isDirty;
-
-  /** Whether the store knows this owner, so that its crash cannot look like a hand-over. */
-  boolean isAdopted;
-
-  /** Whether the plan is with the scheduler. */
-  boolean isDispatched;
+  private boolean isDirty;
+  private boolean isAdopted;
+  private boolean isDispatched;
 
   /** The dispatched runs that have not returned. Asynchronous methods can have several. */
-  int openRuns;
+  private int openRuns;
 
-  /** Whether a rerun is dispatched or running, which regular runs wait for. */
-  boolean isRerunning;
-
-  Instant lastDispatched = Times.NEVER;
-
-  /** The downtime before this tenure, until it is decided which of its runs are made. */
-  @Nullable Downtime downtime;
+  private boolean isRerunning;
+  private Instant lastDispatched = Times.NEVER;
+  private @Nullable Downtime downtime;
 
   /** The time from the release of {@code found} until {@code end}. */
   record Downtime(JobRecord found, Instant end) {
@@ -77,6 +68,108 @@ final class PartitionSchedule {
     this.record = record;
     this.plan = plan;
     this.storedRun = record.last();
+  }
+
+  JobRecord record() {
+    return record;
+  }
+
+  NextRun plan() {
+    return plan;
+  }
+
+  /** Whether the next checkpoint must write the record. */
+  boolean isDirty() {
+    return isDirty;
+  }
+
+  boolean isLastRunStored() {
+    return Objects.equals(storedRun, record.last());
+  }
+
+  boolean isAdopted() {
+    return isAdopted;
+  }
+
+  boolean hasOpenRuns() {
+    return openRuns > 0;
+  }
+
+  /** Whether a rerun is dispatched or running, which regular runs wait for. */
+  boolean isRerunning() {
+    return isRerunning;
+  }
+
+  /** The downtime before this tenure, until it is decided which of its runs are made. */
+  @Nullable Downtime downtime() {
+    return downtime;
+  }
+
+  void changed(JobRecord next) {
+    record = next;
+    isDirty = true;
+  }
+
+  void writeRequested() {
+    isDirty = false;
+  }
+
+  void written(JobRecord stored) {
+    storedRun = stored.last();
+  }
+
+  void writeFailed() {
+    isDirty = true;
+  }
+
+  /** The store knows this owner, so that its crash cannot look like a hand-over. */
+  void adopted() {
+    isAdopted = true;
+  }
+
+  void downtimeFound(JobRecord found, Instant end) {
+    downtime = new Downtime(found, end);
+  }
+
+  void downtimeSettled() {
+    downtime = null;
+  }
+
+  void planned(NextRun next) {
+    plan = next;
+  }
+
+  /** The scheduler has accepted the planned run. */
+  void dispatched() {
+    isDispatched = true;
+    lastDispatched = plan.due();
+    openRuns++;
+  }
+
+  /** The dispatched run was interrupted, and {@code repetition} replaces what would follow it. */
+  void interrupted(NextRun repetition) {
+    plan = repetition;
+    isDispatched = false;
+  }
+
+  /** The scheduler can take the next run. Returns whether that run has yet to be planned. */
+  boolean schedulerFreed() {
+    boolean needsPlan = isDispatched;
+    isDispatched = false;
+    return needsPlan;
+  }
+
+  /** A dispatched run has returned, or will never be executed. */
+  void ended() {
+    openRuns--;
+  }
+
+  void rerunDispatched() {
+    isRerunning = true;
+  }
+
+  void rerunEnded() {
+    isRerunning = false;
   }
 
   /**

@@ -94,7 +94,7 @@ final class PartitionSchedules {
   Optional<JobRecord> own(int number) {
     return Optional.ofNullable(latest.get(number))
         .filter(partition -> partition.hold.isHeld())
-        .map(partition -> partition.record);
+        .map(PartitionSchedule::record);
   }
 
   /** Reads the wall clock, and corrects the plans if it has been set. */
@@ -107,7 +107,8 @@ final class PartitionSchedules {
     if (jump.abs().compareTo(CLOCK_JUMP_MIN) >= 0) {
       latest
           .values()
-          .forEach(partition -> partition.plan = cadence.onClockJump(partition.plan, jump, now));
+          .forEach(
+              partition -> partition.planned(cadence.onClockJump(partition.plan(), jump, now)));
     }
     return now;
   }
@@ -123,7 +124,7 @@ final class PartitionSchedules {
       PartitionSchedule partition = find(hold);
       if (partition == null) {
         added.add(hold);
-      } else if (partition.isAdopted) {
+      } else if (partition.isAdopted()) {
         active.add(partition);
       }
     }
@@ -133,14 +134,13 @@ final class PartitionSchedules {
     }
     if (!added.isEmpty() && !isReading && !isSettling) {
       isReading = true;
-      Predecessors found = new Predecessors(id, keys, ownership, added, now());
-      read(added, found, host.nanos(), RecordWriter.backoff());
+      read(added);
     }
     if (host.nanos() - checkpointNanos >= 0
-        && active.stream().anyMatch(partition -> partition.isDirty)) {
+        && active.stream().anyMatch(PartitionSchedule::isDirty)) {
       checkpointNanos = host.nanos() + checkpoint.toNanos();
       CompletableFuture<?> unused =
-          writeAll(active.stream().filter(partition -> partition.isDirty).toList());
+          writeAll(active.stream().filter(PartitionSchedule::isDirty).toList());
     }
     return active;
   }
@@ -150,27 +150,27 @@ final class PartitionSchedules {
     return partition != null && partition.hold.equals(hold) ? partition : null;
   }
 
-  private void read(List<Hold> holds, Predecessors found, long sinceNanos, Backoff backoff) {
-    host.offload(
-        () -> {
-          try {
-            found.read(store);
-          } catch (RuntimeException e) {
-            boolean isTemporary =
-                RecordWriter.isWorthRetrying(e) || e instanceof CompactedException;
-            boolean isNeeded = holds.stream().anyMatch(ownership::admits);
-            if (isNeeded
-                && (!isTemporary
-                    || host.nanos() - sinceNanos > RecordWriter.RETRY_TIMEOUT.toNanos())) {
-              host.post(() -> events.onUnrecorded(e));
-            }
-            if (isNeeded && isTemporary) {
-              host.after(backoff.next(), () -> read(holds, found, sinceNanos, backoff));
-              return;
-            }
-          }
-          host.post(() -> adopt(holds, found));
-        });
+  /** If the store rejects the read, the job runs without its records. */
+  private void read(List<Hold> holds) {
+    Predecessors found = new Predecessors(id, keys, ownership, holds, now());
+    long sinceNanos = host.nanos();
+    Backoff backoff = RecordWriter.backoff();
+    CompletableFuture<?> unused =
+        host.retry(
+                () -> CompletableFuture.runAsync(() -> found.read(store), host::offload),
+                cause -> {
+                  if (holds.stream().noneMatch(ownership::admits)) {
+                    return Optional.empty();
+                  }
+                  boolean isTemporary =
+                      RecordWriter.isWorthRetrying(cause) || cause instanceof CompactedException;
+                  if (!isTemporary
+                      || host.nanos() - sinceNanos > RecordWriter.RETRY_TIMEOUT.toNanos()) {
+                    events.onUnrecorded(cause);
+                  }
+                  return isTemporary ? Optional.of(backoff.next()) : Optional.empty();
+                })
+            .whenComplete((none, failure) -> host.post(() -> adopt(holds, found)));
   }
 
   private void adopt(List<Hold> holds, Predecessors found) {
@@ -196,8 +196,8 @@ final class PartitionSchedules {
           plan = plan.skippedFor(cadence.following(plan.due(), now));
         }
         PartitionSchedule partition = adopt(hold, found.revisionOf(hold), before, plan, now);
-        if (takeover.followsDowntime() && partition.plan.isBacklog() && !keepsEachTick()) {
-          partition.downtime = new PartitionSchedule.Downtime(before, now);
+        if (takeover.followsDowntime() && partition.plan().isBacklog() && !keepsEachTick()) {
+          partition.downtimeFound(before, now);
         }
         adopted.add(partition);
       }
@@ -206,7 +206,7 @@ final class PartitionSchedules {
     if (newest.isAfter(now.plus(CronCadence.SKEW_MAX))) {
       events.onRecordFromFuture(newest);
     }
-    long late = adopted.stream().filter(partition -> partition.plan.isCatchingUp()).count();
+    long late = adopted.stream().filter(partition -> partition.plan().isCatchingUp()).count();
     if (late > 0) {
       events.onCatchingUp((int) late);
     }
@@ -215,7 +215,7 @@ final class PartitionSchedules {
         writeAll(adopted)
             .thenRun(
                 () -> {
-                  adopted.forEach(partition -> partition.isAdopted = true);
+                  adopted.forEach(PartitionSchedule::adopted);
                   onAdopted.run();
                 });
   }
@@ -255,15 +255,15 @@ final class PartitionSchedules {
    * not, that run was as good as any other, and the remaining ones are given up.
    */
   void settleDowntime(PartitionSchedule partition) {
-    PartitionSchedule.Downtime downtime = partition.downtime;
-    if (downtime == null || !downtime.hasEndedRunIn(partition.record)) {
+    PartitionSchedule.Downtime downtime = partition.downtime();
+    if (downtime == null || !downtime.hasEndedRunIn(partition.record())) {
       return;
     }
-    partition.downtime = null;
-    NextRun next = cadence.afterDowntime(NextRun.at(partition.record.next()), downtime.end());
+    partition.downtimeSettled();
+    NextRun next = cadence.afterDowntime(NextRun.at(partition.record().next()), downtime.end());
     if (!keepsEachTick() && next.missed() != null) {
       plan(partition, next, "no instance was running; one late run has replaced these");
-      CompletableFuture<?> unused = save(partition, partition.record.withNext(next.due(), now()));
+      CompletableFuture<?> unused = save(partition, partition.record().withNext(next.due(), now()));
     }
   }
 
@@ -272,21 +272,20 @@ final class PartitionSchedules {
     if (plan.missed() != null) {
       giveUp(partition, plan.missed(), reason);
     }
-    partition.plan = plan.givingUp(null);
+    partition.planned(plan.givingUp(null));
   }
 
   private void giveUp(PartitionSchedule partition, NextRun.Missed missed, String reason) {
     events.onMissed(missed, reason);
-    partition.record =
-        partition.record.withFailures(
-            partition.record.failures().withMissed(missed.dueTimes(), host.name()));
-    partition.isDirty = true;
+    JobRecord record = partition.record();
+    partition.changed(
+        record.withFailures(record.failures().withMissed(missed.dueTimes(), host.name())));
   }
 
   /** Sets the plan that follows a run. */
   void advance(PartitionSchedule partition, NextRun next) {
     if (next.missed() != null) {
-      partition.record = partition.record.withNext(next.due(), now());
+      partition.changed(partition.record().withNext(next.due(), now()));
     }
     plan(partition, next, "the previous run, or its wait for the scheduler, outlasted the period");
   }
@@ -298,13 +297,13 @@ final class PartitionSchedules {
     Instant now = now();
     LastRun run = new LastRun(due, now, null, Outcome.RUNNING, host.name());
     return save(
-        partition, partition.record.withLast(run).withNext(cadence.following(due, now), now));
+        partition, partition.record().withLast(run).withNext(cadence.following(due, now), now));
   }
 
   void end(PartitionSchedule partition, Instant due, Outcome outcome) {
     Instant now = now();
     JobRecord record =
-        outcome == Outcome.SUCCEEDED ? partition.record.withSuccess(now) : partition.record;
+        outcome == Outcome.SUCCEEDED ? partition.record().withSuccess(now) : partition.record();
     LastRun run = new LastRun(due, null, now, outcome, host.name());
     if (record.isLastDueAt(due)) { // Otherwise a later run overlaps this one.
       run = Objects.requireNonNull(record.last()).ended(now, outcome);
@@ -320,26 +319,25 @@ final class PartitionSchedules {
   void miss(PartitionSchedule partition, Instant due) {
     Instant now = now();
     giveUp(partition, new NextRun.Missed(due), "the scheduler did not start it in time");
-    if (!partition.record.next().isAfter(due)) {
+    if (!partition.record().next().isAfter(due)) {
       CompletableFuture<?> unused =
           save(
               partition,
               partition
-                  .record
+                  .record()
                   .withMissed(due, host.name())
                   .withNext(cadence.following(due, now), now));
     }
   }
 
   private CompletableFuture<Boolean> save(PartitionSchedule partition, JobRecord record) {
-    partition.record = record;
-    partition.isDirty = true;
+    partition.changed(record);
     return isSampled() ? CompletableFuture.completedFuture(true) : writer.write(partition);
   }
 
   /** Writes at once, also for a frequent job. */
   CompletableFuture<Boolean> write(PartitionSchedule partition, JobRecord record) {
-    partition.record = record;
+    partition.changed(record);
     return writer.write(partition);
   }
 
@@ -349,12 +347,12 @@ final class PartitionSchedules {
       return CompletableFuture.completedFuture(false);
     }
     settleDowntime(partition);
-    PartitionSchedule.Downtime downtime = partition.downtime;
-    partition.record =
-        downtime != null && !downtime.hasRunIn(partition.record) && !keepsEachTick()
-            ? downtime.passOn(partition.record)
-            : partition.record.released(now());
-    return writer.write(partition);
+    PartitionSchedule.Downtime downtime = partition.downtime();
+    return write(
+        partition,
+        downtime != null && !downtime.hasRunIn(partition.record()) && !keepsEachTick()
+            ? downtime.passOn(partition.record())
+            : partition.record().released(now()));
   }
 
   CompletableFuture<?> releaseAll() {

@@ -98,8 +98,8 @@ final class Predecessors {
       vacant = Times.max(vacant, acquired.minus(other.goneFor()));
     }
     long lastToken = record != null ? record.token() : other != null ? other.token() : -1;
-    if (former != null && lastToken <= former.record.token()) {
-      record = former.record; // It has what an outage kept from the store.
+    if (former != null && lastToken <= former.record().token()) {
+      record = former.record(); // It has what an outage kept from the store.
       lag = Duration.ZERO;
     }
     Takeover.From from = Takeover.From.RECORDING;

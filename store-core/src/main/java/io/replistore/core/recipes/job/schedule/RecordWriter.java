@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ final class RecordWriter {
 
   /** Completes on the loop, with whether the hold is still valid. Never fails. */
   CompletableFuture<Boolean> write(PartitionSchedule partition) {
-    partition.isDirty = false;
+    partition.writeRequested();
     Write write =
         waiting.computeIfAbsent(
             partition, absent -> new Write(host.nanos(), backoff(), new CompletableFuture<>()));
@@ -76,7 +77,25 @@ final class RecordWriter {
   }
 
   private void send(PartitionSchedule partition, Write write) {
-    JobRecord record = partition.record;
+    CompletableFuture<?> unused =
+        host.retry(() -> put(partition), cause -> pauseAfter(cause, partition, write))
+            .whenComplete(
+                (isHeld, failure) -> {
+                  if (failure == null) {
+                    events.onRecorded();
+                    finish(write, isHeld);
+                  } else if (!partition.hold.isHeld()) {
+                    finish(write, false);
+                  } else {
+                    events.onUnrecorded(Futures.cause(failure));
+                    partition.writeFailed();
+                    deleteIfOutdated(partition, write);
+                  }
+                });
+  }
+
+  private CompletableFuture<Boolean> put(PartitionSchedule partition) {
+    JobRecord record = partition.record();
     Bytes key = JobKeys.record(keys, partition.hold.number());
     Bytes value = record.encode();
     // Writes can overtake each other, and one that has timed out can still be applied.
@@ -85,36 +104,27 @@ final class RecordWriter {
                 Compare.modRevision(key).isGreaterThan(partition.foundRevision),
                 Compare.value(key).isGreaterThan(value))
             .orElse(Op.put(key, value));
-    commit(
-        partition,
-        Op.nested(unlessSuperseded),
-        (result, failure) -> {
-          if (failure == null) {
-            partition.storedRun = record.last();
-            events.onRecorded();
-            finish(write, result.succeeded());
-          } else {
-            onFailure(partition, write, Futures.cause(failure));
-          }
-        });
+    return host.store()
+        .async()
+        .txn(TxnRequest.when(partition.hold.fenced().guard()).then(Op.nested(unlessSuperseded)))
+        .thenApply(
+            result -> {
+              host.post(() -> partition.written(record));
+              return result.succeeded();
+            });
   }
 
-  private void onFailure(PartitionSchedule partition, Write write, Throwable cause) {
-    if (!partition.hold.isHeld()) {
-      finish(write, false);
-    } else if (isWorthRetrying(cause)
-        && host.nanos() - write.sinceNanos() < RETRY_TIMEOUT.toNanos()) {
-      host.after(write.backoff().next(), () -> send(partition, write));
-    } else {
-      events.onUnrecorded(cause);
-      partition.isDirty = true;
-      deleteIfOutdated(partition, write);
-    }
+  private Optional<Duration> pauseAfter(Throwable cause, PartitionSchedule partition, Write write) {
+    boolean isRetried =
+        partition.hold.isHeld()
+            && isWorthRetrying(cause)
+            && host.nanos() - write.sinceNanos() < RETRY_TIMEOUT.toNanos();
+    return isRetried ? Optional.of(write.backoff().next()) : Optional.empty();
   }
 
   /** The next owner would repeat a run that the record omits. A full store accepts deletes. */
   private void deleteIfOutdated(PartitionSchedule partition, Write write) {
-    if (Objects.equals(partition.storedRun, partition.record.last())) {
+    if (partition.isLastRunStored()) {
       finish(write, true);
       return;
     }

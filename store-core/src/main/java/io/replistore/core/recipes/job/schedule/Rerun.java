@@ -62,7 +62,7 @@ final class Rerun implements RunListener {
     long revision = Objects.requireNonNull(requests.get(partition)).revision();
     return partitions.write(
         partition,
-        partition.record.withFailures(partition.record.failures().withRerun(revision, true)));
+        partition.record().withFailures(partition.record().failures().withRerun(revision, true)));
   }
 
   @Override
@@ -74,7 +74,7 @@ final class Rerun implements RunListener {
           CompletableFuture<?> unused =
               partitions.write(
                   partition,
-                  wasCalled ? ended(partition.record, run) : pendingAgain(partition.record));
+                  wasCalled ? ended(partition.record(), run) : pendingAgain(partition.record()));
         });
   }
 

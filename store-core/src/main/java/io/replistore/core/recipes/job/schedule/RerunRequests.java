@@ -41,7 +41,7 @@ final class RerunRequests {
     if (!isReading
         && host.nanos() - pollNanos >= 0
         && active.stream()
-            .anyMatch(partition -> !partition.record.failures().equals(Failures.NONE))) {
+            .anyMatch(partition -> !partition.record().failures().equals(Failures.NONE))) {
       isReading = true;
       host.offload(this::read);
     }
@@ -76,12 +76,13 @@ final class RerunRequests {
   Map<PartitionSchedule, RerunRequest> ready(List<PartitionSchedule> active) {
     Map<PartitionSchedule, RerunRequest> ready = new LinkedHashMap<>();
     for (PartitionSchedule partition : active) {
-      if (!pending.isEmpty() && partition.openRuns == 0 && !partition.isRerunning) {
+      if (!pending.isEmpty() && !partition.hasOpenRuns() && !partition.isRerunning()) {
         pending.stream()
-            .filter(partition.record.failures()::awaits)
+            .filter(partition.record().failures()::awaits)
             .findFirst()
             // A catch-up for the same due time comes first, and may make it unnecessary.
-            .filter(request -> request.due().toEpochMilli() != partition.plan.due().toEpochMilli())
+            .filter(
+                request -> request.due().toEpochMilli() != partition.plan().due().toEpochMilli())
             .ifPresent(request -> ready.put(partition, request));
       }
     }

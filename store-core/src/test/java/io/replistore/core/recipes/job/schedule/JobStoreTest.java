@@ -82,7 +82,7 @@ class JobStoreTest {
   }
 
   private boolean write(PartitionSchedule partition, JobRecord record) {
-    partition.record = record;
+    partition.changed(record);
     RecordWriter writer =
         new RecordWriter(host, own, new JobEvents("job", JobScope.election("e"), host));
     return CompletableFuture.completedFuture(partition)
