@@ -68,7 +68,9 @@ public final class JobRegistry {
   }
 
   public void start() {
-    state.set(State.RUNNING);
+    if (state.getAndSet(State.RUNNING) == State.STOPPED) {
+      byName.values().forEach(Ownership::onRestart);
+    }
     joined().forEach(Ownership::join);
   }
 

@@ -52,6 +52,7 @@ public final class Ownership {
   private volatile boolean isPaused;
   private volatile boolean isSuspended;
   private volatile boolean hasSchedules;
+  private volatile @Nullable Long restartNanos;
 
   Ownership(JobScope scope, JobHost host, JobRegistry registry) {
     this.scope = scope;
@@ -307,6 +308,17 @@ public final class Ownership {
   public Duration joinedFor() {
     Joined joined = latest;
     return Duration.ofNanos(joined == null ? 0 : host.nanos() - joined.sinceNanos);
+  }
+
+  /** The application continues after it has stopped its jobs, as in a paused Spring context. */
+  public void onRestart() {
+    restartNanos = host.nanos();
+  }
+
+  /** Whether {@link #onRestart} was called within that time. */
+  public boolean hasRestartedWithin(Duration time) {
+    Long restart = restartNanos;
+    return restart != null && Duration.ofNanos(host.nanos() - restart).compareTo(time) <= 0;
   }
 
   public boolean admits(Hold hold) {

@@ -129,8 +129,11 @@ final class PlainJob implements ScheduledJob {
     return LocalGroup.of(registry);
   }
 
-  void start() {
+  void start(boolean isRestart) {
     try {
+      if (isRestart) {
+        ownership.onRestart();
+      }
       instance.store().instances().announce();
       runner.start();
       registry.start();

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
@@ -70,8 +71,18 @@ public final class PlainJobs {
     Objects.requireNonNull(options, "options");
     sessions.checkPermitted("schedule");
     sessions.checkUsable();
+    AtomicBoolean hasStarted = new AtomicBoolean();
     return ManagedWork.start(
-            () -> start(recipes, sessions, name, schedule, handler, options)::close)
+            () ->
+                start(
+                        recipes,
+                        sessions,
+                        name,
+                        schedule,
+                        handler,
+                        options,
+                        hasStarted.getAndSet(true))
+                    ::close)
         ::close;
   }
 
@@ -81,7 +92,8 @@ public final class PlainJobs {
       String name,
       Schedule schedule,
       JobHandler handler,
-      JobOptions options) {
+      JobOptions options,
+      boolean isRestart) {
     Instance instance = acquire(recipes, sessions, name);
     PlainJob job;
     try {
@@ -91,7 +103,7 @@ public final class PlainJobs {
       throw e;
     }
     open.add(job);
-    job.start();
+    job.start(isRestart);
     listeners.forEach(Runnable::run);
     return job;
   }

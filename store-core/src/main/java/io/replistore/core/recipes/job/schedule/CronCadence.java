@@ -111,7 +111,9 @@ final class CronCadence extends Cadence {
     Instant next =
         record.next().isAfter(record.updated()) ? after(coveredUntil(record)) : record.next();
     if (record.isReleased() && !now.isAfter(record.updated().plus(HAND_OVER_MAX))) {
-      return NextRun.at(next).asBacklog(!next.isAfter(now));
+      // As in Spring, one late run follows a pause. Only catchUp asks for more.
+      boolean owesEachTick = takeover.from() != Takeover.From.PAUSE || !catchUp.isZero();
+      return NextRun.at(next).asBacklog(owesEachTick && !next.isAfter(now));
     }
     // A changed schedule has missed nothing, unless the old one has.
     return record.next().isAfter(now)

@@ -62,6 +62,7 @@ public final class JobRunner implements HoldListener, RunListener {
   private final RerunRequests reruns;
 
   private final AtomicBoolean isStepPosted = new AtomicBoolean();
+  private final CompletableFuture<Void> vacated = new CompletableFuture<>();
 
   private Subscription timer = () -> {};
   private boolean isWithScheduler;
@@ -142,6 +143,13 @@ public final class JobRunner implements HoldListener, RunListener {
     onChange();
   }
 
+  /**
+   * Completes after {@link #cancel}, when another runner of this instance may take the job over.
+   */
+  public CompletableFuture<?> vacated() {
+    return vacated;
+  }
+
   public JobStatus status() {
     return status;
   }
@@ -212,7 +220,14 @@ public final class JobRunner implements HoldListener, RunListener {
     if (isCancelled) {
       if (openRuns == 0) {
         CompletableFuture<?> unused =
-            partitions.releaseAll().thenRun(() -> ownership.removeListener(this));
+            partitions
+                .releaseAll()
+                .thenRun(() -> ownership.removeListener(this))
+                .thenRun(() -> vacated.complete(null));
+      } else if (!isWithScheduler) {
+        // Asynchronous runs may overlap, and their executor may have discarded one.
+        Duration wait = Duration.ofNanos(Math.max(0, overlapFromNanos - host.nanos()));
+        timer = host.after(wait, () -> vacated.complete(null));
       }
       return;
     }

@@ -102,33 +102,37 @@ final class Predecessors {
       record = former.record(); // It has what an outage kept from the store.
       lag = Duration.ZERO;
     }
+    Duration released = record != null && record.isReleased() ? ageOf(record, other, now) : null;
+    boolean followsDowntime = released != null && !stoodBy(released);
+    // A job that is scheduled again, as after a refresh of its bean, finds a record of this hold.
+    boolean isFirstTenure = former == null && lastToken != hold.fenced().token().value();
     Takeover.From from = Takeover.From.RECORDING;
-    if (former == null && ownership.others().isEmpty()) {
-      from = Takeover.From.STARTUP;
-    } else if (other != null
+    if (other != null
         && (record == null || record.token() < other.token())
         && stateOf(other).recordingUntil() < other.token()) {
       from = Takeover.From.UNRECORDED;
+    } else if (released != null && ownership.hasRestartedWithin(released)) {
+      from = Takeover.From.PAUSE;
+    } else if (isFirstTenure && ownership.others().isEmpty()) {
+      from = Takeover.From.STARTUP;
     }
     Instant switchedOffUntil = wasSwitchedOffHere ? scheduled : Instant.EPOCH;
     if (other != null && stateOf(other).isSwitchedOff(id)) {
       switchedOffUntil = Times.max(switchedOffUntil, now.minus(other.goneFor()));
     }
-    boolean followsDowntime = record != null && record.isReleased() && !stoodBy(record, other, now);
     return new Takeover(record, from, vacant, followsDowntime, switchedOffUntil, lag, now);
   }
 
-  /**
-   * Whether this instance could take over at the release. Clocks decide only if that owner was not
-   * observed.
-   */
-  private boolean stoodBy(
+  /** The time since a release. Clocks decide only if that owner was not observed. */
+  private static Duration ageOf(
       JobRecord released, OtherOwners.@Nullable Predecessor other, Instant now) {
+    return other != null && other.token() == released.token()
+        ? other.goneFor()
+        : Duration.between(released.updated(), now);
+  }
 
-    Duration ago =
-        other != null && other.token() == released.token()
-            ? other.goneFor()
-            : Duration.between(released.updated(), now);
+  /** Whether this instance could take over at a release that long {@code ago}. */
+  private boolean stoodBy(Duration ago) {
     return ago.compareTo(ownership.joinedFor()) <= 0
         && ago.compareTo(ownership.host().undecidedWait()) <= 0;
   }

@@ -26,6 +26,8 @@ record Takeover(
   enum From {
     /** This instance has just started, and is the only one. */
     STARTUP,
+    /** None, while the application had stopped its jobs without ending. */
+    PAUSE,
     /** One that records its runs. */
     RECORDING,
     /** One that may have run the job after the record was written, such as release 0.4.0. */
