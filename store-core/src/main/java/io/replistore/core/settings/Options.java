@@ -95,6 +95,7 @@ public final class Options {
           ofStarter("mode", RAFT, CLIENT, MEMORY),
           ofStarter("elections", RAFT, CLIENT, MEMORY),
           ofStarter("job-clock", RAFT, CLIENT, MEMORY),
+          ofStarter("worker-start", RAFT, CLIENT, MEMORY),
           ofStarter("registration", RAFT, CLIENT, MEMORY),
           ofStarter("config", RAFT, CLIENT, MEMORY),
           ofStarter("backup", RAFT, MEMORY),

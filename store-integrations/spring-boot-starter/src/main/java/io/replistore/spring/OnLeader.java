@@ -79,8 +79,8 @@ import java.lang.annotation.Target;
  *
  * <p><b>Pausing.</b> To pause a job, cancel its {@code ScheduledTask} on every instance. To resume
  * the job, pass the bean to Spring's processor of {@code @Scheduled} again. As with {@code cron =
- * "-"}, the ticks in between are neither missed nor made up. The time for which the bean is removed
- * counts as downtime instead.
+ * "-"}, the ticks in between are neither missed nor made up. An interval still counts from the last
+ * run. The time for which the bean is removed counts as downtime instead.
  *
  * <p><b>Early beans.</b> The annotation works in a bean cycle, and in a bean that a {@code
  * BeanPostProcessor} needs. Where Spring would bypass the proxy or ignore {@code @Scheduled}, the

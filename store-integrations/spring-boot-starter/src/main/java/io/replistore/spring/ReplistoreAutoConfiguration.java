@@ -7,6 +7,7 @@ import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.core.recipes.job.ownership.JobRegistry;
 import io.replistore.core.recipes.job.ownership.JobThreads;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.spring.internal.config.RefreshedWork;
 import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.JobPostProcessor;
 import io.replistore.spring.internal.jobs.Jobs;
@@ -24,12 +25,14 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -60,8 +63,12 @@ public class ReplistoreAutoConfiguration {
   static JobPostProcessor replistoreOnLeaderPostProcessor(
       ObjectProvider<LeaderElections> elections,
       ObjectProvider<JobLifecycle> groups,
-      ConfigurableListableBeanFactory beans) {
-    return new JobPostProcessor(new Jobs(elections, LeaderElections::registry, groups), beans);
+      ConfigurableListableBeanFactory beans,
+      Environment environment) {
+    return new JobPostProcessor(
+        new Jobs(elections, LeaderElections::registry, groups),
+        beans,
+        PropertyReader.workerStart(environment));
   }
 
   @Bean
@@ -83,8 +90,23 @@ public class ReplistoreAutoConfiguration {
   static class StoreConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static WorkerBeans replistoreWorkerBeans(ConfigurableListableBeanFactory beans) {
-      return new WorkerBeans(beans);
+    static WorkerBeans replistoreWorkerBeans(
+        ConfigurableListableBeanFactory beans, Environment environment) {
+      return new WorkerBeans(beans, PropertyReader.workerStart(environment));
+    }
+
+    /** No other bean needs a worker, so lazy initialization would never create it. */
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static LazyInitializationExcludeFilter replistoreEagerWorkers() {
+      return (name, definition, type) -> WorkerBeans.isWorker(type);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static RefreshedWork replistoreRefreshedWork(
+        ConfigurableApplicationContext context, WorkerBeans workers, JobPostProcessor processor) {
+      return new RefreshedWork(context, workers, processor.jobs());
     }
 
     @Bean

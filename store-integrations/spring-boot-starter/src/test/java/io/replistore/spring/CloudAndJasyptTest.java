@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.ulisesbocchio.jasyptspringboot.annotation.EnableEncryptableProperties;
+import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.QueueWorker;
+import io.replistore.api.coordination.SharedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jasypt.encryption.StringEncryptor;
 import org.junit.jupiter.api.Test;
@@ -15,9 +18,11 @@ import org.springframework.cloud.autoconfigure.ConfigurationPropertiesRebinderAu
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 class CloudAndJasyptTest extends StoredPropertiesFixture {
   @ConfigurationProperties("flags")
@@ -113,6 +118,45 @@ class CloudAndJasyptTest extends StoredPropertiesFixture {
       put(context, "job/delay", "20ms");
       assertThat(health(context).details()).isEmpty();
       assertThat(isInEffect()).isTrue();
+    }
+  }
+
+  @ConfigurationProperties("digest")
+  public static class Digest {
+    @Scheduled(fixedDelay = 86_400_000)
+    @OnLeader("digest")
+    public void send() {}
+  }
+
+  @Test
+  void reboundPropertiesBean_keepsOneCopyOfItsJob() {
+    try (var context = application(store, Cloud.class, Digest.class).run()) {
+      put(context, "flags/beta", "true");
+
+      assertThat(context.getBean(ScheduledTaskHolder.class).getScheduledTasks()).hasSize(1);
+    }
+  }
+
+  static class Mail {
+    @Bean
+    @RefreshScope
+    QueueWorker mails(Coordination shared, Environment environment) {
+      int concurrency = environment.getProperty("mail.concurrency", Integer.class, 1);
+      return shared.queue("mail").worker(claim -> {}, o -> o.concurrency(concurrency));
+    }
+  }
+
+  @Test
+  void refreshedWorker_continues_orShowsInHealth() {
+    try (var context = application(store, Cloud.class, Mail.class).run()) {
+      put(context, "mail/concurrency", "0");
+      assertThat(health(context)).isEqualTo(stale("DEGRADED", "mail.concurrency"));
+
+      put(context, "mail/concurrency", "2");
+      assertThat(health(context).details()).isEmpty();
+      SharedQueue queue = store.coordination().queue("mail");
+      queue.add("a");
+      await().until(() -> queue.size() == 0);
     }
   }
 

@@ -1,12 +1,14 @@
 package io.replistore.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Schedule;
@@ -16,6 +18,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,15 +27,22 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Profile;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Workers and jobs that are beans call the application only while its context runs. An absence is
@@ -252,5 +262,218 @@ class WorkerBeansTest {
     context.stop();
 
     await().until(() -> !hasWorkers(store));
+  }
+
+  @Test
+  void immediateStart_workerRunsBeforeTheStartAndAfterTheStop() {
+    TestPropertyValues.of("replistore.worker-start=immediate").applyTo(context);
+    Runnable awaitItem =
+        () -> {
+          queue.add("a");
+          await().until(() -> queue.size() == 0);
+        };
+    context.registerBean(QueueWorker.class, () -> queue.worker(claim -> {}));
+    context.registerBean(SmartInitializingSingleton.class, () -> awaitItem::run);
+    start(Empty.class);
+
+    context.stop();
+
+    awaitItem.run();
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ImportAutoConfiguration(ReplistoreAutoConfiguration.class)
+  @EnableScheduling
+  static class EachKind {
+    final Set<String> calls = ConcurrentHashMap.newKeySet();
+
+    @Bean
+    QueueWorker worker(Coordination shared) {
+      return shared.queue("q").worker(claim -> calls.add("worker"));
+    }
+
+    @Bean
+    @Lazy
+    QueueWorker onDemand(Coordination shared) {
+      calls.add("created");
+      return shared.queue("r").worker(claim -> calls.add("on demand"));
+    }
+
+    @Bean
+    LeaderWorker leader(Coordination shared) {
+      return shared.election("e").worker(leadership -> calls.add("leader"));
+    }
+
+    @Bean
+    ScheduledJob job(Coordination shared) {
+      return shared.schedule("j", Schedule.every(Duration.ofHours(1)), run -> calls.add("job"));
+    }
+
+    @Bean
+    @Lazy(false)
+    @DependsOn("onDemand")
+    @Profile("dependent")
+    String dependent() {
+      return "";
+    }
+  }
+
+  @Test
+  void lazyInitialization_startsEachKind_exceptAnExplicitlyLazyBean() {
+    queue.add("a");
+    store.coordination().queue("r").add("a");
+    context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+
+    Set<String> calls = start(EachKind.class).calls;
+
+    await().until(() -> calls.equals(Set.of("worker", "leader", "job")));
+    context.getBean("onDemand");
+    await().until(() -> calls.contains("on demand"));
+  }
+
+  static class Annotated {
+    @Autowired EachKind application;
+
+    @Scheduled(fixedDelay = 20)
+    @Scheduled(initialDelay = 20)
+    @OnLeader("annotated")
+    void lead() {
+      application.calls.add("@OnLeader");
+    }
+
+    @Scheduled(cron = "* * * * * *")
+    @OnPartitions(name = "g", count = 1)
+    void drain(HeldPartition partition) {
+      application.calls.add("@OnPartitions");
+    }
+  }
+
+  @NeedsProcesses
+  @Simulated(seeds = 1)
+  void neverStart_nothingRunsByItself_butADirectCallDoes() {
+    TestPropertyValues.of("replistore.worker-start=never").applyTo(context);
+    context.getEnvironment().setActiveProfiles("dependent");
+    queue.add("a");
+    store.coordination().queue("r").add("a");
+    context.register(Annotated.class);
+
+    Set<String> calls = start(EachKind.class).calls;
+    context.start();
+
+    await().during(QUIET).until(() -> calls.equals(Set.of("created")) && !hasWorkers(store));
+    context.getBean(Annotated.class).lead();
+    context.getBean(Annotated.class).drain(null);
+    assertThat(calls).containsOnly("created", "@OnLeader", "@OnPartitions");
+    calls.clear();
+    await().during(QUIET).until(calls::isEmpty);
+  }
+
+  @Test
+  void workerStart_isInvalid_failsWithTheValidValues() {
+    TestPropertyValues.of("replistore.worker-start=later").applyTo(context);
+
+    assertThatThrownBy(this::start)
+        .rootCause()
+        .hasMessageContainingAll("replistore.worker-start", "[context, immediate, never]");
+  }
+
+  @Test
+  void workerDefinedAfterTheStart_followsTheContext() {
+    start(Empty.class);
+    context.registerBean(QueueWorker.class, () -> queue.worker(claim -> {}));
+
+    context.getBean(QueueWorker.class);
+
+    await().until(() -> hasWorkers(store));
+    context.stop();
+    await().until(() -> !hasWorkers(store));
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ImportAutoConfiguration(ReplistoreAutoConfiguration.class)
+  static class Empty {}
+
+  /** The client's dependents have a higher phase than the web server. */
+  @Configuration(proxyBeanMethods = false)
+  @ImportAutoConfiguration(ReplistoreAutoConfiguration.class)
+  static class WithWebServer {
+    static final Duration DRAIN = Duration.ofSeconds(10);
+
+    @Bean
+    Client client() {
+      return new Client();
+    }
+
+    @Bean
+    QueueWorker first(Coordination shared, Client client) {
+      return blocking(shared.queue("q"), client);
+    }
+
+    @Bean
+    @Lazy
+    QueueWorker second(Coordination shared, Client client) {
+      return blocking(shared.queue("q"), client);
+    }
+
+    private static QueueWorker blocking(SharedQueue queue, Client client) {
+      return queue.worker(
+          claim -> {
+            client.events.add("call");
+            try {
+              new CountDownLatch(1).await();
+            } finally {
+              client.events.add("return");
+            }
+          },
+          o -> o.drainTimeout(DRAIN));
+    }
+
+    @Bean
+    QueueWorker independent(Coordination shared) {
+      return shared.queue("r").worker(claim -> {});
+    }
+
+    @Bean
+    SmartLifecycle webServer(Coordination shared, BeanFactory beans) {
+      return new SmartLifecycle() {
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+          shared.queue("r").add("request");
+          await().until(() -> shared.queue("r").size() == 0);
+          beans.getBean(Client.class).events.add("response");
+        }
+
+        @Override
+        public boolean isRunning() {
+          return true;
+        }
+
+        @Override
+        public int getPhase() {
+          return DEFAULT_PHASE - 1024;
+        }
+      };
+    }
+  }
+
+  @NeedsProcesses
+  @Simulated(seeds = 1)
+  void shutdown_drainsTheUsersOfALifecycleAtOnce_andOtherWorkersAfterTheWebServer() {
+    queue.add("a");
+    queue.add("b");
+    start(WithWebServer.class);
+    context.getBean("second");
+    List<String> events = context.getBean(Client.class).events;
+    await().until(() -> events.size() == 3);
+    Instant begun = Instant.now();
+
+    context.close();
+
+    assertThat(events)
+        .containsExactly("start", "call", "call", "return", "return", "stop", "response");
+    assertThat(Instant.now()).isBefore(begun.plus(WithWebServer.DRAIN.multipliedBy(2)));
   }
 }

@@ -74,6 +74,11 @@ public final class ManagedWork {
     last.close();
   }
 
+  /** Whether the work has been ended for good. */
+  public synchronized boolean isClosed() {
+    return closed;
+  }
+
   private void close() {
     synchronized (this) {
       closed = true;

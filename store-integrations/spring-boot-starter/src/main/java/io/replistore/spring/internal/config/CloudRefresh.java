@@ -1,7 +1,6 @@
 package io.replistore.spring.internal.config;
 
 import java.lang.reflect.Constructor;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,18 +35,12 @@ record CloudRefresh(ConfigurableApplicationContext context) {
    *
    * @return false if a step has failed
    */
-  boolean refresh(Set<String> names, List<ConfiguredBean> beans) {
+  boolean refresh(Set<String> names) {
     boolean isComplete = publish(context, names);
     Scope scope = context.getBeanFactory().getRegisteredScope("refresh");
     if (scope != null) {
       isComplete &= attempt("the refresh scope", () -> call(scope, "refreshAll"));
-      // Spring Cloud would wait for the next call, which a bean with scheduled methods never gets.
-      // Other beans do wait: their creation may block, or depend on the listeners of this change.
-      for (ConfiguredBean bean : beans) {
-        if (bean.losesJobsOnRefresh()) {
-          isComplete &= attempt(bean.name(), () -> context.getBean(bean.name()));
-        }
-      }
+      isComplete &= context.getBean(RefreshedWork.class).isComplete();
     }
     return isComplete;
   }
@@ -87,7 +80,8 @@ record CloudRefresh(ConfigurableApplicationContext context) {
     return ReflectionUtils.invokeMethod(ClassUtils.getMethod(target.getClass(), method), target);
   }
 
-  private static boolean attempt(String target, Runnable step) {
+  /** Logs a failure without its message, which may quote a secret. */
+  static boolean attempt(String target, Runnable step) {
     try {
       step.run();
       return true;
@@ -95,7 +89,7 @@ record CloudRefresh(ConfigurableApplicationContext context) {
       Throwable root = NestedExceptionUtils.getMostSpecificCause(e);
       Exception withoutValues = new Exception(root.getClass().getName());
       withoutValues.setStackTrace(root.getStackTrace());
-      log.error("cannot refresh beans with the stored properties target={}", target, withoutValues);
+      log.error("cannot refresh beans target={}", target, withoutValues);
       return false;
     }
   }

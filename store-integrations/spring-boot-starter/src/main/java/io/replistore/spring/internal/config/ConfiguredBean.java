@@ -14,8 +14,6 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -63,14 +61,6 @@ final class ConfiguredBean {
 
   Class<?> type() {
     return type;
-  }
-
-  /** Whether it has jobs that begin at startup, and that a refresh by Spring Cloud cancels. */
-  boolean losesJobsOnRefresh() {
-    return "refresh".equals(definition.getScope())
-        && !definition.isLazyInit()
-        && Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
-            .anyMatch(method -> MergedAnnotations.from(method).isPresent(Scheduled.class));
   }
 
   boolean isBoundBySetters() {

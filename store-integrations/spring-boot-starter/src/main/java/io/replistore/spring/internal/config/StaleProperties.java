@@ -55,7 +55,7 @@ final class StaleProperties {
             || !unrefreshed.isEmpty()
             || !names.stream().allMatch(StaleProperties::isLogLevel);
     unrefreshed.addAll(names);
-    if (concernsBeans ? cloud.refresh(names, beans) : cloud.announce(names)) {
+    if (concernsBeans ? cloud.refresh(names) : cloud.announce(names)) {
       unrefreshed.clear();
     }
   }

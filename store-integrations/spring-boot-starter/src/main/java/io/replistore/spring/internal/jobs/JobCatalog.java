@@ -29,6 +29,7 @@ final class JobCatalog {
   private final Jobs jobs;
   private final ConfigurableListableBeanFactory beans;
   private final StringValueResolver placeholders;
+  private final boolean runsSchedules;
 
   /** The methods of all beans so far, each with the classes of its beans. */
   private final Map<Method, Set<Class<?>>> methods = new ConcurrentHashMap<>();
@@ -44,7 +45,8 @@ final class JobCatalog {
   private final Set<Method> warned = ConcurrentHashMap.newKeySet();
   private volatile boolean canJoin;
 
-  JobCatalog(Jobs jobs, ConfigurableListableBeanFactory beans) {
+  JobCatalog(Jobs jobs, ConfigurableListableBeanFactory beans, boolean runsSchedules) {
+    this.runsSchedules = runsSchedules;
     this.jobs = jobs;
     this.beans = beans;
     this.placeholders = new EmbeddedValueResolver(beans);
@@ -52,6 +54,11 @@ final class JobCatalog {
 
   Jobs jobs() {
     return jobs;
+  }
+
+  /** False if the methods run only when the application calls them. */
+  boolean runsSchedules() {
+    return runsSchedules;
   }
 
   /** Empty without a store. */
@@ -152,6 +159,9 @@ final class JobCatalog {
       return;
     }
     if (!JobMethods.schedules(method).isEmpty()) {
+      if (!runsSchedules) {
+        return; // As the owner, it would keep the job from running elsewhere. A direct call joins.
+      }
       jobs.storeOf(ownership.host()).instances().announce();
     }
     ownership.join();

@@ -2,6 +2,7 @@ package io.replistore.spring.internal.jobs;
 
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
+import io.replistore.spring.internal.properties.ReplistoreProperties.WorkerStart;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Collections;
@@ -64,8 +65,8 @@ public final class JobPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   private final transient ConfigurableListableBeanFactory beans;
   private final transient JobMisuse misuse;
 
-  public JobPostProcessor(Jobs jobs, ConfigurableListableBeanFactory beans) {
-    this.catalog = new JobCatalog(jobs, beans);
+  public JobPostProcessor(Jobs jobs, ConfigurableListableBeanFactory beans, WorkerStart start) {
+    this.catalog = new JobCatalog(jobs, beans, start != WorkerStart.NEVER);
     this.beans = beans;
     this.misuse = new JobMisuse(beans);
     this.advisor =

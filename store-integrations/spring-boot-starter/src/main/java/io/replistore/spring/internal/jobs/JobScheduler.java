@@ -74,7 +74,8 @@ record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskSch
   private Runnable onlyIfOwned(SpringTask job) {
     return job.inPlaceOfTask(
         () -> {
-          if (catalog.ownershipOf(job.method()).filter(Ownership::awaitHold).isPresent()) {
+          if (catalog.runsSchedules()
+              && catalog.ownershipOf(job.method()).filter(Ownership::awaitHold).isPresent()) {
             job.runnable().run();
           }
         });
@@ -122,7 +123,11 @@ record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskSch
   private Optional<ScheduledFuture<?>> start(
       Runnable task, BiFunction<SpringTask, JobSetup, JobRunner> create) {
     return jobOf(task)
-        .flatMap(job -> catalog.jobs().schedule(job, catalog.definitionOf(job.method()), create));
+        .flatMap(
+            job ->
+                catalog.runsSchedules()
+                    ? catalog.jobs().schedule(job, catalog.definitionOf(job.method()), create)
+                    : Optional.of(JobFuture.idle()));
   }
 
   private Optional<SpringTask> jobOf(Runnable task) {

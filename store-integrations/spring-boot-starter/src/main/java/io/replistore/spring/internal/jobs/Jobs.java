@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,12 +54,31 @@ public final class Jobs
   private final ObjectProvider<JobLifecycle> groups;
   private final Map<JobScope, Ownership> ownerships = new ConcurrentHashMap<>();
   private final Map<JobHost, JobStore> stores = new ConcurrentHashMap<>();
-  private final Map<String, JobRunner> scheduled = new ConcurrentSkipListMap<>();
+  private final Map<String, Entry> scheduled = new ConcurrentSkipListMap<>();
   private final Set<String> names = ConcurrentHashMap.newKeySet();
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile BooleanSupplier isClosing = () -> true;
+
+  /** For the ID of a cancelled job: completes when a successor may take over its records. */
+  private final Map<String, CompletableFuture<?>> vacating = new ConcurrentHashMap<>();
+
+  /** A scheduled job. */
+  private static final class Entry {
+    final JobSetup setup;
+    final SpringTask task;
+    final JobRunner runner;
+
+    /** Whether it is cancelled only to be scheduled again, which is no pause. */
+    volatile boolean isReplaced;
+
+    Entry(JobSetup setup, SpringTask task, JobRunner runner) {
+      this.setup = setup;
+      this.task = task;
+      this.runner = runner;
+    }
+  }
 
   /**
    * Looks nothing up yet.
@@ -140,25 +160,59 @@ public final class Jobs
             name, id, task, executor, ownership, store, definition.catchUp(), /* isShared= */ true);
     JobRunner job = create.apply(task, setup);
     Optional<Future<?>> keepAlive = Optional.ofNullable(task.keepSchedulerAlive());
-    scheduled.put(name, job);
+    Entry entry = new Entry(setup, task, job);
+    scheduled.put(name, entry);
     store.instances().onScheduled(id);
-    job.start();
+    // An earlier start would take the predecessor's run for an interrupted one, and repeat it.
+    CompletableFuture<?> started =
+        vacating.getOrDefault(id, CompletableFuture.completedFuture(null)).thenRun(job::start);
     listeners.forEach(Runnable::run);
     return Optional.of(
         new JobFuture(
-            job,
-            () -> {
+            job::delay,
+            interrupt -> {
+              job.cancel(interrupt);
               keepAlive.ifPresent(idle -> idle.cancel(false));
-              if (scheduled.remove(name, job)) {
-                if (!isClosing.getAsBoolean() && !host.isClosed()) {
-                  paused.add(id);
-                  store.instances().onSwitchedOff(id);
-                }
-                names.remove(name);
-                ids.remove(id);
-                listeners.forEach(Runnable::run);
-              }
+              // An interrupt also drops a queued run, whose end is then never reported.
+              remove(entry, interrupt ? started : CompletableFuture.allOf(started, job.vacated()));
             }));
+  }
+
+  private void remove(Entry entry, CompletableFuture<?> vacated) {
+    JobSetup setup = entry.setup;
+    if (scheduled.remove(setup.name(), entry)) {
+      if (!entry.isReplaced) {
+        onPaused(setup);
+      }
+      vacating.put(setup.id(), vacated);
+      CompletableFuture<?> unused = vacated.thenRun(() -> vacating.remove(setup.id(), vacated));
+      names.remove(setup.name());
+      ids.remove(setup.id());
+      listeners.forEach(Runnable::run);
+    }
+  }
+
+  private void onPaused(JobSetup setup) {
+    if (!isClosing.getAsBoolean() && !setup.ownership().host().isClosed()) {
+      paused.add(setup.id());
+      setup.store().instances().onSwitchedOff(setup.id());
+    }
+  }
+
+  /**
+   * Announces that another instance of {@code bean} takes its jobs over, with the ticks that fall
+   * due meanwhile.
+   *
+   * @return what to call once that instance exists; it pauses the jobs that are now disabled
+   */
+  public Runnable beginReplacement(Object bean) {
+    List<Entry> own = scheduled.values().stream().filter(job -> job.task.belongsTo(bean)).toList();
+    own.forEach(job -> job.isReplaced = true);
+    return () ->
+        own.stream()
+            .map(job -> job.setup)
+            .filter(setup -> !ids.contains(setup.id()))
+            .forEach(this::onPaused);
   }
 
   /** Records that the schedules of a method are disabled on this instance. */
@@ -184,7 +238,7 @@ public final class Jobs
 
   /** The scheduled jobs, sorted by name. */
   public List<JobStatus> statuses() {
-    return scheduled.values().stream().map(JobRunner::status).toList();
+    return scheduled.values().stream().map(job -> job.runner.status()).toList();
   }
 
   /** Calls {@code listener} after a job is scheduled or cancelled. */

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
  * Spring's task for a scheduled method, and the application's scheduler. Runs go through both, so
@@ -33,6 +34,12 @@ record SpringTask(TaskScheduler scheduler, Runnable runnable, Class<?> type, Met
   @Override
   public boolean call(DueRun run) {
     return RunCarrier.carry(run, method, runnable);
+  }
+
+  /** Whether it calls {@code bean}, through any proxies. */
+  boolean belongsTo(Object bean) {
+    ScheduledMethodRunnable call = SpringInternals.methodOf(runnable);
+    return call != null && JobMethods.unproxied(call.getTarget()) == JobMethods.unproxied(bean);
   }
 
   /** Submits the runs to the scheduler. {@code blocking} waits for its error handler. */

@@ -6,55 +6,85 @@ import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.core.recipes.session.ManagedWork;
 import io.replistore.core.util.DaemonThreadFactory;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.replistore.spring.internal.properties.ReplistoreProperties.WorkerStart;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanNameAware;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Runs the workers and jobs that are beans only while the application context runs. Otherwise they
- * would call the application before its listeners are registered, and after its clients have
- * stopped.
+ * Gives each worker or plain job that is a bean its own {@link WorkerLifecycle}, so that it runs
+ * only while the application context runs. Otherwise it would call the application before its
+ * listeners are registered, and after its clients have stopped. Thread-safe.
  */
 public final class WorkerBeans
-    implements InstantiationAwareBeanPostProcessor, SmartLifecycle, BeanNameAware {
+    implements InstantiationAwareBeanPostProcessor, SmartInitializingSingleton {
   private static final List<Class<?>> TYPES =
       List.of(QueueWorker.class, LeaderWorker.class, ScheduledJob.class);
 
+  /** Stands for the beans that are defined after the start. */
+  private static final String LATE = "(late)";
+
   private final ConfigurableListableBeanFactory beans;
+  private final WorkerStart start;
+  private final ThreadFactory threads = DaemonThreadFactory.numbered("replistore-drain-");
+
+  /** By the name of the worker's bean. */
+  @GuardedBy("this")
+  private final Map<String, WorkerLifecycle> lifecycles = new LinkedHashMap<>();
 
   @GuardedBy("this")
-  private final List<ManagedWork> adopted = new ArrayList<>();
+  private boolean areRegistered;
 
-  @GuardedBy("this")
-  private boolean isRunning;
-
-  /** The work that waits for the first start of the context, by the name of its bean. */
-  @GuardedBy("this")
-  private final Map<String, List<ManagedWork>> unstarted = new HashMap<>();
-
-  @GuardedBy("this")
-  private int phase = JobLifecycle.PHASE;
-
-  private volatile String ownName = "";
-
-  public WorkerBeans(ConfigurableListableBeanFactory beans) {
+  public WorkerBeans(ConfigurableListableBeanFactory beans, WorkerStart start) {
     this.beans = beans;
+    this.start = start;
   }
 
-  @Override
-  public void setBeanName(String name) {
-    ownName = name;
+  /** Whether it is the type of a worker or a plain job. */
+  public static boolean isWorker(Class<?> type) {
+    return TYPES.stream().anyMatch(worker -> worker.isAssignableFrom(type));
+  }
+
+  /** Whether the bean is in Spring Cloud's refresh scope. */
+  public static boolean isRefreshScoped(ConfigurableListableBeanFactory beans, String name) {
+    return beans.containsBeanDefinition(name)
+        && "refresh".equals(beans.getBeanDefinition(name).getScope());
+  }
+
+  /** In other scopes, the application decides when an instance is created and closed. */
+  private boolean belongsToContext(String name) {
+    return isRefreshScoped(beans, name)
+        || (beans.containsBeanDefinition(name) && beans.getBeanDefinition(name).isSingleton());
+  }
+
+  /** Whether the bean has work that has not been closed. */
+  public boolean hasOpenWork(String name) {
+    return find(name).filter(WorkerLifecycle::hasOpenWork).isPresent();
+  }
+
+  /**
+   * Creates the next instance of a scoped bean. Spring calls {@link
+   * #postProcessBeforeInstantiation} only for the first.
+   */
+  public void recreate(String name) {
+    Creation creation = new Creation(name, /* isWorker= */ find(name).isPresent());
+    creation.outer = ManagedWork.offerTo(creation);
+    try {
+      beans.getBean(name);
+    } finally {
+      ManagedWork.offerTo(creation.outer);
+    }
   }
 
   /** One bean that this thread is creating, as a dependency of {@code outer}. */
@@ -75,8 +105,11 @@ public final class WorkerBeans
         return outer != null && outer.test(work);
       }
       if (isWorker) {
-        runWithinDependencies(name, new HashSet<>());
-        adopt(name, work);
+        WorkerLifecycle lifecycle = lifecycleOf(name);
+        if (start == WorkerStart.CONTEXT) {
+          runWithinDependencies(lifecycle, name, new HashSet<>());
+        }
+        lifecycle.adopt(work);
       }
       return isWorker;
     }
@@ -85,10 +118,7 @@ public final class WorkerBeans
   @Override
   public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
     startWorkersNeededBy(name);
-    boolean isWorker =
-        TYPES.stream().anyMatch(worker -> worker.isAssignableFrom(type))
-            && beans.containsBeanDefinition(name)
-            && beans.getBeanDefinition(name).isSingleton();
+    boolean isWorker = isWorker(type) && belongsToContext(name);
     Creation creation = new Creation(name, isWorker);
     creation.outer = ManagedWork.offerTo(creation);
     if (!isWorker && creation.outer == null) {
@@ -118,87 +148,69 @@ public final class WorkerBeans
 
   /** A bean that depends on a queue worker may wait for its results, and so block the start. */
   private void startWorkersNeededBy(String name) {
-    for (String dependency : beans.getDependenciesForBean(name)) {
-      List<ManagedWork> work = unstartedOf(dependency);
-      if (!work.isEmpty() && beans.getSingleton(dependency) instanceof QueueWorker) {
-        work.forEach(ManagedWork::resume);
+    if (start == WorkerStart.CONTEXT) {
+      for (String dependency : beans.getDependenciesForBean(name)) {
+        find(dependency)
+            .filter(lifecycle -> beans.getSingleton(dependency) instanceof QueueWorker)
+            .ifPresent(WorkerLifecycle::startEarly);
       }
     }
   }
 
-  private synchronized List<ManagedWork> unstartedOf(String name) {
-    return List.copyOf(unstarted.getOrDefault(name, List.of()));
-  }
-
   /** Spring orders lifecycles by their phase, and within it only by direct dependencies. */
-  private void runWithinDependencies(String name, Set<String> seen) {
+  private void runWithinDependencies(WorkerLifecycle lifecycle, String name, Set<String> seen) {
     for (String dependency : beans.getDependenciesForBean(name)) {
       if (seen.add(dependency)) {
         if (!beans.isCurrentlyInCreation(dependency)
             && beans.getSingleton(dependency) instanceof SmartLifecycle used
             && used.getPhase() > JobLifecycle.PHASE) {
-          beans.registerDependentBean(dependency, ownName);
-          raisePhase(used.getPhase());
+          beans.registerDependentBean(dependency, lifecycle.name());
+          lifecycle.raisePhase(used.getPhase());
         }
-        runWithinDependencies(dependency, seen);
+        runWithinDependencies(lifecycle, dependency, seen);
       }
     }
   }
 
-  private synchronized void raisePhase(int least) {
-    phase = Math.max(phase, least);
-  }
-
-  private synchronized void adopt(String name, ManagedWork work) {
-    adopted.add(work);
-    if (isRunning) {
-      work.resume();
-    } else {
-      unstarted.computeIfAbsent(name, first -> new ArrayList<>()).add(work);
+  /** Includes the beans that do not exist yet: Spring starts only the lifecycles that it knows. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    if (start == WorkerStart.CONTEXT) {
+      List<String> declared =
+          TYPES.stream()
+              .flatMap(type -> Stream.of(beans.getBeanNamesForType(type, true, false)))
+              .filter(this::belongsToContext)
+              .toList();
+      complete(declared).forEach(lifecycle -> beans.registerSingleton(lifecycle.name(), lifecycle));
     }
   }
 
-  @Override
-  public synchronized void start() {
-    isRunning = true;
-    unstarted.clear();
-    adopted.forEach(ManagedWork::resume);
+  private synchronized List<WorkerLifecycle> complete(List<String> declared) {
+    declared.forEach(this::lifecycleOf);
+    lifecycleOf(LATE);
+    areRegistered = true;
+    return all();
   }
 
-  @Override
-  public void stop() {
-    pauseAll().join();
+  private synchronized WorkerLifecycle lifecycleOf(String name) {
+    return lifecycles.computeIfAbsent(
+        areRegistered && !lifecycles.containsKey(name) ? LATE : name, this::newLifecycle);
   }
 
-  @Override
-  public void stop(Runnable callback) {
-    CompletableFuture<?> drained = pauseAll().whenComplete((none, failure) -> callback.run());
-    if (getPhase() > JobLifecycle.PHASE) {
-      drained
-          .join(); // Spring stops a dependency in the same phase without waiting for the callback.
+  private WorkerLifecycle newLifecycle(String name) {
+    WorkerLifecycle lifecycle =
+        new WorkerLifecycle("replistoreWorkerLifecycle." + name, this::all, threads);
+    if (start == WorkerStart.IMMEDIATE) {
+      lifecycle.start();
     }
+    return lifecycle;
   }
 
-  /** All drain at once, so that they fit into one {@code timeout-per-shutdown-phase}. */
-  private synchronized CompletableFuture<Void> pauseAll() {
-    isRunning = false;
-    ThreadFactory threads = DaemonThreadFactory.numbered("replistore-drain-");
-    return CompletableFuture.allOf(
-        adopted.stream()
-            .map(
-                work ->
-                    CompletableFuture.runAsync(
-                        work::pause, task -> threads.newThread(task).start()))
-            .toArray(CompletableFuture<?>[]::new));
+  private synchronized Optional<WorkerLifecycle> find(String name) {
+    return Optional.ofNullable(lifecycles.get(name));
   }
 
-  @Override
-  public synchronized boolean isRunning() {
-    return isRunning;
-  }
-
-  @Override
-  public synchronized int getPhase() {
-    return phase;
+  private synchronized List<WorkerLifecycle> all() {
+    return List.copyOf(lifecycles.values());
   }
 }

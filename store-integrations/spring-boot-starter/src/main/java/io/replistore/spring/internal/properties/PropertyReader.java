@@ -6,6 +6,7 @@ import io.replistore.core.settings.Options;
 import io.replistore.core.settings.Settings;
 import io.replistore.core.settings.Typos;
 import io.replistore.core.settings.ValueFormats;
+import io.replistore.spring.internal.properties.ReplistoreProperties.WorkerStart;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,6 +133,14 @@ public final class PropertyReader {
   /** The trimmed value of a single property; empty if it is unset or blank. */
   public static Optional<String> text(Environment environment, String name) {
     return new PropertyReader(environment).scalar(name).filter(text -> !text.isEmpty());
+  }
+
+  /** For post-processors, which exist before the other properties are bound. */
+  public static WorkerStart workerStart(Environment environment) {
+    String name = PREFIX + ".worker-start";
+    return text(environment, name)
+        .map(text -> (WorkerStart) PropertyFormats.simple(name, WorkerStart.class, text))
+        .orElse(WorkerStart.CONTEXT);
   }
 
   static void collect(String name, Class<?> type, Map<String, Class<?>> types) {

@@ -80,6 +80,8 @@ import org.springframework.util.unit.DataSize;
  * @param elections Elections that this instance joins, besides those of methods with OnLeader.
  * @param jobClock The clock of scheduled jobs. With "manual", a test runs them by advancing the
  *     ManualTicker of its in-memory store.
+ * @param workerStart When the workers and jobs that are beans start: with the application
+ *     "context", "immediate" when their bean is created, or "never", for tests.
  * @param gateway The etcd API and the web console, if store-gateway is on the class path.
  * @param client The servers that this instance connects to in client mode.
  * @param tls Encryption between the members.
@@ -130,6 +132,7 @@ public record ReplistoreProperties(
     @Nullable DataSize cacheBytes,
     @DefaultValue List<String> elections,
     @DefaultValue("system") JobClock jobClock,
+    @DefaultValue("context") WorkerStart workerStart,
     @DefaultValue Gateway gateway,
     @DefaultValue Client client,
     @DefaultValue Tls tls,
@@ -141,6 +144,13 @@ public record ReplistoreProperties(
   public enum JobClock {
     SYSTEM,
     MANUAL
+  }
+
+  /** When the workers and jobs that are beans start. */
+  public enum WorkerStart {
+    CONTEXT,
+    IMMEDIATE,
+    NEVER
   }
 
   public String clusterOr(String applicationName) {
