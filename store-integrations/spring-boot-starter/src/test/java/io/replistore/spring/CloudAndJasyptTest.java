@@ -17,8 +17,10 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.cloud.autoconfigure.ConfigurationPropertiesRebinderAutoConfiguration;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -157,6 +159,22 @@ class CloudAndJasyptTest extends StoredPropertiesFixture {
       SharedQueue queue = store.coordination().queue("mail");
       queue.add("a");
       await().until(() -> queue.size() == 0);
+    }
+  }
+
+  static class FailingListener {
+    @EventListener(RefreshScopeRefreshedEvent.class)
+    void fail() {
+      throw new IllegalStateException("no database");
+    }
+  }
+
+  @Test
+  void refreshedJob_continuesIfAListenerThrows() {
+    try (var context = application(store, Cloud.class, Job.class, FailingListener.class).run()) {
+      put(context, "job/title", "sales");
+
+      await().until(() -> context.getBean(Cloud.class).lastRun.equals("sales"));
     }
   }
 

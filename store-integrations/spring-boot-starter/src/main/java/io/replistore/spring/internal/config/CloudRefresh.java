@@ -39,8 +39,12 @@ record CloudRefresh(ConfigurableApplicationContext context) {
     boolean isComplete = publish(context, names);
     Scope scope = context.getBeanFactory().getRegisteredScope("refresh");
     if (scope != null) {
-      isComplete &= attempt("the refresh scope", () -> call(scope, "refreshAll"));
-      isComplete &= context.getBean(RefreshedWork.class).isComplete();
+      RefreshedWork work = context.getBean(RefreshedWork.class);
+      if (!attempt("the refresh scope", () -> call(scope, "refreshAll"))) {
+        isComplete = false;
+        work.replaceDestroyed(); // A listener that throws keeps the event from the later ones.
+      }
+      isComplete &= work.isComplete();
     }
     return isComplete;
   }

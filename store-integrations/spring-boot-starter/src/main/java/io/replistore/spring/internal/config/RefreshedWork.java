@@ -75,8 +75,18 @@ public final class RefreshedWork
     return type.getName().equals(EVENT);
   }
 
+  /** The caller of a refresh asks for its outcome. */
+  @Override
+  public boolean supportsAsyncExecution() {
+    return false;
+  }
+
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
+    replaceDestroyed();
+  }
+
+  void replaceDestroyed() {
     destroyed.forEach(
         (name, onReplaced) -> {
           // A worker without a destroy method is still running.
