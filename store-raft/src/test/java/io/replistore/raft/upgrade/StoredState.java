@@ -18,6 +18,7 @@ import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.ItemQueue;
 import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SharedBarrier;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -155,6 +157,28 @@ enum StoredState {
       }
       queue.add(turn.value());
       take(queue, turn.value(), Claim::release);
+    }
+  },
+  /** Closing the worker interrupts each item's handler, and the next turn completes the item. */
+  INTERRUPTED_DELIVERY("0.5.0") {
+    @Override
+    void advance(Turn turn) {
+      SharedQueue queue = turn.session().queue("q", o -> o.deliveriesMax(2));
+      completePrevious(queue, turn);
+      queue.add(turn.value());
+      Semaphore begun = new Semaphore(0);
+      QueueWorker worker =
+          queue.worker(
+              claim -> {
+                begun.release();
+                Thread.sleep(Turn.NEVER.toMillis());
+              },
+              o -> o.drainTimeout(Duration.ZERO));
+      try (worker) {
+        await().until(() -> begun.availablePermits() == 1);
+      }
+      assertThat(queue.size()).isOne();
+      assertThat(queue.deadLetters().size()).isZero();
     }
   },
   KEY_SPACE_AND_STM {
