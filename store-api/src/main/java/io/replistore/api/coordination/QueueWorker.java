@@ -41,17 +41,18 @@ package io.replistore.api.coordination;
  *
  * <ul>
  *   <li>Retries are up to 10 seconds apart, and go to the items with the fewest deliveries.
- *   <li>All threads keep taking items that were never delivered, without a pause. They leave those
- *       to another worker or consumer if three such items have failed here too. With a limit of 1,
- *       only the probing thread takes them.
+ *   <li>All threads keep taking new items, which have never used up a delivery. Once three of those
+ *       have failed here too, the worker leaves them to another worker or consumer. Without one, it
+ *       starts the next new item when the previous one has ended, or has run for as long as the
+ *       last failure took.
  *   <li>A failure is forgiven while another worker or consumer takes items. Otherwise the items may
  *       be bad after all.
  *   <li>A worker that has just failed an item leaves the item's last delivery to another worker for
  *       a minute, if there is one.
  * </ul>
  *
- * <p>A thread whose retry has failed next takes the item with the fewest deliveries, within the
- * same priority, so that retries cannot take all threads.
+ * <p>After a failed retry, a thread takes the item with the fewest deliveries, within the same
+ * priority, so that retries cannot take all threads.
  *
  * <p>A worker that finds no item to probe for a minute takes its share again, until its next
  * failure.

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  *
  * @param concurrency how many items are processed at a time, from 1 to 1,000
  * @param backoffMin how long an item is skipped after its first failed delivery. The backoff
- *     doubles with each delivery, and jitter shortens it by up to half
+ *     doubles with each delivery that is not forgiven, and jitter shortens it by up to half
  * @param backoffMax the longest backoff
  * @param itemTimeout how long a handler may take for one item before it is interrupted
  * @param drainTimeout how long {@link QueueWorker#close} waits for running handlers; may be zero

@@ -97,7 +97,7 @@ final class FreeItems {
     return firstOmittedRetry == null ? all : all.headSet(firstOmittedRetry);
   }
 
-  /** The known items that were never delivered, in their order. */
+  /** The known {@linkplain Item#isNew new} items, in their order. */
   Collection<Item> newItems() {
     return newItems;
   }

@@ -22,9 +22,9 @@ record Item(
     return new Item(id, added, modified, deliveries, dueMillis, nanos);
   }
 
-  /** Whether it was never delivered. */
+  /** Whether it has its whole budget: it was never delivered, or was always forgiven. */
   boolean isNew() {
-    return deliveries.count() == 0;
+    return deliveries.charged() == 0;
   }
 
   /** How long it has been both due and unclaimed. */

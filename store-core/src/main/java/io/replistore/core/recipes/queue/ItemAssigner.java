@@ -48,6 +48,7 @@ final class ItemAssigner {
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final QueueIndex index;
+  private final HeldClaims held;
   private final PoisonMessages poison;
   private final Ticker ticker;
   private final String instance;
@@ -73,6 +74,7 @@ final class ItemAssigner {
   ItemAssigner(
       QueueIndex index, HeldClaims held, Ticker ticker, String instance, Runnable onAlarm) {
     this.index = index;
+    this.held = held;
     this.poison = new PoisonMessages(index, held);
     this.ticker = ticker;
     this.instance = instance;
@@ -201,11 +203,12 @@ final class ItemAssigner {
         return whileProbing(worker);
       }
       Item next = share(worker, deliveriesMax);
-      if (next == null || next.isNew() || !worker.followsFailedRetry()) {
+      if (next == null || !worker.followsFailedRetry()) {
         return next;
       }
       // Retries come first in the queue, so a few that fail slowly could take all threads forever.
-      return leastDelivered(
+      return leastTried(
+          worker,
           index.free(),
           item ->
               index.haveSamePriority(next, item) && !isLeftToPeers(worker, deliveriesMax, item));
@@ -255,22 +258,33 @@ final class ItemAssigner {
         rerunIn(pause.nanos() - nowNanos);
       }
       boolean isProbeDue = pause != null && pause.nanos() <= nowNanos;
+      WorkerPace pace = worker.pace();
       boolean takesNew =
-          isProbeDue
-              || worker.pace().takesNewItems(pause != null, index.hasPeers(worker.placePrefix()));
-      Item item = takesNew ? leastDelivered(index.newItems(), any -> true) : null;
-      return item == null && isProbeDue ? leastDelivered(index.free(), any -> true) : item;
+          pace.letsNewItemsPass()
+              && (isProbeDue || pace.takesNewItems(index.hasPeers(worker.placePrefix())));
+      Item item =
+          takesNew ? leastTried(worker, index.newItems(), one -> pace.triesOf(one) == 0) : null;
+      if (item == null) {
+        return isProbeDue ? leastTried(worker, index.free(), any -> true) : null;
+      }
+      long fromNanos = pace.nextNewItemNanos(id -> index.isReserved(id) || held.has(id));
+      if (fromNanos > nowNanos) {
+        rerunIn(fromNanos - nowNanos);
+        return null;
+      }
+      return item;
     }
 
-    /** The first of the items with the fewest deliveries, which can best afford a failure. */
-    private @Nullable Item leastDelivered(Iterable<Item> items, Predicate<Item> isWanted) {
+    /** The first of the items with the fewest tries, which can best afford a failure. */
+    private @Nullable Item leastTried(
+        Worker worker, Iterable<Item> items, Predicate<Item> isWanted) {
       long fewest = Long.MAX_VALUE;
       Item best = null;
       for (Item item : items) {
         if (fewest == 0 || !isDue(item)) {
           break;
         }
-        long count = item.deliveries().count();
+        long count = worker.pace().triesOf(item);
         if (count < fewest
             && isWanted.test(item)
             && isTurnOf(index.line().rank(instance, item), item)) {
@@ -307,6 +321,9 @@ final class ItemAssigner {
         index.line().setLeaving(waiter.place, true);
       }
       poison.onAssigned(waiter, item, nowNanos);
+      if (waiter.worker != null) {
+        waiter.worker.pace().onAssigned(item);
+      }
       waiter.assigned = item;
       waiter.changed.release();
       return true;

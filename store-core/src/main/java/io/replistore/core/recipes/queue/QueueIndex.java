@@ -320,7 +320,7 @@ final class QueueIndex {
     return free.head();
   }
 
-  /** Those that were never delivered. They can include items behind unknown retries. */
+  /** The {@linkplain Item#isNew new} ones. They can include items behind unknown retries. */
   Iterable<Item> newItems() {
     return free.newItems();
   }

@@ -36,7 +36,7 @@ final class QueueScan {
    *
    * @param items how many claimable items are enough
    * @param lastTaken listed in any case, so that a lost claim can be told from a completed one
-   * @param looksPastRetries whether it continues until it has found an item that is new
+   * @param looksPastRetries whether only the items that are new count for that
    */
   record Extent(int items, @Nullable Item lastTaken, boolean looksPastRetries) {}
 

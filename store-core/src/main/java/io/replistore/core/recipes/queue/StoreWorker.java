@@ -72,7 +72,7 @@ final class StoreWorker implements QueueWorker {
     this.handler = handler;
     this.options = options;
     this.consumer = new StoreConsumer(storage);
-    this.pace = new WorkerPace(storage.ticker(), options, storage.options().deliveriesMax());
+    this.pace = new WorkerPace(storage.ticker(), options);
     this.health = new WorkerHealth(storage, options, pace);
     this.place = new Place(storage, /* isOfWorker= */ true);
     this.threads =
@@ -149,6 +149,7 @@ final class StoreWorker implements QueueWorker {
     private @Nullable StoreClaim previous;
 
     private boolean hasFailed;
+    private volatile long beganNanos;
 
     /** Whether its last item was a retry that has failed again. A replacement inherits this. */
     private volatile boolean followsFailedRetry;
@@ -234,6 +235,7 @@ final class StoreWorker implements QueueWorker {
 
     private void process(StoreClaim claim) {
       followsFailedRetry = false;
+      beganNanos = storage.ticker().nanos();
       try {
         HandlerCall current = new HandlerCall(storage, options, claim, this);
         call = current; // first, so that close() either sees the call or prevents it
@@ -286,8 +288,10 @@ final class StoreWorker implements QueueWorker {
 
     @Override
     public boolean onFailure(StoreClaim claim, Failure failure, Throwable cause) {
-      followsFailedRetry = !claim.item().isNew();
-      boolean isForgiven = pace.onFailure(claim.item(), failure, cause, consumer.hasPeers(place));
+      followsFailedRetry = claim.deliveries() > 1;
+      long nanos = storage.ticker().nanos() - beganNanos;
+      boolean isForgiven =
+          pace.onFailure(claim.item(), failure, cause, nanos, consumer.hasPeers(place));
       health.onHandlerEnded();
       if (pace.isProbing()) {
         place.leave();

@@ -6,9 +6,11 @@ import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.core.recipes.session.FailureStreak;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Deadline;
+import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,6 @@ final class WorkerPace {
 
   private final Ticker ticker;
   private final boolean isDeclared;
-  private final boolean hasRetries;
 
   /** The items that have failed since the last success, each with its budget before that. */
   @GuardedBy("this")
@@ -53,6 +54,20 @@ final class WorkerPace {
   @GuardedBy("this")
   private final FailureStreak ofNewItems = new FailureStreak();
 
+  @GuardedBy("this")
+  private Failure lastFailure = Failure.UNKNOWN;
+
+  /** How long the latest new item has taken to fail. */
+  @GuardedBy("this")
+  private long failureNanos;
+
+  /** The new item that was assigned last, and when. */
+  @GuardedBy("this")
+  private String lastNewItem = "";
+
+  @GuardedBy("this")
+  private long lastNewItemNanos;
+
   /** The latest revision at which an item was claimed that has then succeeded. */
   @GuardedBy("this")
   private Revision lastSuccess = Revision.ZERO;
@@ -67,10 +82,9 @@ final class WorkerPace {
   @GuardedBy("this")
   private @Nullable Object prober;
 
-  WorkerPace(Ticker ticker, WorkerOptions options, long deliveriesMax) {
+  WorkerPace(Ticker ticker, WorkerOptions options) {
     this.ticker = ticker;
     isDeclared = options.outage().isPresent();
-    hasRetries = deliveriesMax > 1;
     pauses = FailureStreak.probes(options.backoffMin(), options.backoffMax());
   }
 
@@ -98,13 +112,40 @@ final class WorkerPace {
   }
 
   /**
-   * Whether a thread of a probing worker may take an item that was never delivered, without a
-   * pause. Such an item can afford a failure, and bad items must not stall it. The worker leaves it
-   * to a working peer only if new items fail here too.
+   * Whether a probing worker takes new items without a pause. Such an item can afford a failure,
+   * and bad items must not stall it. The worker leaves it to a working peer only if new items fail
+   * here too.
    */
-  synchronized boolean takesNewItems(boolean isProber, boolean hasPeers) {
-    return letsNewItemsPass()
-        && (hasRetries ? !hasPeers || !ofNewItems.keepsFailing() : isProber && !hasPeers);
+  synchronized boolean takesNewItems(boolean hasPeers) {
+    return letsNewItemsPass() && !(hasPeers && ofNewItems.keepsFailing());
+  }
+
+  /**
+   * When the next new item may start. While new items fail, it waits until the previous one has run
+   * for as long as a failure takes, so that all threads together fail no more items than one would.
+   */
+  synchronized long nextNewItemNanos(Predicate<String> isRunning) {
+    return ofNewItems.keepsFailing() && isRunning.test(lastNewItem)
+        ? Nanos.plus(lastNewItemNanos, failureNanos)
+        : Long.MIN_VALUE;
+  }
+
+  synchronized void onAssigned(Item item) {
+    if (item.isNew()) {
+      lastNewItem = item.id();
+      lastNewItemNanos = ticker.nanos();
+    }
+  }
+
+  /**
+   * The deliveries of {@code item}, for choosing the one to try next. Without the option, those
+   * that were forgiven count only if the last one has failed here, because a failure may cost
+   * budget.
+   */
+  synchronized long triesOf(Item item) {
+    return isDeclared
+        ? item.deliveries().count()
+        : Math.max(item.deliveries().charged(), failed.getOrDefault(item.id(), -1L) + 1);
   }
 
   /** In an outage that the application has declared, new items would fail too. */
@@ -121,8 +162,11 @@ final class WorkerPace {
    * Returns whether the delivery is forgiven.
    *
    * @param item its state before the failed claim
+   * @param nanos how long the call has taken
    */
-  synchronized boolean onFailure(Item item, Failure failure, Throwable cause, boolean hasPeers) {
+  synchronized boolean onFailure(
+      Item item, Failure failure, Throwable cause, long nanos, boolean hasPeers) {
+    lastFailure = failure;
     if (failed.size() == REMEMBERED_ITEMS_MAX) {
       failed.clear();
     }
@@ -133,9 +177,13 @@ final class WorkerPace {
     }
     if (item.isNew()) {
       ofNewItems.onFailure(cause);
+      failureNanos = nanos;
     }
     return switch (failure) {
-      case ITEM -> false;
+      case ITEM -> {
+        pause = null; // The outage may be over. If it is not, its next failure pauses again.
+        yield false;
+      }
       case OUTAGE -> {
         outages.onFailure(cause);
         pauseIf(outages.keepsFailing());
@@ -177,17 +225,17 @@ final class WorkerPace {
 
   /** Why the worker does not work; null if it does. */
   synchronized @Nullable String problem() {
-    if (outages.keepsFailing()) {
-      return "its handler keeps failing with an outage, so it tries one item at a time: "
-          + outages.cause();
-    }
     if (!streak.keepsFailing()) {
       return null;
     }
-    String consequence =
-        isDeclared
-            ? "with exceptions that its option outage does not match, so the items use up their deliveries"
-            : "and without the option outage it cannot tell bad items from an outage, so it retries one item at a time";
-    return "its handler keeps failing, " + consequence + ": " + streak.cause();
+    String meaning =
+        switch (lastFailure) {
+          case OUTAGE -> " with an outage";
+          case ITEM ->
+              " with exceptions that its option outage does not match, so the items use up their deliveries";
+          case UNKNOWN ->
+              ", and without the option outage it cannot tell bad items from an outage, so it retries one item at a time";
+        };
+    return "its handler keeps failing" + meaning + ": " + streak.cause();
   }
 }

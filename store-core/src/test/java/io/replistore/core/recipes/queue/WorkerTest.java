@@ -21,6 +21,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Op;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.OtherProcess;
 import io.replistore.core.recipes.ScriptedFixture;
@@ -32,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -509,7 +511,7 @@ class WorkerTest extends ScriptedFixture {
   }
 
   @Test
-  void workerKeepsFailing_withALimitOfOne_onlyOneThreadTakesItems_untilOneSucceeds() {
+  void newItemsFailSlowly_onlyOneThreadTakesThem_untilOneSucceeds() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     CountDownLatch together = new CountDownLatch(2);
     startProbingWithThreeThreads(
@@ -539,15 +541,20 @@ class WorkerTest extends ScriptedFixture {
 
   /** Returns when one thread handles the first of three good items, which follow three bad ones. */
   private QueueWorker startProbingWithThreeThreads(QueueHandler good) {
+    Semaphore failures = new Semaphore(0);
     numbered("bad", 3).forEach(queue::add);
     QueueWorker worker =
         start(
             1,
             o -> o.concurrency(3).drainTimeout(Duration.ofMillis(1)),
             claim -> {
+              failures.acquire(claim.utf8().startsWith("bad") ? 1 : 0);
               rejectBad(claim);
               good.handle(claim);
             });
+    eventually(() -> begun.size() == 3);
+    clock.advance(SECOND);
+    failures.release(3);
     eventually(() -> queue.deadLetters().size() == 3 && threadsIn("sleep") == 3);
     numbered("good", 3).forEach(queue::add);
     eventually(() -> threadsIn("sleep") == 2 && begun.size() == 4);
@@ -580,6 +587,47 @@ class WorkerTest extends ScriptedFixture {
     add("good0", "good1", "good2");
 
     eventually(() -> begun.containsAll(numbered("good", 3)));
+  }
+
+  @Test
+  void workerKeepsFailing_takesAnItemThatWasOnlyForgivenAtOnce() {
+    numbered("bad", 5).forEach(queue::add);
+    start(5, o -> o, WorkerTest::rejectBad);
+    eventually(() -> begun.size() == 5);
+    QueueKeys keys = ItemOrder.FIFO.keys("work");
+
+    store
+        .txn()
+        .then(
+            Op.put(
+                keys.item("interrupted"),
+                Deliveries.NONE.nextForgiven().releasedUntil(0).toBytes()),
+            Op.put(keys.value("interrupted"), Bytes.utf8("good")))
+        .commit();
+
+    eventually(() -> begun.contains("good"));
+  }
+
+  @Test
+  void badItem_afterAnOutage_endsThePause() {
+    numbered("down", 3).forEach(queue::add);
+    add("bad", "good");
+    start(
+        5,
+        o -> o.outage(e -> e instanceof IOException),
+        claim -> {
+          rejectBad(claim);
+          if (claim.utf8().startsWith("down") && claim.deliveries() == 1) {
+            throw new IOException("refused");
+          }
+        });
+    eventually(() -> begun.size() == 3);
+    awaitIdle(0);
+    assertThat(begun).hasSize(3);
+
+    clock.advance(SECOND);
+
+    eventually(() -> queue.size() == 1);
   }
 
   @Test

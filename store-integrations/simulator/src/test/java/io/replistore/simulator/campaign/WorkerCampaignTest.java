@@ -114,6 +114,7 @@ class WorkerCampaignTest {
     final Set<Item> failedSinceSuccess = new HashSet<>();
     boolean isSick;
     boolean hasSeenOutage;
+    boolean hasFailedSlowly;
     int stuck;
 
     /** When the latest call began that has succeeded. */
@@ -257,9 +258,11 @@ class WorkerCampaignTest {
       instance.lastSuccess = max(instance.lastSuccess, began);
       instance.failedSinceSuccess.clear();
       instance.hasSeenOutage = false;
+      instance.hasFailedSlowly = false;
     }
 
     private void onInterrupted() {
+      instance.hasFailedSlowly = true;
       boolean isEarly = simulation.elapsed().minus(began).compareTo(ITEM_TIMEOUT.minus(STEP)) < 0;
       check(!isEarly || run.isClosing || !claim.isHeld(), item.name + " was interrupted early");
       if (isEarly && !hasFaults) {
@@ -275,6 +278,7 @@ class WorkerCampaignTest {
         Thread.interrupted();
       }
       instance.stuck--;
+      instance.hasFailedSlowly = true;
     }
 
     private void failWithItem() throws IOException {
@@ -406,7 +410,7 @@ class WorkerCampaignTest {
                 one ->
                     one.running.size() < one.concurrency
                         && one.stuck == 0
-                        && (isDeclared ? !one.hasSeenOutage : limit > 1));
+                        && (isDeclared ? !one.hasSeenOutage : !one.hasFailedSlowly));
     for (Item item : items.values()) {
       boolean isCovered =
           item.calls == 0 || (isDeclared && item.calls < limit && item.kind.canSucceed());

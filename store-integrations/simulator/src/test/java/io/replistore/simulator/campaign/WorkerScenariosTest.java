@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Outages and bad items need opposite remedies, so a change must pass all rows. There are three
  * workers with eight threads each, and an outage lasts five minutes. Without the option {@code
- * outage}, the limits on dead letters and failed calls are those of 0.6.0, with its spread.
+ * outage}, the limits on dead letters and failed calls are those of 0.6.0, with its spread. In 11
+ * seeds, 0.6.0 made 8 to 16 dead letters in the outage of 98 %, and 40 to 80 in that of 90 %.
  */
 @Simulated(seeds = 1, minutesMax = 120)
 @NeedsProcesses
@@ -32,6 +33,8 @@ class WorkerScenariosTest {
   private enum Scenario {
     OUTAGE_WITH_BACKLOG,
     OUTAGE_WITH_TRICKLE,
+    /** Each call takes 5 s to fail. */
+    OUTAGE_WITH_TIMEOUTS,
     OUTAGE_OF_98_PERCENT,
     OUTAGE_OF_90_PERCENT,
     ONE_SICK_WORKER,
@@ -68,6 +71,7 @@ class WorkerScenariosTest {
           OUTAGE_WITH_BACKLOG,    false,  2,     140,          1150,         12
           OUTAGE_WITH_BACKLOG,    false,  none,  0,            1150,         12
           OUTAGE_WITH_TRICKLE,    false,  5,     5,            200,          12
+          OUTAGE_WITH_TIMEOUTS,   false,  2,     0,            225,          20
           OUTAGE_OF_98_PERCENT,   false,  5,     20,           500,          20
           OUTAGE_OF_90_PERCENT,   false,  5,     88,           720,          20
           ONE_SICK_WORKER,        false,  5,     0,            17,           60
@@ -77,6 +81,7 @@ class WorkerScenariosTest {
           NEW_BEHIND_BAD_ITEMS,   false,  5,     30,           170,          1.1
           OUTAGE_WITH_BACKLOG,    true,   2,     0,            170,          12
           OUTAGE_WITH_TRICKLE,    true,   2,     0,            170,          12
+          OUTAGE_OF_90_PERCENT,   true,   5,     40,           400,          20
           ONE_SICK_WORKER,        true,   2,     0,            17,           60
           MANY_BAD_ITEMS,         true,   5,     100,          500,          16
           RETRY_BEHIND_BAD_ITEMS, true,   5,     100,          501,          1.1
@@ -118,7 +123,7 @@ class WorkerScenariosTest {
 
   private Duration run() {
     switch (scenario) {
-      case OUTAGE_WITH_BACKLOG -> add("good", 1_000, 0);
+      case OUTAGE_WITH_BACKLOG, OUTAGE_WITH_TIMEOUTS -> add("good", 1_000, 0);
       case OUTAGE_WITH_TRICKLE -> add("good", 60, 5);
       case OUTAGE_OF_98_PERCENT -> addWithLocalOnes(50);
       case OUTAGE_OF_90_PERCENT -> addWithLocalOnes(10);
@@ -173,6 +178,9 @@ class WorkerScenariosTest {
     String item = claim.utf8();
     if (isSick || (simulation.elapsed().compareTo(outageEnd) < 0 && !item.startsWith("local"))) {
       failedCalls++;
+      if (scenario == Scenario.OUTAGE_WITH_TIMEOUTS) {
+        simulation.sleep(Duration.ofSeconds(5));
+      }
       throw new ConnectException("refused");
     }
     if (item.startsWith("bad") || (item.startsWith("flaky") && claim.deliveries() == 1)) {
