@@ -26,11 +26,21 @@ public final class TestContexts {
 
   public static RecipeContext of(
       Executor listeners, Executor own, Executor callbacks, Ticker ticker) {
+    return create(listeners, own, callbacks, ticker, /* isInline= */ true);
+  }
+
+  /** As in a store with threads, where jobs get threads of their own. */
+  public static RecipeContext threaded(Executor executor, Ticker ticker) {
+    return create(executor, executor, executor, ticker, /* isInline= */ false);
+  }
+
+  private static RecipeContext create(
+      Executor listeners, Executor own, Executor callbacks, Ticker ticker, boolean isInline) {
     RevisionAges ages = new RevisionAges(ticker, () -> {});
     return new RecipeContext(
         listeners,
         own,
-        new AsyncCalls(callbacks, () -> {}, true, false, new LatencyRecorder(ticker)),
+        new AsyncCalls(callbacks, () -> {}, isInline, false, new LatencyRecorder(ticker)),
         ticker,
         Duration.ofSeconds(5),
         StoreLimits.DEFAULT,

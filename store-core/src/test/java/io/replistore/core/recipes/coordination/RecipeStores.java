@@ -5,6 +5,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.StoreStatus;
+import io.replistore.api.coordination.Coordination;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
@@ -20,7 +21,11 @@ public final class RecipeStores {
   public static RecipeStore of(ReplicatedStore store) {
     return Proxy.isProxyClass(store.getClass())
         ? new Intercepted(store)
-        : ((StoreCoordination) store.coordination()).sessions.store();
+        : behind(store.coordination());
+  }
+
+  public static RecipeStore behind(Coordination recipes) {
+    return ((StoreCoordination) recipes).sessions.store();
   }
 
   /** Has no reserve, which would bypass the proxy. */

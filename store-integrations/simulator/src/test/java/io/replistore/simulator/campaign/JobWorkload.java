@@ -7,7 +7,6 @@ import io.replistore.api.admin.LockKind;
 import io.replistore.api.coordination.JobOptions;
 import io.replistore.api.coordination.JobRun;
 import io.replistore.api.coordination.Leadership;
-import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.simulator.Fault;
@@ -15,7 +14,6 @@ import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,13 +22,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A scheduled job and a leader worker run on one instance at a time, although one instance may keep
- * failing. A tick whose success is recorded never runs again, and no tick kills more than three
- * instances. After the faults, healthy instances do all the work.
+ * failing. A {@link JobChecker} checks that no run starts too often or too early. After the faults,
+ * healthy instances do all the work.
  */
 final class JobWorkload extends RecipeWorkload {
   private static final String NAME = "job";
@@ -44,15 +41,22 @@ final class JobWorkload extends RecipeWorkload {
   private final boolean catchesUp = !oneIn(3);
   private final boolean reschedules = oneIn(2);
 
-  /** Only then does the store record each run, by a clock that all instances share. */
-  private final boolean isExact = hasTicks && catchesUp && partitions == 0;
+  /** A job that needs a long period to record each run sometimes gets one. */
+  private final JobChecker.Job job =
+      new JobChecker.Job(
+          hasTicks,
+          partitions == 0 && !(hasTicks && catchesUp) && oneIn(2)
+              ? PERIOD.multipliedBy(10)
+              : PERIOD,
+          catchesUp);
 
+  /** Only then does the store record each run, by a clock that all instances share. */
+  private final boolean isExact = job.recordsEachRun() && partitions == 0;
+
+  private final JobChecker checker = new JobChecker(simulation, job);
   private final Map<Integer, Holders> owners = new TreeMap<>();
   private final Map<String, Holders.Holder> tenures = new TreeMap<>();
   private final Holders leaders = newHolders("the worker's election", 1);
-  private final Set<Instant> recordedSuccesses = new TreeSet<>();
-  private final Set<Instant> reruns = new TreeSet<>();
-  private final Map<Instant, Integer> unfinished = new TreeMap<>();
   private final Set<Integer> succeeded = new TreeSet<>();
   private boolean hasLed;
 
@@ -91,7 +95,9 @@ final class JobWorkload extends RecipeWorkload {
       work.clear();
       try {
         work.add(
-            own(store, current.schedule(NAME, schedule(), run -> run(store, run), this::options)));
+            own(
+                store,
+                current.schedule(NAME, job.schedule(), run -> run(store, run), this::options)));
         work.add(own(store, current.election(NAME).worker(leadership -> lead(store, leadership))));
         session = current;
       } catch (HoldLostException e) {
@@ -116,12 +122,6 @@ final class JobWorkload extends RecipeWorkload {
     }
   }
 
-  private Schedule schedule() {
-    return hasTicks
-        ? Schedule.of(time -> time.truncatedTo(ChronoUnit.SECONDS).plus(PERIOD))
-        : Schedule.every(PERIOD);
-  }
-
   @Override
   void start(ReplicatedStore store) {
     if ("".equals(sick)) {
@@ -136,10 +136,7 @@ final class JobWorkload extends RecipeWorkload {
   }
 
   private void noteSuccess(ReplicatedStore store) {
-    store.coordination().admin().jobs(o -> o).items().stream()
-        .flatMap(job -> job.lastRun().stream())
-        .filter(run -> run.outcome() == JobSummary.Outcome.SUCCEEDED)
-        .forEach(run -> recordedSuccesses.add(run.due()));
+    store.coordination().admin().jobs(o -> o).items().forEach(checker::seen);
   }
 
   private void misbehave(ReplicatedStore store) {
@@ -150,6 +147,8 @@ final class JobWorkload extends RecipeWorkload {
   }
 
   private void run(ReplicatedStore store, JobRun run) throws InterruptedException {
+    // A job that reads its due time keeps each tick of a downtime.
+    var unused = run.dueTime();
     Holders.Holder owner =
         tenures.computeIfAbsent(
             run.partition() + "/" + run.token(),
@@ -158,17 +157,16 @@ final class JobWorkload extends RecipeWorkload {
                     .computeIfAbsent(
                         run.partition(), number -> newHolders("partition " + number, 1))
                     .add(run, 1));
-    Instant due = run.dueTime();
-    boolean isChecked =
-        owner.observe() && isExact && !reruns.contains(due) && !clocks.allowOverlap();
-    if (isChecked) {
-      check(!recordedSuccesses.contains(due), "the tick " + due + " runs after its success");
-      check(unfinished.merge(due, 1, Integer::sum) <= 3, "the tick " + due + " kills a 4th time");
-    }
+    JobChecker.Call call =
+        owner.observe() && isExact && !clocks.allowOverlap()
+            ? checker.started(store.cluster().self().name(), partitions, run)
+            : null;
     try {
       misbehave(store);
     } finally {
-      unfinished.remove(due); // not in a killed process
+      if (call != null) {
+        call.ended(false, false); // Any fault may keep the end from the store.
+      }
     }
     criticalStep(store);
     Thread.sleep(random.nextInt(areFaultsOver ? 20 : oneIn(12) ? 3_000 : 100));
@@ -194,15 +192,14 @@ final class JobWorkload extends RecipeWorkload {
     if (oneIn(3)) {
       leaders.release(part, LockKind.ELECTION, NAME);
     }
-    for (JobSummary job : admin.jobs(o -> o).items()) {
-      for (JobSummary.FailedRuns series : job.failures().stream().limit(1).toList()) {
+    for (JobSummary summary : admin.jobs(o -> o).items()) {
+      for (JobSummary.FailedRuns series : summary.failures().stream().limit(1).toList()) {
         Instant last = Collections.min(List.of(series.last(), series.first().plusSeconds(2)));
         if (oneIn(3)) {
-          admin.dismiss(job.id(), series.first(), series.last());
+          admin.dismiss(summary.id(), series.first(), series.last());
         } else {
-          Stream.iterate(series.first(), due -> !due.isAfter(last), due -> due.plus(PERIOD))
-              .forEach(reruns::add);
-          admin.rerun(job.id(), series.first(), last);
+          checker.rerunRequested(series.first(), last);
+          admin.rerun(summary.id(), series.first(), last);
         }
       }
     }
