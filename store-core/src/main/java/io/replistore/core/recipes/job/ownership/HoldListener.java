@@ -13,6 +13,9 @@ public interface HoldListener {
   /** Whether the job keeps failing, and another instance should try it. Called on the loop. */
   boolean wantsAnotherOwner();
 
-  /** This instance is leaving, so that another one can try. Called on the loop. */
+  /**
+   * This instance will leave, so that another one can try. Called on the loop, in the same step as
+   * {@link #wantsAnotherOwner}.
+   */
   void onSteppedBack();
 }

@@ -357,7 +357,7 @@ public final class Ownership {
   }
 
   void onSteppedBack() {
-    host.post(() -> listeners.forEach(HoldListener::onSteppedBack));
+    listeners.forEach(HoldListener::onSteppedBack);
   }
 
   boolean hasSchedules() {

@@ -50,28 +50,30 @@ final class Standby {
 
   /** Polls until this instance is fit and has joined again. */
   void check() {
-    Defect defect = defect();
-    if (isPolling
-        || isClosed
-        || (defect == null && !ownership.isSuspended() && !ownership.isPaused())) {
+    boolean isFit = defect() == null;
+    if (isPolling || isClosed || (isFit && !ownership.isSuspended() && !ownership.isPaused())) {
       return;
     }
     isPolling = true;
-    List<Runnable> due = List.copyOf(interrupts);
-    interrupts.clear();
-    host.offload(
-        () -> {
-          try {
-            decide(defect);
-          } catch (StoreException e) {
-            log.debug("cannot count the instances {}", ownership.scope(), e);
-          } finally {
-            due.forEach(Runnable::run);
+    if (isFit) {
+      decide(null, 0);
+    } else {
+      host.offload(this::countCandidates);
+    }
+  }
 
-            // The jitter separates unfit instances that leave and join at the same time.
-            host.after(Backoff.jittered(POLL), this::checkAgain);
-          }
-        });
+  private void countCandidates() {
+    try {
+      long candidates =
+          host.store()
+              .kv()
+              .range(ownership.scope().candidates(), o -> o.serializable().countOnly())
+              .count();
+      host.post(() -> decide(defect(), candidates));
+    } catch (RuntimeException e) {
+      log.debug("cannot count the instances {}", ownership.scope(), e);
+      host.post(() -> execute(() -> {}));
+    }
   }
 
   void close() {
@@ -95,41 +97,67 @@ final class Standby {
     return ownership.hasFailingJob() ? Defect.FAILING : null;
   }
 
-  private void decide(@Nullable Defect defect) {
+  /** One step of the loop, so that a failing job begins its backoff whenever it is given up. */
+  private void decide(@Nullable Defect defect, long candidates) {
+    Runnable change;
     if (ownership.isSuspended()) {
-      boolean isNeeded = defect == null || candidates() == 0;
-      if (isNeeded && ownership.resume()) {
-        log.info("this instance takes jobs again {}", ownership.scope());
+      change = defect == null || candidates == 0 ? this::resume : () -> {};
+    } else if (defect == null || candidates <= 1) {
+      change = () -> ownership.setPaused(false);
+    } else if (mayLeave(defect)) {
+      if (defect == Defect.FAILING) {
+        ownership.onSteppedBack();
       }
-    } else if (defect != null && candidates() > 1) {
-      handOver(defect);
+      change = () -> suspend(defect);
     } else {
-      ownership.setPaused(false);
+      change = () -> {};
     }
-    evictIfDue(defect);
+    execute(
+        () -> {
+          change.run();
+          evictIfDue(defect);
+        });
+  }
+
+  /** Joining and leaving may wait for a lock, so they run outside the loop. */
+  private void execute(Runnable change) {
+    List<Runnable> due = List.copyOf(interrupts);
+    interrupts.clear();
+    host.offload(
+        () -> {
+          try {
+            change.run();
+          } catch (StoreException e) {
+            log.debug("cannot join again {}", ownership.scope(), e);
+          } finally {
+            due.forEach(Runnable::run);
+            // The jitter separates unfit instances that leave and join at the same time.
+            host.after(Backoff.jittered(POLL), this::checkAgain);
+          }
+        });
   }
 
   /**
    * Leaving cannot be undone, and stops all jobs of an election until its longest run has returned.
    * So a leader first only pauses its schedules, in case the defect ends before that run.
    */
-  private void handOver(Defect defect) {
-    if (ownership.scope().kind() == JobKind.LEADER) {
-      ownership.setPaused(true);
-      if (ownership.hasSoundRuns()) {
-        if (defect == Defect.FAILING) {
-          ownership.setPaused(false); // One failing job must not stop the others during a long run.
-        }
-        return;
-      }
+  private boolean mayLeave(Defect defect) {
+    if (ownership.scope().kind() != JobKind.LEADER) {
+      return true;
     }
-    suspend(defect);
+    boolean isIdle = !ownership.hasSoundRuns();
+    // One failing job must not stop the others during a long run.
+    ownership.setPaused(isIdle || defect != Defect.FAILING);
+    return isIdle;
+  }
+
+  private void resume() {
+    if (ownership.resume()) {
+      log.info("this instance takes jobs again {}", ownership.scope());
+    }
   }
 
   private void suspend(Defect defect) {
-    if (defect == Defect.FAILING) {
-      ownership.onSteppedBack(); // first, because a job that owns nothing forgets its failures
-    }
     if (ownership.suspend()) {
       log.warn(
           "handing jobs over to another instance {} reason=\"{}\"", ownership.scope(), defect.text);
@@ -145,12 +173,5 @@ final class Standby {
       suspend(defect);
       ownership.evictRuns(defect.text);
     }
-  }
-
-  private long candidates() {
-    return host.store()
-        .kv()
-        .range(ownership.scope().candidates(), o -> o.serializable().countOnly())
-        .count();
   }
 }
