@@ -156,6 +156,21 @@ public interface Admin {
   }
 
   /**
+   * Deletes the records of a job that was removed or renamed, with its failures. Views and alerts
+   * then omit the job. If it is scheduled again, it starts as a new job, so do not dismiss one
+   * whose instances are merely down.
+   *
+   * <p>A job that shares its election or group with other jobs can be dismissed once it is overdue.
+   *
+   * @param job a {@link JobSummary#id}
+   * @return false if there is no such job, or a running instance has it; nothing has changed
+   * @since 0.7.0
+   */
+  default boolean dismissJob(String job) {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss a job");
+  }
+
+  /**
    * Returns the first 100 queues; see {@link #queues(QueueKind, UnaryOperator)}.
    *
    * @since 0.6.0

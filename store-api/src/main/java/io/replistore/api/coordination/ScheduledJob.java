@@ -4,7 +4,8 @@ package io.replistore.api.coordination;
  * A job that runs on a schedule, once in the cluster or once per partition. Every instance
  * schedules the job, and one of them, the owner, runs it. {@link Schedule} describes late and
  * missed runs. The store records each run, and the next owner continues the schedule, so a graceful
- * deployment loses no run and repeats none.
+ * deployment skips no tick and repeats none. A run that outlasts {@link JobOptions#drainTimeout} is
+ * interrupted, and only {@link JobOptions#catchUp} repeats it.
  *
  * <pre>{@code
  * ScheduledJob job = store.coordination().schedule(
@@ -34,12 +35,13 @@ package io.replistore.api.coordination;
  * <p><b>Partitions.</b> A run calls the handler for the owned partitions in ascending order. A
  * failing instance gives up its partitions only if all its calls throw while those of another
  * instance succeed. The instance then stays away for 4 to 8 periods, and twice as long each further
- * time.
+ * time. If a deployment changes the partitions, the new instances wait until the old ones have
+ * stopped, and continue their schedule.
  *
  * <p><b>Reruns.</b> A rerun is one attempt for each partition that failed, with the original due
  * time, under the guard and the timeout. The rerun waits until no run is in progress. Runs that
- * fall due meanwhile start late, or are missed after 5 minutes. A full store rejects reruns, and
- * can lose the record with its failures.
+ * fall due meanwhile start late, or are missed after 5 minutes. A full store rejects requests for
+ * reruns, but keeps recording failures.
  *
  * <p><b>Lifetime.</b> This instance takes part until the job is closed, its store is closed, or the
  * {@link Session} from which the job was scheduled ends. The loss of the default session is not
@@ -52,7 +54,8 @@ package io.replistore.api.coordination;
  * A frequent job writes only every 10 seconds, or every 250 ms times the partition count if that is
  * longer. If a crash interrupts such a job, the next run replaces the interrupted one. A job with
  * fixed due times and a catch-up window records every run. The records of a removed job are deleted
- * 30 days after its next run would have been due.
+ * 30 days after its next run would have been due, or by {@link
+ * io.replistore.api.admin.Admin#dismissJob}.
  *
  * @since 0.6.0
  */

@@ -12,6 +12,8 @@ import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.AsyncLeases;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.partition.PartitionKeys;
 import io.replistore.core.recipes.queue.QueueKeys;
 import io.replistore.core.recipes.queue.QueueKeys.ItemKey;
@@ -34,6 +36,9 @@ record ClientReserve(AsyncStore ordinary, AsyncStore reserve, AsyncLeases leases
     implements AsyncStore {
   /** Enough for a dead letter's record, and for the address of a partition's owner. */
   private static final int STATE_BYTES_MAX = 1_024;
+
+  /** Enough for a job's record, which names an instance for each series of failures. */
+  private static final int JOB_RECORD_BYTES_MAX = 4_096;
 
   /** A decimal number. */
   private static final int COUNT_BYTES_MAX = 20;
@@ -82,8 +87,17 @@ record ClientReserve(AsyncStore ordinary, AsyncStore reserve, AsyncLeases leases
   }
 
   private static boolean addsNoData(TxnRequest level) {
-    return all(Op.Put.class, level.failure()).findAny().isEmpty()
-        && all(Op.Put.class, level.success()).allMatch(put -> isBookkeeping(put, level.compares()));
+    return all(Op.Put.class, level.failure()).allMatch(ClientReserve::isJobRecord)
+        && all(Op.Put.class, level.success())
+            .allMatch(put -> isJobRecord(put) || isBookkeeping(put, level.compares()));
+  }
+
+  private static boolean isJobRecord(Op.Put put) {
+    Bytes value = put.value();
+    return value != null
+        && value.length() <= JOB_RECORD_BYTES_MAX
+        && JobKeys.isRecord(text(put.key()))
+        && JobRecord.decode(value).isPresent();
   }
 
   private static boolean isBookkeeping(Op.Put put, List<Compare> guard) {

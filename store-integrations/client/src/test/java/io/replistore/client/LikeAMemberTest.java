@@ -10,11 +10,15 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.kv.Compare;
@@ -30,6 +34,7 @@ import io.replistore.core.util.Closer;
 import io.replistore.gateway.GatewayLimits;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -108,6 +113,30 @@ class LikeAMemberTest {
   }
 
   @Test
+  void fullStore_aJobRecordsItsFailure() {
+    CompletableFuture<Void> running = new CompletableFuture<>();
+    CompletableFuture<Void> failure = new CompletableFuture<>();
+    JobHandler handler =
+        run -> {
+          running.complete(null);
+          failure.get();
+        };
+    Admin admin = member.namespace("/app/").coordination().admin();
+    try (ScheduledJob job =
+        client
+            .namespace("/app/")
+            .coordination()
+            .schedule("j", Schedule.every(Duration.ofDays(1)), handler)) {
+      running.join();
+      fill();
+
+      failure.completeExceptionally(new IllegalStateException("cannot settle"));
+
+      await().until(() -> admin.jobs().items().stream().anyMatch(j -> !j.failures().isEmpty()));
+    }
+  }
+
+  @Test
   void fullStore_theReserveTakesNoOrdinaryData() {
     String queue = "/coordination/queue/q/";
     member.kv().put(queue + "value/small", "v");
@@ -122,6 +151,7 @@ class LikeAMemberTest {
             TxnRequest.when().then(Op.put("/coordination/topic/t/m/1", "v")),
             TxnRequest.when().then(Op.put("/coordination/topic/t/trimmed", "v".repeat(100))),
             TxnRequest.when().then(Op.put("/coordination/partitions/g/owners/00001", "v")),
+            TxnRequest.when().orElse(Op.put("/coordination/job/j/00000", "v")),
             TxnRequest.when(Compare.notExists(queue + "item/new")).then(item),
             TxnRequest.when().then(item, value),
             TxnRequest.when().then(Op.delete(queue + "value/none"), item, value),

@@ -110,6 +110,14 @@ class ConsoleAdminTest {
     assertResponse(served.post(dismiss, "", as(root)), 200, "\"result\":true");
     assertResponse(served.post(dismiss, "", as(root)), 200, "\"result\":false");
     assertThat(view("jobs", as(root))).contains("\"failures\":[]", "HEALTHY");
+
+    String dismissJob = "/console/dismiss" + job;
+    assertResponse(
+        served.post(dismissJob, "", as(Login.of(served.channel(), "u", "p"))),
+        403,
+        "may not write");
+    assertResponse(served.post(dismissJob, "", as(root)), 200, "\"result\":true");
+    assertThat(view("jobs", as(root))).doesNotContain("settle");
   }
 
   @Test

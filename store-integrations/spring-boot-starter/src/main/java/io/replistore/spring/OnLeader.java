@@ -23,8 +23,8 @@ import java.lang.annotation.Target;
  *
  * <ul>
  *   <li>The store records the runs of a {@code @Scheduled} method, and a new leader continues that
- *       schedule. A graceful deployment loses no run and repeats none; for crashes, see {@link
- *       #catchUp}.
+ *       schedule. A graceful deployment skips no tick and repeats none; for crashes, and for runs
+ *       that the shutdown interrupts, see {@link #catchUp}.
  *   <li>While the election is undecided, as at startup, a call waits up to 30 s for the outcome, or
  *       twice {@code replistore.session-ttl} if that is longer. After that, calls are skipped with
  *       a warning until a leader is elected. A call during startup can delay the start by that

@@ -228,6 +228,11 @@ class AdminEndpointTest {
           post(context, 200, "jobs/dismiss", series);
           post(context, 409, "jobs/dismiss", series);
           assertThat(attention(context)).doesNotContain("settle");
+
+          post(context, 400, "jobs/dismiss", Map.of("id", id, "first", first));
+          post(context, 200, "jobs/dismiss", Map.of("id", id));
+          post(context, 409, "jobs/dismiss", Map.of("id", id));
+          assertThat(get(context, 200, "jobs", Map.of()).get("items")).isEmpty();
         });
   }
 

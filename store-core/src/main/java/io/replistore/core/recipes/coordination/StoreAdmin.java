@@ -26,6 +26,8 @@ import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.internal.NamespaceAdmins;
 import io.replistore.api.internal.ProblemCheck;
+import io.replistore.api.internal.job.JobDelays;
+import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.admin.NamespaceSearch;
 import io.replistore.core.recipes.config.ConfigAdmin;
@@ -50,8 +52,7 @@ import java.util.function.UnaryOperator;
 record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
   @Override
   public List<Problem> problems() {
-    Instant now = Instant.ofEpochMilli(scope.sessions().context().ticker().epochMillis());
-    ProblemCheck check = new ProblemCheck(now, revision -> Optional.of(scope.ageOf(revision)));
+    ProblemCheck check = new ProblemCheck(now(), revision -> Optional.of(scope.ageOf(revision)));
     check.quota(store);
     check.recipes(this, "", this::isScheduled);
     // A configuration that was never valid may have no history, so only its view reveals it.
@@ -95,15 +96,33 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
     return isComplete;
   }
 
+  private Instant now() {
+    return Instant.ofEpochMilli(scope.sessions().context().ticker().epochMillis());
+  }
+
   private boolean isScheduled(JobSummary job) {
-    JobScope owners =
-        job.isPartitioned() ? JobScope.group(job.scope(), 1) : JobScope.election(job.scope());
     try {
-      return DeclaredJobs.of(scope.sessions()).contains(scope.store().prefix(), job.id())
-          || !scope.firstKeys(owners.candidates(), 1).isEmpty();
+      return isDeclaredHere(job) || !scope.firstKeys(ownersOf(job).candidates(), 1).isEmpty();
     } catch (RequestException e) {
       return true; // A client may have no access to the candidates.
     }
+  }
+
+  /** The candidates may be there for other jobs. Then none of them has adopted an overdue one. */
+  private boolean isInUse(JobSummary job, Set<Long> tokens) {
+    if (isDeclaredHere(job) || JobDelays.overdueSince(job, now()).isEmpty()) {
+      return isScheduled(job);
+    }
+    return scope.store().kv().stream(ownersOf(job).holds(), RangeOptions::keysOnly)
+        .anyMatch(hold -> tokens.contains(hold.createRevision().value()));
+  }
+
+  private boolean isDeclaredHere(JobSummary job) {
+    return DeclaredJobs.of(scope.sessions()).contains(scope.store().prefix(), job.id());
+  }
+
+  private static JobScope ownersOf(JobSummary job) {
+    return job.isPartitioned() ? JobScope.group(job.scope(), 1) : JobScope.election(job.scope());
   }
 
   @Override
@@ -144,6 +163,11 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
   @Override
   public boolean dismiss(String job, Instant first, Instant last) {
     return new JobAdmin(scope).dismiss(job, first, last);
+  }
+
+  @Override
+  public boolean dismissJob(String job) {
+    return new JobAdmin(scope).dismissJob(job, this::isInUse);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.replistore.core.recipes.job;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
@@ -16,9 +18,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the scheduled jobs, requests reruns from their owners, and dismisses failures. */
+/**
+ * Lists the scheduled jobs, requests reruns from their owners, and dismisses failures and removed
+ * jobs.
+ */
 public record JobAdmin(AdminScope scope) {
   public Page<JobSummary> jobs(PageOptions page) {
     return scope.page(RecipeKind.JOB, page, this::describe);
@@ -46,6 +54,39 @@ public record JobAdmin(AdminScope scope) {
     checkOrder(first, last);
     return scope.logged(
         "dismiss", subject(job, first, last), () -> dismiss(RecipeKind.JOB.keys(job), first, last));
+  }
+
+  /**
+   * Deletes all keys of a job.
+   *
+   * @param isInUse gets the job, and the tokens of the owners that have not released it
+   */
+  public boolean dismissJob(String job, BiPredicate<JobSummary, Set<Long>> isInUse) {
+    return scope.logged("dismiss", "job=" + MessageText.quoted(job), () -> delete(job, isInUse));
+  }
+
+  private boolean delete(String id, BiPredicate<JobSummary, Set<Long>> isInUse) {
+    KeyRange keys = RecipeKind.JOB.keys(id).all();
+    scope.checkWrite("dismiss", keys);
+    List<KeyValue> stored = scope.store().kv().stream(keys).toList();
+    StoredJob job = StoredJob.of(stored.stream());
+    Set<Long> owners =
+        job.records().values().stream()
+            .filter(record -> !record.isReleased())
+            .map(JobRecord::token)
+            .collect(Collectors.toSet());
+    if (job.records().isEmpty()
+        || job.summary(id).filter(found -> !isInUse.test(found, owners)).isEmpty()) {
+      return false;
+    }
+    // An owner that has arrived meanwhile has written its record.
+    return scope
+        .store()
+        .txn()
+        .when(JobKeys.isUnchanged(keys, stored))
+        .then(Op.delete(keys))
+        .commit()
+        .succeeded();
   }
 
   private static void checkOrder(Instant first, Instant last) {

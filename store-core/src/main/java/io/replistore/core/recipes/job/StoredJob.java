@@ -2,11 +2,13 @@ package io.replistore.core.recipes.job;
 
 import io.replistore.api.KeyValue;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.coordination.PartitionGroup;
 import io.replistore.api.internal.job.JobFailures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +43,8 @@ public record StoredJob(
 
   /** Ignores unknown keys and values. The newest owner determines the count. */
   public static StoredJob of(Stream<KeyValue> keys) {
-    Map<Integer, JobRecord> records = new TreeMap<>();
+    Map<Integer, KeyValue> written = new TreeMap<>();
+    Optional<KeyValue> origin = Optional.empty();
     List<RerunRequest> requests = new ArrayList<>();
     List<Dismissal> dismissals = new ArrayList<>();
     for (KeyValue stored : keys.toList()) {
@@ -59,17 +63,30 @@ public record StoredJob(
                 Long.parseLong(key.group("from")),
                 Long.parseLong(key.group("to")),
                 stored.modRevision().value()));
+      } else if (key.group("origin") != null) {
+        origin = Optional.of(stored);
       } else {
-        JobRecord.decode(stored.value())
-            .ifPresent(record -> records.put(Integer.parseInt(key.group("partition")), record));
+        written.put(Integer.parseInt(key.group("partition")), stored);
       }
     }
     requests.sort(Comparator.comparingLong(RerunRequest::revision));
+    long since = origin.map(stored -> stored.modRevision().value()).orElse(0L);
+    Map<Integer, JobRecord> records = new TreeMap<>();
+    written.forEach(
+        (partition, stored) ->
+            JobRecord.decode(stored.value())
+                .filter(record -> stored.modRevision().value() >= since)
+                .ifPresent(record -> records.put(partition, record)));
+    Optional<JobRecord> inherited = origin.map(KeyValue::value).flatMap(JobRecord::decode);
     int count =
-        records.values().stream()
+        Stream.concat(records.values().stream(), inherited.stream())
             .max(Comparator.comparingLong(JobRecord::token))
             .map(JobRecord::partitions)
             .orElse(0);
+    inherited
+        .filter(record -> record.partitions() == count && count <= PartitionGroup.COUNT_MAX)
+        .ifPresent(
+            record -> IntStream.range(0, count).forEach(i -> records.putIfAbsent(i, record)));
     return new StoredJob(count, records, requests, dismissals);
   }
 
@@ -115,6 +132,17 @@ public record StoredJob(
       both.ifPresentOrElse(longer -> merged.set(last, longer), () -> merged.add(span));
     }
     return merged.stream().map(DueTimes::summary).toList();
+  }
+
+  /** The failures of {@code all} that this job's dismissals leave, as those of one partition. */
+  public Failures openFailures(List<JobRecord> all, int crashes) {
+    // Partitions usually fail together, and equal series would displace the others.
+    Map<List<Long>, FailureSeries> series = new LinkedHashMap<>();
+    all.stream()
+        .flatMap(record -> record.failures().except(dismissals))
+        .forEach(one -> series.putIfAbsent(List.of(one.first(), one.step(), one.last()), one));
+    long rerun = all.stream().mapToLong(record -> record.failures().rerun()).max().orElse(0);
+    return new Failures(List.copyOf(series.values()), rerun, false, crashes);
   }
 
   /** Those that cover no failure any more. */
@@ -180,7 +208,8 @@ public record StoredJob(
         .flatMap(entry -> select.apply(entry.getValue()).map(run -> run.summary(entry.getKey())));
   }
 
-  private Optional<Instant> lastSuccess() {
+  /** The oldest of the latest successes of the partitions; empty until each has had one. */
+  public Optional<Instant> lastSuccess() {
     List<Instant> successes =
         records.values().stream().map(JobRecord::lastSuccess).filter(Objects::nonNull).toList();
     return successes.size() < count ? Optional.empty() : successes.stream().reduce(Times::min);

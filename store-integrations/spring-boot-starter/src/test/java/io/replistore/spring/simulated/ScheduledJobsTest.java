@@ -13,6 +13,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.LockKind;
+import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
@@ -20,6 +21,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsProcesses;
+import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.job.ownership.JobRegistry;
 import io.replistore.micrometer.internal.JobMeters;
 import io.replistore.simulator.Simulated;
@@ -372,7 +374,7 @@ class ScheduledJobsTest {
   }
 
   @Test
-  void fullStore_runsEachTickOnceAndReportsItUntilThereIsSpace() {
+  void fullStore_runsAndRecordsEachTickOnce() {
     var first = start("a", Leading.class, MINUTELY, "catch-up=1h");
     var second = start("b", Leading.class, MINUTELY, "catch-up=1h");
     assertThatThrownBy(
@@ -388,6 +390,28 @@ class ScheduledJobsTest {
     sleep(60);
 
     assertThat(instances()).containsExactly("a", "b");
+    assertThat(summary().lastRun().orElseThrow().outcome()).isEqualTo(JobSummary.Outcome.SUCCEEDED);
+    assertThat(summary().nextRun().orElseThrow()).isAfter(Instant.now());
+    assertThat(second.getBean(Jobs.class).problems()).isEmpty();
+  }
+
+  @Test
+  void fullStore_withoutAReserve_runsEachTickOnceAndReportsItUntilThereIsSpace() {
+    part = withDecoratedRecipes(part);
+    failIf(call -> calls.size() == 1);
+    var first = start("a", Leading.class, MINUTELY);
+    var second = start("b", Leading.class, MINUTELY);
+    sleep(60);
+    Instant failed = summary().lastFailure().orElseThrow().due();
+    store.kv().put("fill", "x".repeat(190_000));
+    fillCompletely();
+    sleep(60);
+    first.close();
+    fillCompletely();
+    sleep(60);
+
+    assertThat(instances()).containsExactly("a", "a", "b");
+    assertThat(summary().failures()).extracting(JobSummary.FailedRuns::first).contains(failed);
     assertThat(second.getBean(Jobs.class).problems())
         .singleElement()
         .asString()
@@ -395,6 +419,17 @@ class ScheduledJobsTest {
     store.kv().compact(store.kv().delete(KeyRange.prefix("fill")).revision());
     sleep(20);
     assertThat(second.getBean(Jobs.class).problems()).isEmpty();
+  }
+
+  private static ReplicatedStore withDecoratedRecipes(ReplicatedStore real) {
+    Coordination recipes = real.coordination();
+    Coordination decorated =
+        Proxies.of(Coordination.class, recipes, (call, args) -> Proxies.call(recipes, call, args));
+    return Proxies.of(
+        ReplicatedStore.class,
+        real,
+        (call, args) ->
+            call.getName().equals("coordination") ? decorated : Proxies.call(real, call, args));
   }
 
   private void fillCompletely() {

@@ -87,12 +87,22 @@ final class AdminCommands {
         "the job has no such failed run, or it is being repeated");
   }
 
-  @Command(description = "Gives up the missed and failed runs between two due times.")
+  @Command(
+      description =
+          "Gives up the missed and failed runs between two due times; without times, a removed job.")
   void dismiss(
       @Parameters(paramLabel = "JOB") String job,
-      @Parameters(paramLabel = "FIRST") Instant first,
+      @Parameters(paramLabel = "FIRST", arity = "0..1") @Nullable Instant first,
       @Parameters(paramLabel = "LAST", arity = "0..1") @Nullable Instant last) {
-    operate("dismiss", series(job, first, last), "Dismissed", "the job has no such failed run");
+    if (first == null) {
+      operate(
+          "dismiss",
+          parameter("job", job),
+          "Dismissed",
+          "there is no such job, or a running instance has it");
+    } else {
+      operate("dismiss", series(job, first, last), "Dismissed", "the job has no such failed run");
+    }
   }
 
   private static String series(String job, Instant first, @Nullable Instant last) {

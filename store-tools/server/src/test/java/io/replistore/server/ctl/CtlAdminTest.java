@@ -11,6 +11,7 @@ import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.core.InMemoryStore;
@@ -136,6 +137,21 @@ class CtlAdminTest {
     assertThat(run(1, "release a " + held.token())).contains("--namespace");
     run(0, "--namespace /eu/ release a " + held.token());
     assertThat(run(0, "problems")).isEqualTo("None\n");
+  }
+
+  @Test
+  void removedJob_isDismissed() {
+    ScheduledJob job =
+        store.coordination().schedule("settle", Schedule.every(Duration.ofMinutes(1)), run -> {});
+    clock.advance(Duration.ofMinutes(1));
+    String id = first("jobs", "id");
+    run(1, "dismiss " + id);
+    job.close();
+    clock.advance(Duration.ofMinutes(5));
+
+    run(0, "dismiss " + id);
+
+    assertThat(run(0, "jobs")).doesNotContain("settle");
   }
 
   @Test

@@ -22,6 +22,19 @@ public record JobScope(JobKind kind, String name, int count) {
     };
   }
 
+  /** Contains a key for each hold, created at its token. A candidate's key becomes its hold. */
+  public KeyRange holds() {
+    return switch (kind) {
+      case LEADER -> candidates();
+      case PARTITIONS -> RecipeKind.PARTITIONS.keys(name).inner("owners").all();
+    };
+  }
+
+  /** The group with the name of this election, or the reverse. Only its keys are meaningful. */
+  public JobScope ofOtherKind() {
+    return kind == JobKind.LEADER ? group(name, 1) : election(name);
+  }
+
   /** As a field of a log line. */
   @Override
   public String toString() {

@@ -3,6 +3,7 @@ package io.replistore.core.recipes.job.schedule;
 import io.replistore.core.recipes.job.Times;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /** When the runs of a job are due. Pure functions of their arguments. */
 abstract sealed class Cadence permits CronCadence, IntervalCadence {
@@ -42,6 +43,11 @@ abstract sealed class Cadence permits CronCadence, IntervalCadence {
    * end}.
    */
   abstract NextRun afterDowntime(NextRun plan, Instant end);
+
+  /**
+   * The fixed due times from {@code first} until before {@code end}; only the latest of very many.
+   */
+  abstract List<Instant> ticksBetween(Instant first, Instant end);
 
   /** The run to start {@code now}, which may be long after the time of {@code plan}. */
   abstract NextRun onDue(NextRun plan, Instant now);

@@ -37,7 +37,9 @@ final class CronCadence extends Cadence {
   /** The mean time between ticks. */
   private final Duration period;
 
-  /** The last result of {@link #list}, because all partitions usually miss the same ones. */
+  /**
+   * The last result of {@link #ticksBetween}, because all partitions usually miss the same ones.
+   */
   private volatile Map<List<Instant>, List<Instant>> listed = Map.of();
 
   CronCadence(Ticks ticks, Instant now, Duration catchUp) {
@@ -198,10 +200,11 @@ final class CronCadence extends Cadence {
 
   private NextRun.@Nullable Missed between(Instant first, Instant end) {
     long count = Stream.iterate(first, end::isAfter, this::after).limit(COUNTED_MAX).count();
-    return count == 0 ? null : new NextRun.Missed((int) count, list(first, end));
+    return count == 0 ? null : new NextRun.Missed((int) count, ticksBetween(first, end));
   }
 
-  private List<Instant> list(Instant first, Instant end) {
+  @Override
+  List<Instant> ticksBetween(Instant first, Instant end) {
     List<Instant> known = listed.get(List.of(first, end));
     if (known == null) {
       Deque<Instant> found = new ArrayDeque<>();

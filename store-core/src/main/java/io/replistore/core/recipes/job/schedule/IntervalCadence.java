@@ -5,6 +5,7 @@ import io.replistore.core.recipes.job.LastRun;
 import io.replistore.core.recipes.job.Times;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 
 /** A fixed delay or rate. It has no fixed times, so an overdue run is late but never missed. */
@@ -145,6 +146,11 @@ final class IntervalCadence extends Cadence {
   @Override
   NextRun afterDowntime(NextRun plan, Instant end) {
     return plan;
+  }
+
+  @Override
+  List<Instant> ticksBetween(Instant first, Instant end) {
+    return List.of();
   }
 
   @Override

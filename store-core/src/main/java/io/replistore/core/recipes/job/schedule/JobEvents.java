@@ -26,6 +26,9 @@ public final class JobEvents {
   /** A scheduler also rejects runs while the context closes, which needs no attention. */
   private static final Duration REJECTION_GRACE = Duration.ofMinutes(1);
 
+  /** Two layouts meet in each deployment that changes the partitions. */
+  private static final Duration LAYOUT_GRACE = Duration.ofMinutes(5);
+
   /** What became of a run that was due. */
   public enum Count {
     RAN,
@@ -42,7 +45,9 @@ public final class JobEvents {
   private NextRun.@Nullable Missed unlogged;
   private String missedReason = "";
   private @Nullable Long rejectedSinceNanos;
+  private @Nullable Long waitingSinceNanos;
   private volatile boolean isRejected;
+  private volatile boolean isWaiting;
   private volatile boolean hasEnded;
   private volatile @Nullable String problem;
   private volatile @Nullable String failure;
@@ -63,7 +68,13 @@ public final class JobEvents {
     if (hasEnded) {
       return Optional.of("has ended, because the scheduler's error handler threw");
     }
-    return Stream.of(isRejected ? "is rejected by its scheduler" : null, failure, problem)
+    return Stream.of(
+            isRejected ? "is rejected by its scheduler" : null,
+            isWaiting
+                ? "waits until the instances that schedule it with other partitions have stopped"
+                : null,
+            failure,
+            problem)
         .filter(Objects::nonNull)
         .findFirst();
   }
@@ -114,6 +125,19 @@ public final class JobEvents {
   void onAccepted() {
     rejectedSinceNanos = null;
     isRejected = false;
+  }
+
+  /** Whether this instance has a hold, but the job runs in another {@link Layout}. */
+  void onLayoutTaken(boolean isTaken) {
+    if (!isTaken) {
+      waitingSinceNanos = null;
+      isWaiting = false;
+    } else if (waitingSinceNanos == null) {
+      waitingSinceNanos = host.nanos();
+      log.info("a job waits for the instances that schedule it with other partitions {}", job);
+    } else {
+      isWaiting = host.nanos() - waitingSinceNanos > LAYOUT_GRACE.toNanos();
+    }
   }
 
   void add(Count what) {

@@ -149,6 +149,7 @@ public final class JobStore {
     store().kv().stream(RecipeKind.JOB.all())
         .filter(key -> isAbandoned(key, now) && delete(key))
         .forEach(key -> removed.add(RecipeKind.JOB.nameOf(key.key())));
+    removed.removeAll(declared.keySet()); // They have only lost the records of an earlier layout.
     removed.forEach(
         id ->
             log.info(

@@ -22,9 +22,6 @@ final class PartitionSchedule {
   private volatile JobRecord record;
   private NextRun plan;
 
-  /** The last run according to the store. */
-  private @Nullable LastRun storedRun;
-
   private boolean isDirty;
   private boolean isAdopted;
   private boolean isDispatched;
@@ -67,7 +64,6 @@ final class PartitionSchedule {
     this.since = record.updated();
     this.record = record;
     this.plan = plan;
-    this.storedRun = record.last();
   }
 
   JobRecord record() {
@@ -81,10 +77,6 @@ final class PartitionSchedule {
   /** Whether the next checkpoint must write the record. */
   boolean isDirty() {
     return isDirty;
-  }
-
-  boolean isLastRunStored() {
-    return Objects.equals(storedRun, record.last());
   }
 
   boolean isAdopted() {
@@ -112,10 +104,6 @@ final class PartitionSchedule {
 
   void writeRequested() {
     isDirty = false;
-  }
-
-  void written(JobRecord stored) {
-    storedRun = stored.last();
   }
 
   void writeFailed() {

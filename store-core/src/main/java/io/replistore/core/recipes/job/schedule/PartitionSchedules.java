@@ -33,6 +33,7 @@ final class PartitionSchedules {
   private static final Duration CHECKPOINT_MIN = Duration.ofSeconds(10);
 
   private static final Duration CHECKPOINT_PER_PARTITION = Duration.ofMillis(250);
+  private static final Duration LAYOUT_POLL = Duration.ofSeconds(2);
   private static final Duration CLOCK_JUMP_MIN = Duration.ofSeconds(1);
 
   private final String id;
@@ -44,6 +45,7 @@ final class PartitionSchedules {
   private final InstantSource clock;
   private final JobEvents events;
   private final RecordWriter writer;
+  private final Layout layout;
   private final Runnable onAdopted;
   private final Duration checkpoint;
   private final Instant started;
@@ -69,6 +71,7 @@ final class PartitionSchedules {
     this.clock = clock;
     this.events = events;
     this.writer = new RecordWriter(host, keys, events);
+    this.layout = new Layout(setup, keys, cadence);
     this.onAdopted = onAdopted;
     Duration budget = CHECKPOINT_PER_PARTITION.multipliedBy(ownership.scope().count());
     this.checkpoint = budget.compareTo(CHECKPOINT_MIN) > 0 ? budget : CHECKPOINT_MIN;
@@ -131,6 +134,7 @@ final class PartitionSchedules {
     if (holds.isEmpty()) {
       events.onRecorded();
       events.onAccepted();
+      events.onLayoutTaken(false);
     }
     if (!added.isEmpty() && !isReading && !isSettling) {
       isReading = true;
@@ -157,7 +161,8 @@ final class PartitionSchedules {
     Backoff backoff = RecordWriter.backoff();
     CompletableFuture<?> unused =
         host.retry(
-                () -> CompletableFuture.runAsync(() -> found.read(store), host::offload),
+                () ->
+                    CompletableFuture.supplyAsync(() -> claimAndRead(holds, found), host::offload),
                 cause -> {
                   if (holds.stream().noneMatch(ownership::admits)) {
                     return Optional.empty();
@@ -170,7 +175,26 @@ final class PartitionSchedules {
                   }
                   return isTemporary ? Optional.of(backoff.next()) : Optional.empty();
                 })
-            .whenComplete((none, failure) -> host.post(() -> adopt(holds, found)));
+            .handle((isClaimed, failure) -> failure != null || isClaimed)
+            .thenAccept(mayRun -> host.post(() -> onRead(holds, found, mayRun)));
+  }
+
+  /** Blocks. */
+  private boolean claimAndRead(List<Hold> holds, Predecessors found) {
+    if (!layout.claim(holds.get(0))) {
+      return false;
+    }
+    found.read(store);
+    return true;
+  }
+
+  private void onRead(List<Hold> holds, Predecessors found, boolean mayRun) {
+    events.onLayoutTaken(!mayRun);
+    if (mayRun) {
+      adopt(holds, found);
+    } else {
+      host.after(LAYOUT_POLL, () -> isReading = false);
+    }
   }
 
   private void adopt(List<Hold> holds, Predecessors found) {

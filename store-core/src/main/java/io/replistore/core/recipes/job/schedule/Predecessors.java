@@ -33,6 +33,7 @@ final class Predecessors {
   private final List<Instant> fatalRuns = new ArrayList<>();
 
   private final Instant acquired;
+  private Map<Integer, JobRecord> current = Map.of();
   private boolean isRead;
   private boolean wasSwitchedOffHere;
 
@@ -52,7 +53,8 @@ final class Predecessors {
     store.store().kv().stream(keys.all()).forEach(record -> records.put(record.key(), record));
     seen.values().forEach(owner -> states.computeIfAbsent(owner.name(), store.instances()::read));
     wasSwitchedOffHere = store.instances().wasSwitchedOff(id);
-    for (JobRecord record : StoredJob.of(records.values().stream()).records().values()) {
+    current = StoredJob.of(records.values().stream()).records();
+    for (JobRecord record : current.values()) {
       LastRun last = record.last();
       if (last != null && record.isOutOfAttempts(last.due())) {
         fatalRuns.add(last.due());
@@ -88,7 +90,7 @@ final class Predecessors {
       Instant started,
       Duration sampling,
       Instant now) {
-    JobRecord record = stored(hold).flatMap(key -> JobRecord.decode(key.value())).orElse(null);
+    JobRecord record = current.get(hold.number());
     Duration lag = record == null || record.isReleased() ? Duration.ZERO : sampling;
     OtherOwners.Predecessor other = seen.get(hold.number());
     Instant scheduled = Times.min(started, now);

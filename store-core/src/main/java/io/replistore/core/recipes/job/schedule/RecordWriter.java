@@ -19,12 +19,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the records of one job, each under the guard of its hold. A record that the store rejects
- * does not stop the job. The state belongs to the host's loop.
+ * Writes the records of one job, each under the guard of its hold. They use the reserve above the
+ * quota, because jobs often fail when the store is full. A rejected record does not stop the job.
+ * The state belongs to the host's loop.
  */
 final class RecordWriter {
   /** How long a write is retried. In an outage, the hold is normally lost before. */
@@ -89,7 +88,7 @@ final class RecordWriter {
                   } else {
                     events.onUnrecorded(Futures.cause(failure));
                     partition.writeFailed();
-                    deleteIfOutdated(partition, write);
+                    finish(write, true);
                   }
                 });
   }
@@ -105,13 +104,10 @@ final class RecordWriter {
                 Compare.value(key).isGreaterThan(value))
             .orElse(Op.put(key, value));
     return host.store()
+        .withReserve()
         .async()
         .txn(TxnRequest.when(partition.hold.fenced().guard()).then(Op.nested(unlessSuperseded)))
-        .thenApply(
-            result -> {
-              host.post(() -> partition.written(record));
-              return result.succeeded();
-            });
+        .thenApply(TxnResult::succeeded);
   }
 
   private Optional<Duration> pauseAfter(Throwable cause, PartitionSchedule partition, Write write) {
@@ -120,29 +116,6 @@ final class RecordWriter {
             && isWorthRetrying(cause)
             && host.nanos() - write.sinceNanos() < RETRY_TIMEOUT.toNanos();
     return isRetried ? Optional.of(write.backoff().next()) : Optional.empty();
-  }
-
-  /** The next owner would repeat a run that the record omits. A full store accepts deletes. */
-  private void deleteIfOutdated(PartitionSchedule partition, Write write) {
-    if (partition.isLastRunStored()) {
-      finish(write, true);
-      return;
-    }
-    commit(
-        partition,
-        Op.delete(JobKeys.record(keys, partition.hold.number())),
-        (result, failure) -> finish(write, failure != null || result.succeeded()));
-  }
-
-  private void commit(
-      PartitionSchedule partition, Op op, BiConsumer<TxnResult, @Nullable Throwable> then) {
-    CompletableFuture<?> unused =
-        Futures.of(
-                () ->
-                    host.store()
-                        .async()
-                        .txn(TxnRequest.when(partition.hold.fenced().guard()).then(op)))
-            .whenComplete((result, failure) -> host.post(() -> then.accept(result, failure)));
   }
 
   private void finish(Write write, boolean isHeld) {

@@ -3,11 +3,13 @@ package io.replistore.core.recipes.job.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.JobSummary.Outcome;
+import io.replistore.api.admin.Problem;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.HeldLock;
@@ -17,8 +19,12 @@ import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +46,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -407,6 +414,126 @@ class PlainJobTest {
 
     assertThat(runs).hasSize(6).containsOnly("partition 0", "partition 1");
     assertThat(summary().failures()).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 4", "4, 0", "2, 4", "4, 2"})
+  void partitionsChange_eachTickRunsInOneLayout_andFailuresCarryOver_S13_8(int before, int after) {
+    ScheduledJob old = instance().schedule("j", MINUTELY, failing("a"), o -> o.partitions(before));
+    clock.advance(Duration.ofSeconds(30));
+    instance().schedule("j", MINUTELY, noting("b"), o -> o.partitions(after));
+    clock.advance(Duration.ofSeconds(35));
+
+    old.close();
+    minutes(10);
+
+    assertThat(runs).filteredOn("a1"::equals).hasSize(Math.max(1, before));
+    assertThat(runs).filteredOn("b2"::equals).hasSize(Math.max(1, after));
+    assertThat(runs).doesNotContain("b1", "a2");
+    assertThat(admin.jobs().items()).hasSize(1);
+    assertThat(admin.problems()).extracting(Problem::kind).containsOnly(Problem.Kind.JOB_FAILED);
+
+    admin.rerun(summary().id(), Instant.ofEpochSecond(60));
+    minutes(1);
+    assertThat(runs).filteredOn("b1"::equals).hasSize(Math.max(1, after));
+    assertThat(summary().failures()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 4", "4, 0", "2, 4"})
+  void partitionsChange_duringAStop_theOwedTickRunsInEachPartition(int before, int after) {
+    ScheduledJob old = instance().schedule("j", NIGHTLY, noting("a"), o -> o.partitions(before));
+    minutes(119);
+    old.close();
+    minutes(2);
+
+    instance().schedule("j", NIGHTLY, noting("b"), o -> o.partitions(after));
+    minutes(1);
+
+    assertThat(runs).containsOnly("b120").hasSize(Math.max(1, after));
+  }
+
+  @Test
+  void partitionsDiffer_fromTheStart_oneLayoutRunsAndTheOtherShowsInHealth() {
+    instance().schedule("j", MINUTELY, noting("a"));
+    ScheduledJob other = instance().schedule("j", MINUTELY, noting("b"), o -> o.partitions(2));
+
+    minutes(6);
+
+    assertThat(runs).containsExactly("a1", "a2", "a3", "a4", "a5", "a6");
+    assertThat(problems()).contains("with other partitions");
+    other.close();
+    minutes(1);
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void fullStore_failuresStayListedAndRepeatable_S13_5() {
+    try (ReplicatedStore small =
+        InMemoryStore.create(
+            o -> o.ticker(clock).limits(o.limits().toBuilder().quotaBytes(100_000).build()))) {
+      Admin operator = small.coordination().admin();
+      ScheduledJob job = small.coordination().schedule("j", MINUTELY, failing("a"));
+      minutes(1);
+      for (int bytes : List.of(1_000, 0)) {
+        assertThatThrownBy(
+                () ->
+                    IntStream.range(0, 1_000)
+                        .forEach(i -> small.kv().put("fill" + bytes + "/" + i, "x".repeat(bytes))))
+            .isInstanceOf(NoSpaceException.class);
+      }
+      minutes(1);
+      job.close();
+      minutes(0);
+
+      JobSummary listed = operator.jobs().items().get(0);
+      assertThat(listed.failures()).singleElement().extracting("count").isEqualTo(2L);
+
+      small.kv().compact(small.kv().delete(KeyRange.prefix("fill")).revision());
+      small.coordination().schedule("j", MINUTELY, noting("b"));
+      operator.rerun(listed.id(), Instant.MIN, Instant.MAX);
+      clock.advance(Duration.ofSeconds(30));
+      assertThat(runs).containsExactly("a1", "a2", "b1", "b2");
+    }
+  }
+
+  @Test
+  void dismissJob_onlyOnceNoInstanceHasIt_deletesItsKeys() {
+    ScheduledJob job = instance().schedule("j", MINUTELY, failing("a"));
+    minutes(1);
+    String id = summary().id();
+    assertThat(admin.dismissJob(id)).isFalse();
+    job.close();
+    minutes(5);
+    assertThat(admin.problems()).isNotEmpty();
+
+    assertThat(admin.dismissJob(id)).isTrue();
+
+    assertThat(admin.problems()).isEmpty();
+    assertThat(store.kv().range(KeyRange.prefix("/coordination/job/")).keyValues()).isEmpty();
+    assertThat(admin.dismissJob(id)).isFalse();
+  }
+
+  @Test
+  void dismissJob_itsElectionHasALeader_onlyIfThatHasLeftItOverdue() {
+    Bytes candidate = RecipeKind.ELECTION.keys("e").key("a");
+    long token = store.kv().put(candidate, Bytes.empty()).revision().value();
+    Instant now = Instant.EPOCH;
+    JobRecord first = JobRecord.first(now);
+    Map.of("stuck", first.adopted(token, 1, now), "removed", first.adopted(token - 1, 1, now))
+        .forEach(
+            (name, record) ->
+                store
+                    .kv()
+                    .put(
+                        JobKeys.record(RecipeKind.JOB.keys("election:e:" + name), 0),
+                        record.encode()));
+    assertThat(admin.dismissJob("election:e:removed")).isFalse();
+
+    minutes(2);
+
+    assertThat(admin.dismissJob("election:e:removed")).isTrue();
+    assertThat(admin.dismissJob("election:e:stuck")).isFalse();
   }
 
   @Test

@@ -63,6 +63,15 @@ const dismiss = ({ job, ...series }) => ({
   outcome: isDone => (isDone ? `Dismissed ${runs(series)} of “${label(job.name)}”.` : "Nothing has changed: those runs have been repaired or dismissed."),
 });
 
+const dismissJob = ({ id, name }) => ({
+  name: "dismiss",
+  parameters: { job: id },
+  label: "Dismiss job",
+  question: `Dismiss the job “${label(name)}”?`,
+  effect: "Only for a job that was removed or renamed. Its records are deleted, so its missed and failed runs can no longer be rerun.",
+  outcome: isDone => (isDone ? `Dismissed the job “${label(name)}”.` : "Nothing has changed: a running instance has that job, or it has been dismissed."),
+});
+
 function failures(visit, jobs) {
   const shown = jobs.flatMap(job => job.failures.slice(0, SERIES_MAX).map(series => ({ job, ...series })));
   const rows = table(
@@ -85,7 +94,7 @@ async function list(visit) {
     ["Last success", job => time(job.lastSuccess), "wide"],
     ["Next run", job => (job.condition === "OVERDUE" ? [status("bad", "Overdue"), el("small", {}, "due ", time(job.nextRun))] : nextRun(job))],
     ["Last failure", job => (job.lastFailure ? run(job, job.lastFailure) : note("none"))],
-    ["", job => job.lastFailure && visit.button(rerun(job)), "buttons"],
+    ["", job => [job.lastFailure && visit.button(rerun(job)), " ", job.condition === "OVERDUE" && visit.button(dismissJob(job))], "buttons"],
   );
   const found = await visit.read("jobs");
   return [...visit.paged(found, rows, "No jobs. The application's scheduled jobs are listed here."), ...failures(visit, found.items)];

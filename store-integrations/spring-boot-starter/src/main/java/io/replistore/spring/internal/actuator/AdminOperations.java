@@ -39,7 +39,11 @@ final class AdminOperations {
               "{\"id\": \"ID\", \"due\": \"2026-01-31T03:00:00Z\"}, or for a series "
                   + SERIES_EXAMPLE,
               AdminOperations::rerun),
-          new Route("jobs/dismiss", "id, first, last", SERIES_EXAMPLE, AdminOperations::dismiss),
+          new Route(
+              "jobs/dismiss",
+              "id, first, last",
+              SERIES_EXAMPLE + ", or for a removed job {\"id\": \"ID\"}",
+              AdminOperations::dismiss),
           new Route(
               "dead-letters/redrive",
               "name, kind, ids, limit, prefix, after",
@@ -109,6 +113,15 @@ final class AdminOperations {
 
   private static Map<String, Object> dismiss(Caller caller, Parameters request) {
     String id = request.text("id");
+    if (request.optional("first").isEmpty() && request.optional("last").isEmpty()) {
+      if (!caller.admin().dismissJob(id)) {
+        throw unchanged(
+            "the job '"
+                + id
+                + "' does not exist, or a running instance has it; to dismiss its failed runs, send first and last");
+      }
+      return Map.of("dismissed", true);
+    }
     Instant first = request.time("first");
     Instant last = request.time("last");
     if (!caller.admin().dismiss(id, first, last)) {

@@ -1,0 +1,170 @@
+package io.replistore.core.recipes.job.schedule;
+
+import io.replistore.api.KeyValue;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.core.recipes.job.Failures;
+import io.replistore.core.recipes.job.JobKeys;
+import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
+import io.replistore.core.recipes.job.StoredJob;
+import io.replistore.core.recipes.job.Times;
+import io.replistore.core.recipes.job.ownership.Hold;
+import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.job.ownership.JobScope;
+import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.RecipeKind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a job is divided: not at all, or into so many partitions. The job runs in one layout at a
+ * time, that of its newest owner. When no instance has that layout any more, an owner in another
+ * one merges the records into the job's origin, from which each of its partitions starts.
+ *
+ * <p>A group keeps different counts apart by itself. A plain job's election and its group know
+ * nothing of each other, so each is the other's rival, and waits for it here. Thread-safe.
+ */
+final class Layout {
+  private final JobHost host;
+  private final JobScope scope;
+  private final RecipeKeys keys;
+  private final Cadence cadence;
+
+  /** Null under Spring, where another annotation makes another job. */
+  private final @Nullable Rival rival;
+
+  private record Rival(JobScope scope, RecipeKeys keys) {}
+
+  /** The keys of a job's directory, as of one read. */
+  private record Directory(RecipeKeys keys, List<KeyValue> stored, StoredJob job) {
+    long newestToken() {
+      return job.records().values().stream().mapToLong(JobRecord::token).max().orElse(-1);
+    }
+
+    Compare isUnchanged() {
+      return JobKeys.isUnchanged(keys.all(), stored);
+    }
+  }
+
+  Layout(JobSetup setup, RecipeKeys keys, Cadence cadence) {
+    this.host = setup.ownership().host();
+    this.scope = setup.ownership().scope();
+    this.keys = keys;
+    this.cadence = cadence;
+    JobScope other = scope.ofOtherKind();
+    this.rival =
+        setup.isShared()
+            ? null
+            : new Rival(other, RecipeKind.JOB.keys(JobStore.idOf(other, setup.name())));
+  }
+
+  /** Makes this the job's layout. Returns false while the rival has the job. Blocks. */
+  boolean claim(Hold hold) {
+    if (rival != null) {
+      try {
+        return claimFrom(rival, hold);
+      } catch (NotPermittedException e) {
+        // A client's role may cover only its own layout.
+      }
+    }
+    return claimCount(read(keys), hold);
+  }
+
+  /** A concurrent claim moves data from each read to a later one, so the order matters. */
+  private boolean claimFrom(Rival other, Hold hold) {
+    List<KeyValue> holds = host.store().kv().stream(other.scope().holds()).toList();
+    Directory theirs = read(other.keys());
+    Directory own = read(keys);
+    if (theirs.newestToken() > own.newestToken()) {
+      return holds.isEmpty()
+          && inherit(
+              theirs.job(),
+              hold,
+              List.of(
+                  Compare.notExists(other.scope().candidates()),
+                  theirs.isUnchanged(),
+                  own.isUnchanged()),
+              List.of(Op.delete(other.keys().all())));
+    }
+    if (own.job().records().isEmpty()) {
+      // A new job goes to the oldest hold.
+      long token = hold.fenced().token().value();
+      return holds.stream().allMatch(key -> key.createRevision().value() > token);
+    }
+    return claimCount(own, hold);
+  }
+
+  /** The old records stay, because release 0.6.0 continues from them. */
+  private boolean claimCount(Directory own, Hold hold) {
+    return own.job().records().isEmpty()
+        || own.job().count() == scope.count()
+        || inherit(own.job(), hold, List.of(own.isUnchanged()), List.of());
+  }
+
+  private Directory read(RecipeKeys directory) {
+    List<KeyValue> stored = host.store().kv().stream(directory.all()).toList();
+    return new Directory(directory, stored, StoredJob.of(stored.stream()));
+  }
+
+  private boolean inherit(StoredJob former, Hold hold, List<Compare> conditions, List<Op> cleanup) {
+    List<Compare> guarded = new ArrayList<>(conditions);
+    guarded.add(hold.fenced().guard());
+    List<Op> writes = new ArrayList<>(cleanup);
+    writes.add(Op.put(JobKeys.origin(keys), merged(former, hold).encode()));
+    try {
+      return host.store().withReserve().txn().when(guarded).then(writes).commit().succeeded();
+    } catch (NoSpaceException | NotPermittedException e) {
+      return true; // The job runs without records too, and its first record reports the cause.
+    }
+  }
+
+  /**
+   * The work of an old partition may belong to any new one. So the job continues after the most
+   * advanced partition, and what any partition has failed or omitted is listed for all.
+   */
+  private JobRecord merged(StoredJob former, Hold hold) {
+    Collection<JobRecord> found = former.records().values();
+    List<JobRecord> records =
+        found.stream().allMatch(JobRecord::isUnfinished)
+            ? List.copyOf(found)
+            : found.stream().map(this::withoutCatchUp).toList();
+    JobRecord ahead = Collections.max(records, Comparator.comparing(JobRecord::next));
+    Instant behind = Collections.min(records, Comparator.comparing(JobRecord::next)).next();
+    Failures failures =
+        former
+            .openFailures(records, ahead.failures().crashes())
+            .withMissed(cadence.ticksBetween(behind, ahead.next()), host.name());
+    return new JobRecord(
+        ahead.sequence(),
+        hold.fenced().token().value(),
+        found.stream().allMatch(JobRecord::isReleased),
+        Collections.max(found, Comparator.comparing(JobRecord::updated)).updated(),
+        ahead.next(),
+        ahead.created(),
+        former.lastSuccess().orElse(null),
+        scope.count(),
+        failures,
+        ahead.last());
+  }
+
+  /** Lists an unfinished run as failed. Repeating it would repeat the other partitions too. */
+  private JobRecord withoutCatchUp(JobRecord record) {
+    if (!record.isUnfinished()) {
+      return record;
+    }
+    LastRun last = Objects.requireNonNull(record.last());
+    Instant updated = record.updated();
+    return record
+        .adopted(record.token(), record.partitions(), updated)
+        .withNext(Times.max(record.next(), cadence.following(last.due(), updated)), updated);
+  }
+}
