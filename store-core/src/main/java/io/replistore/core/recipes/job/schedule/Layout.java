@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How a job is divided: not at all, or into so many partitions. The job runs in one layout at a
- * time, that of its newest owner. When no instance has that layout any more, an owner in another
+ * time, that of its latest record. When no instance has that layout any more, an owner in another
  * one merges the records into the job's origin, from which each of its partitions starts.
  *
  * <p>A group keeps different counts apart by itself. A plain job's election and its group know
@@ -46,8 +46,15 @@ final class Layout {
 
   /** The keys of a job's directory, as of one read. */
   private record Directory(RecipeKeys keys, List<KeyValue> stored, StoredJob job) {
-    long newestToken() {
-      return job.records().values().stream().mapToLong(JobRecord::token).max().orElse(-1);
+    /** Tokens would mislead: that of a leader can be older than a group that has come and gone. */
+    long lastRecorded() {
+      return job.records().isEmpty()
+          ? 0
+          : stored.stream()
+              .filter(key -> JobKeys.isRecord(key.key().utf8()))
+              .mapToLong(key -> key.modRevision().value())
+              .max()
+              .orElse(0);
     }
 
     Compare isUnchanged() {
@@ -84,7 +91,7 @@ final class Layout {
     List<KeyValue> holds = host.store().kv().stream(other.scope().holds()).toList();
     Directory theirs = read(other.keys());
     Directory own = read(keys);
-    if (theirs.newestToken() > own.newestToken()) {
+    if (theirs.lastRecorded() > own.lastRecorded()) {
       return holds.isEmpty()
           && inherit(
               theirs.job(),

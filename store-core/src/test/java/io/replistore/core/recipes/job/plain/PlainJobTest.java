@@ -454,6 +454,21 @@ class PlainJobTest {
   }
 
   @Test
+  void partitionsWereRemovedOnAnEarlierRelease_theirStaleRecordsAreIgnored() {
+    ScheduledJob a = instance().schedule("j", MINUTELY, noting("a"), CATCH_UP);
+    minutes(1);
+    JobRecord stale = JobRecord.first(Instant.EPOCH).adopted(1_000_000, 1, Instant.EPOCH);
+    store.kv().put(JobKeys.record(RecipeKind.JOB.keys("group:job:j:j"), 0), stale.encode());
+    minutes(1);
+    a.close();
+
+    instance().schedule("j", MINUTELY, noting("b"), CATCH_UP);
+    minutes(1);
+
+    assertThat(runs).containsExactly("a1", "a2", "b3");
+  }
+
+  @Test
   void partitionsDiffer_fromTheStart_oneLayoutRunsAndTheOtherShowsInHealth() {
     instance().schedule("j", MINUTELY, noting("a"));
     ScheduledJob other = instance().schedule("j", MINUTELY, noting("b"), o -> o.partitions(2));
