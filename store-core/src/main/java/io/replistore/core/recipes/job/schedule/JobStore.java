@@ -47,6 +47,7 @@ public final class JobStore {
   private static final Duration READ_WAIT = Duration.ofMillis(250);
 
   private final JobHost host;
+  private final boolean isPlain;
   private final InstanceStates instances;
 
   /** The number of partitions of each job of this instance, by ID. */
@@ -56,19 +57,24 @@ public final class JobStore {
 
   /** For the jobs of the Spring Boot starter. */
   public JobStore(JobHost host) {
-    this(host, "state");
+    this(host, /* isPlain= */ false);
   }
 
   /** For plain jobs. Their host may have the same name as that of the starter. */
   public static JobStore plain(JobHost host) {
-    return new JobStore(host, "plain");
+    return new JobStore(host, /* isPlain= */ true);
   }
 
-  private JobStore(JobHost host, String instanceKey) {
+  private JobStore(JobHost host, boolean isPlain) {
+    this.isPlain = isPlain;
     this.host = host;
-    this.instances = new InstanceStates(host, instanceKey);
+    this.instances = new InstanceStates(host, isPlain ? "plain" : "state");
     host.declare(declared.keySet());
     host.after(FIRST_SWEEP, () -> host.offload(this::maintain));
+  }
+
+  boolean isPlain() {
+    return isPlain;
   }
 
   RecipeStore store() {

@@ -69,9 +69,9 @@ final class Layout {
     this.cadence = cadence;
     JobScope other = scope.ofOtherKind();
     this.rival =
-        setup.isShared()
-            ? null
-            : new Rival(other, RecipeKind.JOB.keys(JobStore.idOf(other, setup.name())));
+        setup.store().isPlain()
+            ? new Rival(other, RecipeKind.JOB.keys(JobStore.idOf(other, setup.name())))
+            : null;
   }
 
   /** Makes this the job's layout. Returns false while the rival has the job. Blocks. */

@@ -35,6 +35,10 @@ final class Predecessors {
   private final Instant acquired;
   private Map<Integer, JobRecord> current = Map.of();
   private boolean isRead;
+
+  /** Every release with plain jobs records them, even on an instance that has yet to declare it. */
+  private boolean isAlwaysRecorded;
+
   private boolean wasSwitchedOffHere;
 
   Predecessors(
@@ -60,6 +64,7 @@ final class Predecessors {
         fatalRuns.add(last.due());
       }
     }
+    isAlwaysRecorded = store.isPlain();
     isRead = true;
   }
 
@@ -108,6 +113,7 @@ final class Predecessors {
     if (former == null && ownership.others().isEmpty()) {
       from = Takeover.From.STARTUP;
     } else if (other != null
+        && !isAlwaysRecorded
         && (record == null || record.token() < other.token())
         && stateOf(other).recordingUntil() < other.token()) {
       from = Takeover.From.UNRECORDED;

@@ -224,6 +224,23 @@ class PlainJobTest {
   }
 
   @Test
+  void restart_firstOwnerLeavesBeforeItsFirstWrite_losesNoTick_S13_4() {
+    ScheduledJob a = instance().schedule("j", MINUTELY, noting("a"));
+    minutes(1);
+    a.close();
+    minutes(2);
+    Bytes silent = RecipeKind.ELECTION.keys("job:j").key("silent");
+    store.kv().put(silent, Bytes.utf8("silent"));
+    instance().schedule("j", MINUTELY, noting("b"));
+    clock.advance(Duration.ofSeconds(1));
+
+    store.kv().delete(silent);
+    clock.advance(Duration.ofSeconds(1));
+
+    assertThat(runs).containsExactly("a1", "b2", "b3");
+  }
+
+  @Test
   void outage_catchesUpOnTheLatestTickAndShowsTheOthersAsASeries() {
     Session a = instance();
     a.schedule("j", MINUTELY, noting("a"), CATCH_UP);
