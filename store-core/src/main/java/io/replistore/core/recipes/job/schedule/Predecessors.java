@@ -33,7 +33,12 @@ final class Predecessors {
   private final List<Instant> fatalRuns = new ArrayList<>();
 
   private final Instant acquired;
+  private Map<Integer, JobRecord> current = Map.of();
   private boolean isRead;
+
+  /** Every release with plain jobs records them, even on an instance that has yet to declare it. */
+  private boolean isAlwaysRecorded;
+
   private boolean wasSwitchedOffHere;
 
   Predecessors(
@@ -52,12 +57,14 @@ final class Predecessors {
     store.store().kv().stream(keys.all()).forEach(record -> records.put(record.key(), record));
     seen.values().forEach(owner -> states.computeIfAbsent(owner.name(), store.instances()::read));
     wasSwitchedOffHere = store.instances().wasSwitchedOff(id);
-    for (JobRecord record : StoredJob.of(records.values().stream()).records().values()) {
+    current = StoredJob.of(records.values().stream()).records();
+    for (JobRecord record : current.values()) {
       LastRun last = record.last();
       if (last != null && record.isOutOfAttempts(last.due())) {
         fatalRuns.add(last.due());
       }
     }
+    isAlwaysRecorded = store.isPlain();
     isRead = true;
   }
 
@@ -88,7 +95,7 @@ final class Predecessors {
       Instant started,
       Duration sampling,
       Instant now) {
-    JobRecord record = stored(hold).flatMap(key -> JobRecord.decode(key.value())).orElse(null);
+    JobRecord record = current.get(hold.number());
     Duration lag = record == null || record.isReleased() ? Duration.ZERO : sampling;
     OtherOwners.Predecessor other = seen.get(hold.number());
     Instant scheduled = Times.min(started, now);
@@ -108,6 +115,7 @@ final class Predecessors {
     boolean isFirstTenure = former == null && lastToken != hold.fenced().token().value();
     Takeover.From from = Takeover.From.RECORDING;
     if (other != null
+        && !isAlwaysRecorded
         && (record == null || record.token() < other.token())
         && stateOf(other).recordingUntil() < other.token()) {
       from = Takeover.From.UNRECORDED;
