@@ -1,6 +1,7 @@
 package io.replistore.spring.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.JobSummary;
@@ -18,16 +19,20 @@ import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
 import io.replistore.spring.ReplistoreAutoConfiguration;
 import io.replistore.spring.ScheduledRun;
+import io.replistore.spring.internal.actuator.StoreHealth;
+import io.replistore.spring.internal.jobs.Jobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -121,8 +126,10 @@ class InterruptedBeansTest {
   static class Workers {
     @Bean
     @RefreshScope
-    QueueWorker worker(Coordination shared, Calls calls) {
-      return shared.queue("q").worker(claim -> calls.all.add(claim.utf8()));
+    QueueWorker worker(Coordination shared, Calls calls, @Value("${size:1}") int size) {
+      return shared
+          .queue("q")
+          .worker(claim -> calls.all.add(claim.utf8()), o -> o.concurrency(size));
     }
 
     @Bean
@@ -165,10 +172,16 @@ class InterruptedBeansTest {
   /** As the actuator's endpoint does, which involves no stored property. */
   private void refresh(String... properties) {
     TestPropertyValues.of(properties).applyTo(context);
-    context
-        .getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class)
-        .refreshAll();
+    scope().refreshAll();
     sleep(2);
+  }
+
+  private org.springframework.cloud.context.scope.refresh.RefreshScope scope() {
+    return context.getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class);
+  }
+
+  private StoreHealth health() {
+    return new StoreHealth("UP", Map.of()).with(context.getBean(Jobs.class));
   }
 
   private void enqueue(String item) {
@@ -232,6 +245,115 @@ class InterruptedBeansTest {
     refresh();
 
     assertThat(calls.all).containsExactly("elected", "prepared", "elected");
+  }
+
+  static class CallingListener {
+    @Autowired QueueWorker worker;
+
+    @EventListener(RefreshScopeRefreshedEvent.class)
+    void call() {
+      String unused = worker.toString();
+    }
+  }
+
+  @Test
+  void refresh_listenerCallsTheWorker_itFollowsTheContext_andTheNextRefresh() {
+    start(List.of(Workers.class, CallingListener.class));
+    refresh();
+
+    context.stop();
+    enqueue("a");
+    assertThat(calls.all).isEmpty();
+
+    context.start();
+    refresh();
+    enqueue("b");
+    assertThat(calls.all).containsExactly("a", "b");
+  }
+
+  @Test
+  void refresh_listenerCallsTheWorker_neverStartStillApplies() {
+    start(List.of(Workers.class, CallingListener.class), "replistore.worker-start=never");
+
+    refresh();
+
+    enqueue("a");
+    assertThat(calls.all).isEmpty();
+  }
+
+  @Test
+  void refresh_failsAndACallCreatesTheWorker_itIsHealthy_andSurvivesTheNextRefresh() {
+    start(List.of(Workers.class));
+    refresh("size=0");
+
+    TestPropertyValues.of("size=1").applyTo(context);
+    context.getBean("scopedTarget.worker");
+    assertThat(health().status()).isEqualTo("UP");
+
+    context.stop();
+    enqueue("a");
+    assertThat(calls.all).isEmpty();
+    context.start();
+    refresh();
+    enqueue("b");
+    assertThat(calls.all).containsExactly("a", "b");
+  }
+
+  static class FailingListener {
+    @EventListener(RefreshScopeRefreshedEvent.class)
+    void fail() {
+      throw new IllegalStateException("no database");
+    }
+  }
+
+  @Test
+  void refresh_listenerThrows_workContinues_andTheCallerGetsTheException() {
+    start(List.of(Workers.class, Leading.class, FailingListener.class), MINUTELY);
+
+    assertThatThrownBy(this::refresh).hasMessage("no database");
+    assertThatThrownBy(() -> scope().refresh("worker")).hasMessage("no database");
+
+    enqueue("a");
+    sleep(60);
+    assertThat(calls.all).containsExactly("a", "leader1");
+    assertThat(health().status()).isEqualTo("UP");
+  }
+
+  @Test
+  void refresh_listenerThrowsDuringTheStart_allBeansRunAfterIt() {
+    SmartInitializingSingleton early =
+        () -> {
+          context.getBean("scopedTarget.leader");
+          assertThatThrownBy(this::refresh).hasMessage("no database");
+        };
+    context.registerBean(SmartInitializingSingleton.class, () -> early);
+
+    start(List.of(Workers.class, FailingListener.class));
+
+    enqueue("a");
+    assertThat(calls.all).containsExactly("elected", "a");
+  }
+
+  @Test
+  void refresh_cannotCreateBeans_isDegradedUntilTheyAreReplaced() {
+    start(List.of(Workers.class, Leading.class), MINUTELY);
+
+    refresh("size=0", "cron=never");
+    assertThat(health().status()).isEqualTo("DEGRADED");
+    assertThat(health().details().get("jobs").toString())
+        .contains("bean worker ", "bean interruptedBeansTest.Leading ");
+
+    refresh("size=1", MINUTELY);
+    assertThat(health()).isEqualTo(new StoreHealth("UP", Map.of()));
+  }
+
+  /** Spring Cloud finds the scope by its class, to exclude its beans from rebinding. */
+  @Test
+  void registeredScope_keepsItsClass() {
+    start(List.of(Workers.class));
+
+    assertThat(context.getBeanFactory().getRegisteredScope("refresh"))
+        .isInstanceOf(scope().getClass());
   }
 
   @EnableAsync

@@ -39,12 +39,8 @@ record CloudRefresh(ConfigurableApplicationContext context) {
     boolean isComplete = publish(context, names);
     Scope scope = context.getBeanFactory().getRegisteredScope("refresh");
     if (scope != null) {
-      RefreshedWork work = context.getBean(RefreshedWork.class);
-      if (!attempt("the refresh scope", () -> call(scope, "refreshAll"))) {
-        isComplete = false;
-        work.replaceDestroyed(); // A listener that throws keeps the event from the later ones.
-      }
-      isComplete &= work.isComplete();
+      isComplete &= attempt("the refresh scope", () -> call(scope, "refreshAll"));
+      isComplete &= context.getBean(RefreshedWork.class).isComplete();
     }
     return isComplete;
   }

@@ -3,13 +3,18 @@ package io.replistore.spring.internal.config;
 import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.jobs.ScheduledBeans;
 import io.replistore.spring.internal.jobs.WorkerBeans;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
 /**
@@ -20,6 +25,7 @@ import org.springframework.context.event.SmartApplicationListener;
  */
 public final class RefreshedWork
     implements DestructionAwareBeanPostProcessor,
+        InitializingBean,
         SmartApplicationListener,
         SmartInitializingSingleton {
   private static final String EVENT =
@@ -33,11 +39,38 @@ public final class RefreshedWork
   /** The beans that await their replacement, each with what to do once that exists. */
   private final Map<String, Runnable> destroyed = new ConcurrentSkipListMap<>();
 
+  private volatile boolean hasStarted;
+
   public RefreshedWork(ConfigurableApplicationContext context, WorkerBeans workers, Jobs jobs) {
     this.context = context;
     this.workers = workers;
     this.jobs = jobs;
     this.scheduled = new ScheduledBeans(context.getBeanFactory());
+  }
+
+  @Override
+  public void afterPropertiesSet() {
+    new RefreshScopeHooks(context).createWith(this::create);
+    jobs.addProblemSource(this::problems);
+  }
+
+  /** Creates each instance in the refresh scope, whether this class or a caller needs it first. */
+  private Object create(String name, ObjectFactory<?> factory) {
+    Object bean;
+    try {
+      bean = workers.create(name, factory);
+    } catch (RuntimeException e) {
+      if (destroyed.containsKey(name)) {
+        // Spring discards a bean with an invalid schedule, but keeps its valid ones running.
+        scheduled.cancelNamed(name);
+      }
+      throw e;
+    }
+    Runnable onReplaced = destroyed.get(name);
+    if (onReplaced != null) {
+      endReplacement(name, onReplaced);
+    }
+    return bean;
   }
 
   @Override
@@ -59,6 +92,9 @@ public final class RefreshedWork
     if (WorkerBeans.isRefreshScoped(context.getBeanFactory(), name)
         && (workers.hasOpenWork(name) || scheduled.contains(bean))) {
       destroyed.put(name, jobs.beginReplacement(bean));
+      if (hasStarted) {
+        new RefreshScopeHooks(context).onListenerFailure(this::replaceDestroyed);
+      }
     }
     scheduled.cancel(bean);
   }
@@ -72,7 +108,7 @@ public final class RefreshedWork
 
   @Override
   public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-    return type.getName().equals(EVENT);
+    return type.getName().equals(EVENT) || type == ContextRefreshedEvent.class;
   }
 
   /** The caller of a refresh asks for its outcome. */
@@ -81,24 +117,49 @@ public final class RefreshedWork
     return false;
   }
 
+  /** The end of the start also completes a refresh whose listeners have failed during it. */
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
+    if (event instanceof ContextRefreshedEvent started) {
+      if (!context.equals(started.getApplicationContext())) {
+        return;
+      }
+      hasStarted = true;
+    }
     replaceDestroyed();
   }
 
-  void replaceDestroyed() {
+  private void replaceDestroyed() {
     destroyed.forEach(
         (name, onReplaced) -> {
           // A worker without a destroy method is still running.
           if (workers.hasOpenWork(name)
-              || CloudRefresh.attempt(name, () -> workers.recreate(name))) {
-            destroyed.remove(name, onReplaced);
-            onReplaced.run();
-          } else {
-            // Spring discards a bean with an invalid schedule, but keeps its valid ones running.
-            scheduled.cancelNamed(name);
+              || CloudRefresh.attempt(name, () -> context.getBean(name))) {
+            endReplacement(name, onReplaced);
           }
         });
+  }
+
+  private void endReplacement(String name, Runnable onReplaced) {
+    if (destroyed.remove(name, onReplaced)) {
+      onReplaced.run();
+    }
+  }
+
+  private List<String> problems() {
+    return destroyed.keySet().stream()
+        .map(
+            name ->
+                ScopedProxyUtils.isScopedTarget(name)
+                    ? ScopedProxyUtils.getOriginalBeanName(name)
+                    : name)
+        .map(
+            name ->
+                "bean "
+                    + name
+                    + " was destroyed by a refresh and has not been replaced; if the log"
+                    + " has \"cannot refresh beans\", correct the cause and refresh again")
+        .toList();
   }
 
   /** Whether the last refresh has replaced all. Otherwise the next one tries again. */

@@ -32,6 +32,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -59,6 +60,7 @@ public final class Jobs
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final List<Supplier<List<String>>> problemSources = new CopyOnWriteArrayList<>();
   private volatile BooleanSupplier isClosing = () -> true;
 
   /** For the ID of a cancelled job: completes when a successor may take over its records. */
@@ -249,12 +251,19 @@ public final class Jobs
 
   /** What keeps this instance from running or recording its jobs. Never blocks. */
   public List<String> problems() {
-    return Stream.concat(
+    return Stream.of(
             stores.keySet().stream().flatMap(host -> host.fitness().problem().stream()),
             statuses().stream()
                 .flatMap(
-                    job -> job.events().problem().map(text -> job.name() + " " + text).stream()))
+                    job -> job.events().problem().map(text -> job.name() + " " + text).stream()),
+            problemSources.stream().flatMap(source -> source.get().stream()))
+        .flatMap(Function.identity())
         .toList();
+  }
+
+  /** Adds to {@link #problems}. The source must not block. */
+  public void addProblemSource(Supplier<List<String>> source) {
+    problemSources.add(source);
   }
 
   public List<String> electionNames() {

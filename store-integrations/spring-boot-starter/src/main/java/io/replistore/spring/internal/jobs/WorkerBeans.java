@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
@@ -74,14 +75,15 @@ public final class WorkerBeans
   }
 
   /**
-   * Creates the next instance of a scoped bean. Spring calls {@link
+   * Creates an instance of a bean in the refresh scope. Spring calls {@link
    * #postProcessBeforeInstantiation} only for the first.
    */
-  public void recreate(String name) {
-    Creation creation = new Creation(name, /* isWorker= */ find(name).isPresent());
+  public Object create(String name, ObjectFactory<?> factory) {
+    Class<?> type = beans.getType(name, /* allowFactoryBeanInit= */ false);
+    Creation creation = new Creation(name, type != null && isWorker(type));
     creation.outer = ManagedWork.offerTo(creation);
     try {
-      beans.getBean(name);
+      return factory.getObject();
     } finally {
       ManagedWork.offerTo(creation.outer);
     }
