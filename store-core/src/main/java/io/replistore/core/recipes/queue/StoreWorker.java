@@ -72,7 +72,7 @@ final class StoreWorker implements QueueWorker {
     this.handler = handler;
     this.options = options;
     this.consumer = new StoreConsumer(storage);
-    this.pace = new WorkerPace(storage.ticker(), options);
+    this.pace = new WorkerPace(storage.ticker(), options, storage.options().deliveriesMax());
     this.health = new WorkerHealth(storage, options, pace);
     this.place = new Place(storage, /* isOfWorker= */ true);
     this.threads =

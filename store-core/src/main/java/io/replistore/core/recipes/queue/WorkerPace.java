@@ -8,6 +8,7 @@ import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -29,6 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class WorkerPace {
   private static final int REMEMBERED_ITEMS_MAX = 1_000;
 
+  /**
+   * A failure also takes the writes of its claim and its release, which the handler does not see.
+   */
+  private static final Duration WRITES = Duration.ofMillis(100);
+
   /** What the option {@code outage} says about an exception. */
   enum Failure {
     ITEM,
@@ -39,6 +45,7 @@ final class WorkerPace {
 
   private final Ticker ticker;
   private final boolean isDeclared;
+  private final boolean canForgive;
 
   /** The items that have failed since the last success, each with its budget before that. */
   @GuardedBy("this")
@@ -82,9 +89,10 @@ final class WorkerPace {
   @GuardedBy("this")
   private @Nullable Object prober;
 
-  WorkerPace(Ticker ticker, WorkerOptions options) {
+  WorkerPace(Ticker ticker, WorkerOptions options, long deliveriesMax) {
     this.ticker = ticker;
     isDeclared = options.outage().isPresent();
+    canForgive = deliveriesMax > 1;
     pauses = FailureStreak.probes(options.backoffMin(), options.backoffMax());
   }
 
@@ -177,11 +185,13 @@ final class WorkerPace {
     }
     if (item.isNew()) {
       ofNewItems.onFailure(cause);
-      failureNanos = nanos;
+      failureNanos = nanos + WRITES.toNanos();
     }
     return switch (failure) {
       case ITEM -> {
-        pause = null; // The outage may be over. If it is not, its next failure pauses again.
+        // The outage may be over. Finding out with all threads is harmless if failures are
+        // forgiven.
+        pause = canForgive ? null : pause;
         yield false;
       }
       case OUTAGE -> {

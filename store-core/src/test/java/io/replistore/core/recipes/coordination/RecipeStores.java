@@ -5,7 +5,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.StoreStatus;
-import io.replistore.api.coordination.Coordination;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
@@ -21,11 +20,7 @@ public final class RecipeStores {
   public static RecipeStore of(ReplicatedStore store) {
     return Proxy.isProxyClass(store.getClass())
         ? new Intercepted(store)
-        : behind(store.coordination());
-  }
-
-  public static RecipeStore behind(Coordination recipes) {
-    return ((StoreCoordination) recipes).sessions.store();
+        : ((StoreCoordination) store.coordination()).sessions.store();
   }
 
   /** Has no reserve, which would bypass the proxy. */

@@ -577,16 +577,15 @@ class WorkerTest extends ScriptedFixture {
         claim -> {
           begun.add(claim.utf8());
           rejectBad(claim);
-          gate.join();
         };
     workers.add(StoreWorker.start(small, handler, WorkerOptions.DEFAULT.concurrency(3)));
     eventually(() -> begun.size() == 30 && threadsIn("sleep") == 3);
     clock.advance(SECOND);
     eventually(() -> begun.size() > 30 && threadsIn("sleep") == 3);
 
-    add("good0", "good1", "good2");
+    add("good");
 
-    eventually(() -> begun.containsAll(numbered("good", 3)));
+    eventually(() -> begun.contains("good"));
   }
 
   @Test
