@@ -227,6 +227,20 @@ final class JobChecker {
     givenUp.add(new Span(first, last));
   }
 
+  /** A graceful stop has interrupted the run {@code due}, and a new owner has had time to start. */
+  void checkRepeated(Instant due, Instant stopped) {
+    List<Call> calls = byDue.get(due);
+    Call last = calls.get(calls.size() - 1);
+    boolean isOwed =
+        job.catchesUp()
+            && job.hasTicks()
+            && job.tickAfter(due).isAfter(Instant.now())
+            && reruns.stream().noneMatch(span -> span.contains(due));
+    check(
+        !isOwed || last.isSettled || last.start.isAfter(stopped),
+        "13.2: an interrupted run is not repeated: " + calls);
+  }
+
   /** Notes a recorded success. The summary may be stale. */
   void seen(JobSummary summary) {
     summary

@@ -52,13 +52,15 @@ class JobContractTest {
     private final Duration runTimeout;
     private final int faultOneIn;
     private final List<Instance> running = new ArrayList<>();
-    private final List<ThreadedInstance> all = new ArrayList<>();
+    private final List<LossyInstance> all = new ArrayList<>();
     private int partitions;
     private boolean failsEverywhere;
     private boolean isErratic;
-    private @Nullable ThreadedInstance sick;
+    private boolean hangs;
+    private @Nullable Instant hanging;
+    private @Nullable LossyInstance sick;
 
-    private record Instance(ThreadedInstance process, ScheduledJob job) {}
+    private record Instance(LossyInstance process, ScheduledJob job) {}
 
     Campaign(Simulation simulation, ReplicatedStore store) {
       this.simulation = simulation;
@@ -93,6 +95,7 @@ class JobContractTest {
               this::changePartitions,
               this::crash,
               this::stopAll,
+              this::restartDuringRun,
               this::failEverywhere,
               this::fillStore,
               this::operate,
@@ -104,18 +107,18 @@ class JobContractTest {
       }
       verify();
       running.forEach(instance -> instance.job().close());
-      all.forEach(ThreadedInstance::close);
+      all.forEach(LossyInstance::close);
     }
 
     private void start() {
-      ThreadedInstance process = new ThreadedInstance(dice, store, "i" + all.size());
+      LossyInstance process = new LossyInstance(dice, store, "i" + all.size());
       all.add(process);
       process.failOneIn(faultOneIn);
       int count = partitions;
       simulation.note(process.name + " starts with partitions=" + count);
       checker.disturbed();
       ScheduledJob scheduled =
-          process.threaded.schedule(
+          process.recipes.schedule(
               "job",
               job.schedule(),
               run -> handle(process, count, run),
@@ -136,14 +139,14 @@ class JobContractTest {
       checker.disturbed();
     }
 
-    private void handle(ThreadedInstance process, int count, JobRun run)
-        throws InterruptedException {
+    private void handle(LossyInstance process, int count, JobRun run) throws InterruptedException {
       JobChecker.Call call = checker.started(process.name, count, run);
       simulation.note("call " + call);
       boolean fails = failsEverywhere || process == sick || (isErratic && dice.oneIn(6));
       try {
         // The odd nanosecond keeps the end of a call apart from a timeout.
-        Thread.sleep(dice.below(isErratic && dice.oneIn(4) ? 15_000 : 100), 1);
+        hanging = hangs ? run.dueTime() : null;
+        Thread.sleep(hangs ? 7_000 : dice.below(isErratic && dice.oneIn(4) ? 15_000 : 100), 1);
       } catch (InterruptedException e) {
         call.ended(false, false);
         checker.disturbed();
@@ -208,6 +211,27 @@ class JobContractTest {
       }
       while (running.size() < count) {
         start();
+      }
+    }
+
+    /** With {@code catchUp}, the next owner repeats the run, unless a later one is due. */
+    private void restartDuringRun() {
+      hanging = null;
+      hangs = true;
+      for (int left = 40; left > 0 && hanging == null; left--) {
+        pass(1);
+      }
+      hangs = false;
+      Instant due = hanging;
+      int count = running.size();
+      List.copyOf(running).forEach(this::stop);
+      Instant stopped = Instant.now();
+      while (running.size() < count) {
+        start();
+      }
+      if (due != null && faultOneIn == 0 && partitions == 0) {
+        pass(5);
+        checker.checkRepeated(due, stopped);
       }
     }
 

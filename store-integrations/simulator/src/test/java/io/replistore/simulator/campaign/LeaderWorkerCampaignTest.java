@@ -29,12 +29,13 @@ class LeaderWorkerCampaignTest {
   private Duration lastLed = Duration.ZERO;
 
   private final class Instance extends LossyInstance {
-    final boolean isLossy = dice.oneIn(3);
+    boolean isLossy = dice.oneIn(3);
     boolean isSick = dice.oneIn(3);
     LeaderWorker worker;
     @Nullable Leadership running;
     boolean isClosing;
     boolean wasLost;
+    boolean isHung;
     int failures;
     Duration notBefore = Duration.ZERO;
 
@@ -50,6 +51,11 @@ class LeaderWorkerCampaignTest {
       worker = recipes.election("leader").worker(this::lead);
     }
 
+    boolean leads() {
+      Leadership leadership = running;
+      return leadership != null && leadership.isHeld();
+    }
+
     void restart() {
       isClosing = true;
       worker.close();
@@ -60,7 +66,7 @@ class LeaderWorkerCampaignTest {
     private void lead(Leadership leadership) throws InterruptedException {
       check(running == null, "14.1: " + name + " runs two handlers");
       check(
-          instances.stream().noneMatch(other -> other.running != null && !other.isDisconnected()),
+          instances.stream().noneMatch(other -> other.leads()),
           "14.1: " + name + " leads before the previous handler has returned");
       check(leadership.token().value() > lastToken, "14.1: a leadership has a second call");
       check(simulation.elapsed().compareTo(notBefore) >= 0, "14.3: " + name + " skips its pause");
@@ -70,11 +76,13 @@ class LeaderWorkerCampaignTest {
         work(leadership);
       } catch (InterruptedException e) {
         check(isClosing || !leadership.isHeld(), "14.2: " + name + " was interrupted in its term");
-        simulation.sleep(Duration.ofMillis(dice.below(500))); // It cleans up.
+        isHung = !isClosing && dice.oneIn(4);
+        simulation.sleep(Duration.ofMillis(isHung ? 150_000 : dice.below(500))); // It cleans up.
         throw e;
       } finally {
         running = null;
         wasLost = false;
+        isHung = false;
         lastLed = simulation.elapsed();
       }
     }
@@ -99,7 +107,7 @@ class LeaderWorkerCampaignTest {
     void observe() {
       Leadership leadership = running;
       boolean isLost = leadership != null && !leadership.isHeld();
-      check(!(isLost && wasLost), "14.2: " + name + " keeps working after its loss");
+      check(isHung || !(isLost && wasLost), "14.2: " + name + " keeps working after its loss");
       wasLost = isLost;
       boolean isPausing = notBefore.minusSeconds(2).compareTo(simulation.elapsed()) > 0;
       if (failures >= 3 && isPausing && !alarm().contains("keeps failing")) {
@@ -124,10 +132,12 @@ class LeaderWorkerCampaignTest {
       act(dice.pick(instances.stream().filter(one -> !one.isDisconnected()).toList()));
       simulation.sleep(STEP);
       List.copyOf(instances).forEach(Instance::observe);
+      if (instances.stream().anyMatch(Instance::leads)
+          || instances.stream().allMatch(one -> one.isHung || one.isUnreachable())) {
+        lastLed = simulation.elapsed();
+      }
       check(
-          instances.stream().anyMatch(one -> one.running != null)
-              || simulation.elapsed().minus(lastLed).compareTo(VACANCY_MAX) < 0,
-          "14.4: no worker leads");
+          simulation.elapsed().minus(lastLed).compareTo(VACANCY_MAX) < 0, "14.4: no worker leads");
     }
   }
 
@@ -145,12 +155,19 @@ class LeaderWorkerCampaignTest {
       }
       case 2, 3 -> {
         simulation.note(any.name + " restarts its worker");
-        any.restart();
+        if (!any.isHung) {
+          any.restart();
+        }
       }
       case 4 -> {
         simulation.note(any.name + " is disconnected");
         any.disconnect();
         addInstance();
+      }
+      case 5 -> {
+        simulation.note(any.name + " loses its connection");
+        any.isLossy = true;
+        any.loseConnectionFor(Duration.ofSeconds(dice.oneOf(4, 18)));
       }
       default -> {}
     }

@@ -20,6 +20,7 @@ import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.SystemTicker;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -52,12 +53,13 @@ class LossyInstance implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private volatile int faultOneIn;
   private volatile boolean isDisconnected;
+  private volatile Duration unreachableUntil = Duration.ZERO;
 
   LossyInstance(Dice dice, ReplicatedStore shared, String name) {
     this.dice = dice;
     this.name = name;
     RecipeStore store = (RecipeStore) lossy(RecipeStore.class, RecipeStores.of(shared));
-    registry = new SessionRegistry(store, TestContexts.of(threads, ticker));
+    registry = new SessionRegistry(store, TestContexts.threaded(threads, ticker));
     recipes = new Recipes(registry).over(shared, store);
   }
 
@@ -72,6 +74,15 @@ class LossyInstance implements AutoCloseable {
    */
   void disconnect() {
     isDisconnected = true;
+  }
+
+  /** All requests fail for {@code time}. Some of its transactions are applied nevertheless. */
+  void loseConnectionFor(Duration time) {
+    unreachableUntil = dice.simulation().elapsed().plus(time);
+  }
+
+  boolean isUnreachable() {
+    return isDisconnected || dice.simulation().elapsed().compareTo(unreachableUntil) < 0;
   }
 
   boolean isDisconnected() {
@@ -96,8 +107,8 @@ class LossyInstance implements AutoCloseable {
       return method.getName().equals("self") ? MemberId.of(name) : Proxies.call(real, method, args);
     }
     boolean isTxn = real instanceof Txn || method.getName().equals("txn");
-    boolean fails = isTxn && faultOneIn > 0 && dice.oneIn(faultOneIn);
-    if (isDisconnected || (fails && dice.oneIn(3))) {
+    boolean fails = isUnreachable() || (isTxn && faultOneIn > 0 && dice.oneIn(faultOneIn));
+    if (isDisconnected || (fails && (!isTxn || dice.oneIn(3)))) {
       return fail(method, new NoLeaderException());
     }
     if (!fails) {

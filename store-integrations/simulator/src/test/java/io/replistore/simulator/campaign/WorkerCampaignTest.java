@@ -86,6 +86,7 @@ class WorkerCampaignTest {
     int calls;
     boolean isRunning;
     boolean hasSucceeded;
+    boolean hasCrashed;
 
     /** Whether its worker has had every chance to complete it. */
     boolean mustBeCompleted;
@@ -110,7 +111,7 @@ class WorkerCampaignTest {
 
   private final class Instance extends LossyInstance {
     final int concurrency = dice.oneOf(1, 2, 4);
-    final Set<Long> running = new HashSet<>();
+    final Map<Long, Call> running = new LinkedHashMap<>();
     final Set<Item> failedSinceSuccess = new HashSet<>();
     boolean isSick;
     boolean hasSeenOutage;
@@ -203,7 +204,8 @@ class WorkerCampaignTest {
       item.calls++;
       item.isRunning = true;
       item.idleWait = Duration.ZERO;
-      instance.running.add(claim.token().value());
+      instance.running.values().forEach(this::checkBeside);
+      instance.running.put(claim.token().value(), this);
       try {
         work();
       } finally {
@@ -214,6 +216,19 @@ class WorkerCampaignTest {
         item.due = item.failed.plus(BACKOFF_MAX);
         item.mayBeForgiven |= delivery.cost != Cost.CHARGED;
       }
+    }
+
+    /** An item whose first delivery has crashed is suspect if its second one is the last. */
+    private void checkBeside(Call other) {
+      boolean isSuspect =
+          limit == 2 && other.item.hasCrashed && other.item.calls == 2 && other.delivery.count == 2;
+      Duration age = began.minus(other.began);
+      check(
+          !isSuspect
+              || !other.claim.isHeld()
+              || age.compareTo(STEP) < 0
+              || age.compareTo(ITEM_TIMEOUT.minus(STEP)) > 0,
+          "12.3: " + item.name + " starts beside the suspect " + other.item.name);
     }
 
     private void work() throws IOException {
@@ -362,7 +377,14 @@ class WorkerCampaignTest {
         if (hasFaults) {
           simulation.note(any.name + " is disconnected");
           any.disconnect();
+          any.running.values().forEach(call -> call.item.hasCrashed |= call.claim.isHeld());
           addInstance();
+        }
+      }
+      case 7, 8 -> {
+        if (hasFaults) {
+          simulation.note(any.name + " loses its connection");
+          any.loseConnectionFor(Duration.ofSeconds(dice.oneOf(2, 4, 18)));
         }
       }
       case 5, 6 -> add(dice.pick(kinds), 3 + dice.below(4));
@@ -392,8 +414,10 @@ class WorkerCampaignTest {
     for (KeyValue claim :
         store.kv().range(KeyRange.prefix("/coordination/queue/work/claim/")).keyValues()) {
       long token = claim.createRevision().value();
-      if (instances.stream()
-          .noneMatch(one -> !one.isDisconnected() && one.running.contains(token))) {
+      if (instances.stream().anyMatch(one -> !one.isDisconnected() && one.isUnreachable())) {
+        orphans.clear(); // Its retries cannot succeed yet.
+      } else if (instances.stream()
+          .noneMatch(one -> !one.isDisconnected() && one.running.containsKey(token))) {
         Duration age = now.minus(orphans.computeIfAbsent(token, first -> now));
         check(
             age.compareTo(hasFaults ? ORPHAN_MAX : STEP) <= 0,
