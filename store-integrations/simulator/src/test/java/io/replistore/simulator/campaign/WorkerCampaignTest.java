@@ -121,6 +121,8 @@ class WorkerCampaignTest {
     /** When the latest call began that has succeeded. */
     Duration lastSuccess = Duration.ofSeconds(-1);
 
+    Duration lastSuccessEnd = lastSuccess;
+
     @Nullable Run run;
 
     Instance() {
@@ -271,6 +273,7 @@ class WorkerCampaignTest {
       item.hasSucceeded = true;
       item.mustBeCompleted = !hasFaults && !run.isClosing;
       instance.lastSuccess = max(instance.lastSuccess, began);
+      instance.lastSuccessEnd = simulation.elapsed();
       instance.failedSinceSuccess.clear();
       instance.hasSeenOutage = false;
       instance.hasFailedSlowly = false;
@@ -316,7 +319,9 @@ class WorkerCampaignTest {
     }
 
     private void onFailure() {
-      if (run.equals(instance.run)) {
+      // The worker may learn of a concurrent success only after this failure.
+      boolean followsSuccess = simulation.elapsed().minus(instance.lastSuccessEnd).toMillis() > 10;
+      if (run.equals(instance.run) && followsSuccess) {
         instance.failedSinceSuccess.add(item);
       }
     }
