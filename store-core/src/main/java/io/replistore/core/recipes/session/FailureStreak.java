@@ -27,9 +27,19 @@ public final class FailureStreak {
   private int count;
   private String cause = "";
 
-  /** The times between the trials of an owner that keeps failing. */
+  /** The times between the trials of a leader worker, or of the owner of a partition. */
   public static Backoff trials() {
     return new Backoff(Duration.ofSeconds(2), PAUSE_MAX);
+  }
+
+  /**
+   * The times between the hand-overs of a job that fails everywhere. They are longer if the job
+   * {@code sharesItsElection}, because each hand-over then interrupts other work.
+   */
+  public static Backoff handOvers(boolean sharesItsElection) {
+    return sharesItsElection
+        ? new Backoff(Duration.ofMinutes(30), Duration.ofDays(1))
+        : new Backoff(PAUSE_MAX, Duration.ofMinutes(15));
   }
 
   /** The times between the probes of a queue worker, within the backoff of its items. */

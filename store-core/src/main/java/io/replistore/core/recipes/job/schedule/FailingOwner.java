@@ -52,10 +52,7 @@ final class FailingOwner {
   FailingOwner(JobSetup setup, Duration period, JobEvents events) {
     this.host = setup.ownership().host();
     this.events = events;
-    this.trials =
-        setup.isShared()
-            ? new Backoff(Duration.ofMinutes(30), Duration.ofDays(1))
-            : new Backoff(FailureStreak.PAUSE_MAX, Duration.ofMinutes(15));
+    this.trials = FailureStreak.handOvers(setup.isShared());
     boolean isLeader = setup.ownership().scope().kind() == JobKind.LEADER;
     this.period = period;
     this.partitionRecords = isLeader ? null : RecipeKind.JOB.keys(setup.id());
