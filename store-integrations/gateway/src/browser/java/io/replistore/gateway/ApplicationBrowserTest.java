@@ -265,6 +265,17 @@ class ApplicationBrowserTest {
   }
 
   @Test
+  void removedJob_isDismissed() {
+    open(InMemoryStore.create(), GatewayConfig.Builder::consoleOperations);
+    shop.job("Billing.settle", Outcome.SUCCEEDED, Duration.ofHours(2));
+
+    go("jobs/", "Overdue");
+    operate("tbody", "Dismiss job", "Dismissed the job");
+
+    awaitText("main", "No jobs");
+  }
+
+  @Test
   void overview_reportsOverdueJobs_unownedPartitions_andWhatItHasNotChecked() {
     var group = new PartitionGroupStatus("orders", 4, 1, List.of());
     ReplicatedStore store = InMemoryStore.create();
