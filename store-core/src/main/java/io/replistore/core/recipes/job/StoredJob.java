@@ -99,6 +99,20 @@ public record StoredJob(
         .anyMatch(failures -> (isOpen && failures.awaits(request)) || failures.isRunning(request));
   }
 
+  /** The requests that a partition has yet to start, oldest first. */
+  public List<RerunRequest> awaitedRequests() {
+    return requests.stream()
+        .filter(this::isPending)
+        .filter(
+            request -> records.values().stream().anyMatch(one -> one.failures().awaits(request)))
+        .toList();
+  }
+
+  public boolean hasOpenFailures(int partition) {
+    JobRecord record = records.get(partition);
+    return record != null && record.failures().except(dismissals).findAny().isPresent();
+  }
+
   /** The failures of all partitions that are neither repaired nor dismissed. */
   private Stream<FailureSeries> openSeries() {
     return records.values().stream().flatMap(record -> record.failures().except(dismissals));
@@ -141,7 +155,10 @@ public record StoredJob(
     all.stream()
         .flatMap(record -> record.failures().except(dismissals))
         .forEach(one -> series.putIfAbsent(List.of(one.first(), one.step(), one.last()), one));
-    long rerun = all.stream().mapToLong(record -> record.failures().rerun()).max().orElse(0);
+    long started = all.stream().mapToLong(record -> record.failures().rerun()).max().orElse(0);
+    // A request that only some partitions have started is still owed.
+    long rerun =
+        awaitedRequests().stream().mapToLong(one -> one.revision() - 1).reduce(started, Math::min);
     return new Failures(List.copyOf(series.values()), rerun, false, crashes);
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
@@ -22,6 +23,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.job.ownership.JobRegistry;
 import io.replistore.micrometer.internal.JobMeters;
 import io.replistore.simulator.Simulated;
@@ -396,7 +398,47 @@ class ScheduledJobsTest {
   }
 
   @Test
-  void fullStore_withoutAReserve_runsEachTickOnceAndReportsItUntilThereIsSpace() {
+  void fullStore_withoutAReserve_catchUpRepeatsNoTick() {
+    part = withDecoratedRecipes(part);
+    var first = start("a", Leading.class, MINUTELY, "catch-up=1h");
+    start("b", Leading.class, MINUTELY, "catch-up=1h");
+    sleep(60);
+    store.kv().put("fill", "x".repeat(190_000));
+    fillCompletely();
+    sleep(60);
+    first.close();
+    fillCompletely();
+    sleep(60);
+
+    assertThat(instances()).containsExactly("a", "a", "b");
+  }
+
+  @Test
+  void fullStore_withoutAReserve_afterAHandOver_repeatsNoTick() {
+    part = withDecoratedRecipes(part);
+    var first = start("a", Leading.class, MINUTELY);
+    sleep(60);
+    var second = start("b", Leading.class, MINUTELY);
+    start("c", Leading.class, MINUTELY);
+    Bytes record = part.kv().stream(KeyRange.prefix("/coordination/job/")).toList().get(0).key();
+    first.close();
+    sleep(1);
+    // As if the store had already been full when b took over.
+    JobRecord adopted = JobRecord.decode(part.kv().get(record).value()).orElseThrow();
+    Instant then = adopted.updated();
+    part.kv().put(record, adopted.adopted(1, 1, then).released(then).encode());
+    store.kv().put("fill", "x".repeat(190_000));
+    fillCompletely();
+    sleep(60);
+    second.close();
+    fillCompletely();
+    sleep(59);
+
+    assertThat(instances()).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void fullStore_withoutAReserve_keepsOpenFailuresAndReportsItUntilThereIsSpace() {
     part = withDecoratedRecipes(part);
     failIf(call -> calls.size() == 1);
     var first = start("a", Leading.class, MINUTELY);

@@ -22,6 +22,14 @@ final class PartitionSchedule {
   private volatile JobRecord record;
   private NextRun plan;
 
+  /** The last run that the store is known to have. */
+  private @Nullable LastRun storedRun;
+
+  private long writes;
+
+  /** The value of {@link #writes} when the stored record was last deleted or kept as outdated. */
+  private long outdatedAt = -1;
+
   private boolean isDirty;
   private boolean isAdopted;
   private boolean isDispatched;
@@ -63,6 +71,7 @@ final class PartitionSchedule {
     this.foundRevision = foundRevision;
     this.since = record.updated();
     this.record = record;
+    this.storedRun = record.last();
     this.plan = plan;
   }
 
@@ -104,6 +113,25 @@ final class PartitionSchedule {
 
   void writeRequested() {
     isDirty = false;
+  }
+
+  void written(JobRecord stored) {
+    storedRun = stored.last();
+    writes++;
+  }
+
+  /** How many records the store has accepted. */
+  long writes() {
+    return writes;
+  }
+
+  /** Whether the stored record omits a run, and has yet to be considered for deletion. */
+  boolean isOutdatedInStore() {
+    return outdatedAt != writes && !Objects.equals(storedRun, record.last());
+  }
+
+  void outdatedHandled(long writesBefore) {
+    outdatedAt = writesBefore;
   }
 
   void writeFailed() {

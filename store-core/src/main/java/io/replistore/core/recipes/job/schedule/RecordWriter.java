@@ -39,6 +39,7 @@ final class RecordWriter {
   private final RecipeKeys keys;
   private final JobEvents events;
   private final Map<PartitionSchedule, Write> waiting = new LinkedHashMap<>();
+  private final OutdatedRecords outdated;
   private int inFlight;
 
   RecordWriter(JobHost host, RecipeKeys keys, JobEvents events) {
@@ -46,6 +47,7 @@ final class RecordWriter {
 
     this.keys = keys;
     this.events = events;
+    this.outdated = new OutdatedRecords(host, keys);
   }
 
   /** Shorter than the default, because a run or a hand-over waits for the request. */
@@ -76,11 +78,13 @@ final class RecordWriter {
   }
 
   private void send(PartitionSchedule partition, Write write) {
+    JobRecord sent = partition.record(); // A retry may send a later one.
     CompletableFuture<?> unused =
         host.retry(() -> put(partition), cause -> pauseAfter(cause, partition, write))
             .whenComplete(
                 (isHeld, failure) -> {
                   if (failure == null) {
+                    partition.written(sent);
                     events.onRecorded();
                     finish(write, isHeld);
                   } else if (!partition.hold.isHeld()) {
@@ -88,8 +92,26 @@ final class RecordWriter {
                   } else {
                     events.onUnrecorded(Futures.cause(failure));
                     partition.writeFailed();
-                    finish(write, true);
+                    deleteIfOutdated(partition, write);
                   }
+                });
+  }
+
+  private void deleteIfOutdated(PartitionSchedule partition, Write write) {
+    if (!partition.isOutdatedInStore()) {
+      finish(write, true);
+      return;
+    }
+    long writes = partition.writes();
+    CompletableFuture<?> unused =
+        outdated
+            .delete(partition.hold, partition.record())
+            .thenAccept(
+                isDone -> {
+                  if (isDone) {
+                    partition.outdatedHandled(writes);
+                  }
+                  finish(write, partition.hold.isHeld());
                 });
   }
 

@@ -81,6 +81,22 @@ class JobStoreTest {
     assertThat(store.kv().get(JobKeys.record(own, 0)).value()).isEqualTo(later.encode());
   }
 
+  @Test
+  void outdatedRecord_isDeletedWithWhatWouldReplaceIt() {
+    Hold hold = new Hold(0, store.coordination().lock("l").lock(Duration.ofSeconds(5)));
+    JobRecord record = JobRecord.first(now);
+    put(own, 1, 0);
+    store.kv().put(JobKeys.origin(own), record.encode());
+    store.kv().put(JobKeys.record(own, 0), record.encode());
+    OutdatedRecords outdated = new OutdatedRecords(host, own);
+
+    CompletableFuture.completedFuture(record.released(now))
+        .thenComposeAsync(rejected -> outdated.delete(hold, rejected), host::post)
+        .join();
+
+    assertThat(store.kv().stream(own.all())).isEmpty();
+  }
+
   private boolean write(PartitionSchedule partition, JobRecord record) {
     partition.changed(record);
     RecordWriter writer =
