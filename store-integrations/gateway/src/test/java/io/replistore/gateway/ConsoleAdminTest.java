@@ -61,7 +61,8 @@ class ConsoleAdminTest {
   @Test
   void operations_byDefault_areOff() throws Exception {
     open(GatewayConfig.Builder::console);
-    for (String name : List.of("release", "rerun", "dismiss", "redrive", "discard", "revert")) {
+    for (String name :
+        List.of("release", "rerun", "dismiss", "dismiss-job", "redrive", "discard", "revert")) {
       assertResponse(served.post("/console/" + name, "", OWN_PAGE), 403, "--console-operations");
     }
     assertThat(view("jobs")).contains("\"hasOperations\":false");
@@ -111,7 +112,8 @@ class ConsoleAdminTest {
     assertResponse(served.post(dismiss, "", as(root)), 200, "\"result\":false");
     assertThat(view("jobs", as(root))).contains("\"failures\":[]", "HEALTHY");
 
-    String dismissJob = "/console/dismiss" + job;
+    assertResponse(served.post("/console/dismiss" + job, "", as(root)), 400, "first");
+    String dismissJob = "/console/dismiss-job" + job;
     assertResponse(
         served.post(dismissJob, "", as(Login.of(served.channel(), "u", "p"))),
         403,

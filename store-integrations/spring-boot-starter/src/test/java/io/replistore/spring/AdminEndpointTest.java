@@ -131,6 +131,7 @@ class AdminEndpointTest {
                       "elections/release",
                       "jobs/rerun",
                       "jobs/dismiss",
+                      "jobs/dismiss-job",
                       "dead-letters/redrive",
                       "dead-letters/discard",
                       "configurations/revert")) {
@@ -230,8 +231,9 @@ class AdminEndpointTest {
           assertThat(attention(context)).doesNotContain("settle");
 
           post(context, 400, "jobs/dismiss", Map.of("id", id, "first", first));
-          post(context, 200, "jobs/dismiss", Map.of("id", id));
-          post(context, 409, "jobs/dismiss", Map.of("id", id));
+          post(context, 400, "jobs/dismiss", Map.of("id", id));
+          post(context, 200, "jobs/dismiss-job", Map.of("id", id));
+          post(context, 409, "jobs/dismiss-job", Map.of("id", id));
           assertThat(get(context, 200, "jobs", Map.of()).get("items")).isEmpty();
         });
   }

@@ -58,7 +58,10 @@ public final class AdminPages {
               (admin, q) ->
                   admin.release(q.lockKind(), q.text("name"), new FencingToken(q.number("token")))),
           entry("rerun", AdminPages::rerun),
-          entry("dismiss", AdminPages::dismiss),
+          entry(
+              "dismiss",
+              (admin, q) -> admin.dismiss(q.text("job"), q.time("first"), q.time("last"))),
+          entry("dismiss-job", (admin, q) -> admin.dismissJob(q.text("job"))),
           entry(
               "redrive", (admin, q) -> admin.redrive(q.queueKind(), q.text("name"), q.texts("id"))),
           entry(
@@ -96,14 +99,6 @@ public final class AdminPages {
       return admin.rerun(job, query.time("due"));
     }
     return admin.rerun(job, query.time("first"), query.time("last"));
-  }
-
-  private static Object dismiss(Admin admin, ConsoleQuery query) {
-    String job = query.text("job");
-    if (!query.has("first") && !query.has("last")) {
-      return admin.dismissJob(job);
-    }
-    return admin.dismiss(job, query.time("first"), query.time("last"));
   }
 
   private static Object values(Admin admin, ConsoleQuery query) {

@@ -87,22 +87,21 @@ final class AdminCommands {
         "the job has no such failed run, or it is being repeated");
   }
 
-  @Command(
-      description =
-          "Gives up the missed and failed runs between two due times; without times, a removed job.")
+  @Command(description = "Gives up the missed and failed runs between two due times.")
   void dismiss(
       @Parameters(paramLabel = "JOB") String job,
-      @Parameters(paramLabel = "FIRST", arity = "0..1") @Nullable Instant first,
+      @Parameters(paramLabel = "FIRST") Instant first,
       @Parameters(paramLabel = "LAST", arity = "0..1") @Nullable Instant last) {
-    if (first == null) {
-      operate(
-          "dismiss",
-          parameter("job", job),
-          "Dismissed",
-          "there is no such job, or a running instance has it");
-    } else {
-      operate("dismiss", series(job, first, last), "Dismissed", "the job has no such failed run");
-    }
+    operate("dismiss", series(job, first, last), "Dismissed", "the job has no such failed run");
+  }
+
+  @Command(name = "dismiss-job", description = "Deletes the records of a removed job.")
+  void dismissJob(@Parameters(paramLabel = "JOB") String job) {
+    operate(
+        "dismiss-job",
+        parameter("job", job),
+        "Dismissed",
+        "there is no such job, or a running instance has it");
   }
 
   private static String series(String job, Instant first, @Nullable Instant last) {

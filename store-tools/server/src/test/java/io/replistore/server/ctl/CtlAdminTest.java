@@ -145,11 +145,12 @@ class CtlAdminTest {
         store.coordination().schedule("settle", Schedule.every(Duration.ofMinutes(1)), run -> {});
     clock.advance(Duration.ofMinutes(1));
     String id = first("jobs", "id");
-    run(1, "dismiss " + id);
+    run(1, "dismiss-job " + id);
     job.close();
     clock.advance(Duration.ofMinutes(5));
 
-    run(0, "dismiss " + id);
+    assertThat(run(1, "dismiss " + id)).contains("FIRST");
+    run(0, "dismiss-job " + id);
 
     assertThat(run(0, "jobs")).doesNotContain("settle");
   }

@@ -64,7 +64,7 @@ const dismiss = ({ job, ...series }) => ({
 });
 
 const dismissJob = ({ id, name }) => ({
-  name: "dismiss",
+  name: "dismiss-job",
   parameters: { job: id },
   label: "Dismiss job",
   question: `Dismiss the job “${label(name)}”?`,

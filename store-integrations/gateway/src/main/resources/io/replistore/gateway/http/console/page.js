@@ -7,7 +7,7 @@ import { el, link } from "./text.js";
 import { empty, label, withQuery } from "./widgets.js";
 
 const EVERY_MILLIS = 5_000;
-const DESTRUCTIVE = ["discard", "dismiss", "erase-history"];
+const DESTRUCTIVE = ["discard", "dismiss", "dismiss-job", "erase-history"];
 const OFF = "Operations are off. Enable them with --console-operations, replistore.gateway.console-operations or consoleOperations().";
 
 /**

@@ -39,11 +39,8 @@ final class AdminOperations {
               "{\"id\": \"ID\", \"due\": \"2026-01-31T03:00:00Z\"}, or for a series "
                   + SERIES_EXAMPLE,
               AdminOperations::rerun),
-          new Route(
-              "jobs/dismiss",
-              "id, first, last",
-              SERIES_EXAMPLE + ", or for a removed job {\"id\": \"ID\"}",
-              AdminOperations::dismiss),
+          new Route("jobs/dismiss", "id, first, last", SERIES_EXAMPLE, AdminOperations::dismiss),
+          new Route("jobs/dismiss-job", "id", "{\"id\": \"ID\"}", AdminOperations::dismissJob),
           new Route(
               "dead-letters/redrive",
               "name, kind, ids, limit, prefix, after",
@@ -111,17 +108,16 @@ final class AdminOperations {
     return new Fields().put("requested", true).put("runs", runs).toMap();
   }
 
+  private static Map<String, Object> dismissJob(Caller caller, Parameters request) {
+    String id = request.text("id");
+    if (!caller.admin().dismissJob(id)) {
+      throw unchanged("the job '" + id + "' does not exist, or a running instance has it");
+    }
+    return Map.of("dismissed", true);
+  }
+
   private static Map<String, Object> dismiss(Caller caller, Parameters request) {
     String id = request.text("id");
-    if (request.optional("first").isEmpty() && request.optional("last").isEmpty()) {
-      if (!caller.admin().dismissJob(id)) {
-        throw unchanged(
-            "the job '"
-                + id
-                + "' does not exist, or a running instance has it; to dismiss its failed runs, send first and last");
-      }
-      return Map.of("dismissed", true);
-    }
     Instant first = request.time("first");
     Instant last = request.time("last");
     if (!caller.admin().dismiss(id, first, last)) {
