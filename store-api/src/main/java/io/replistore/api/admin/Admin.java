@@ -160,10 +160,21 @@ public interface Admin {
    * then omit the job. If it is scheduled again, it starts as a new job, so do not dismiss one
    * whose instances are merely down.
    *
-   * <p>A job that shares its election or group with other jobs can be dismissed once it is overdue.
+   * <p>A job is in use, and is not deleted, if this instance schedules it, or if:
+   *
+   * <ul>
+   *   <li>it is a plain job, and its election or group has a candidate or a member;
+   *   <li>it is a Spring job, its election or group has one, and the job is either not overdue or
+   *       has been adopted by a current owner;
+   *   <li>it is a Spring job that a running instance has recorded as disabled or paused. An
+   *       instance that has crashed counts as running for up to 3 days, and one that has never had
+   *       an enabled job records nothing.
+   * </ul>
+   *
+   * <p>So an overdue Spring job is deleted if only other instances have it, and none owns it.
    *
    * @param job a {@link JobSummary#id}
-   * @return false if there is no such job, or a running instance has it; nothing has changed
+   * @return false if there is no such job, or it is in use; nothing has changed
    * @since 0.7.0
    */
   default boolean dismissJob(String job) {

@@ -33,8 +33,10 @@ import io.replistore.core.recipes.admin.NamespaceSearch;
 import io.replistore.core.recipes.config.ConfigAdmin;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.job.JobAdmin;
+import io.replistore.core.recipes.job.JobKeys;
 import io.replistore.core.recipes.job.ownership.DeclaredJobs;
 import io.replistore.core.recipes.job.ownership.JobScope;
+import io.replistore.core.recipes.job.schedule.InstanceStates;
 import io.replistore.core.recipes.lock.LockAdmin;
 import io.replistore.core.recipes.partition.PartitionAdmin;
 import io.replistore.core.recipes.queue.QueueAdmin;
@@ -108,8 +110,23 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
     }
   }
 
-  /** The candidates may be there for other jobs. Then none of them has adopted an overdue one. */
+  /**
+   * Under Spring, the candidates may be there for other jobs. Then none of them has adopted an
+   * overdue one.
+   */
   private boolean isInUse(JobSummary job, Set<Long> tokens) {
+    if (JobKeys.isPlain(job)) {
+      return isDeclaredHere(job)
+          || !scope
+              .store()
+              .kv()
+              .range(ownersOf(job).candidates(), o -> o.limit(1))
+              .keyValues()
+              .isEmpty();
+    }
+    if (InstanceStates.isSwitchedOffOnAny(scope.store(), job.id(), now())) {
+      return true;
+    }
     if (isDeclaredHere(job) || JobDelays.overdueSince(job, now()).isEmpty()) {
       return isScheduled(job);
     }

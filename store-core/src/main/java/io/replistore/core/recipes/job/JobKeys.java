@@ -3,6 +3,7 @@ package io.replistore.core.recipes.job;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
+import io.replistore.api.admin.JobSummary;
 import io.replistore.api.kv.Compare;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.RecipeKind;
@@ -43,6 +44,13 @@ public final class JobKeys {
     return (isPartitioned ? "group:" : "election:") + scope + ":" + name;
   }
 
+  /** Whether {@code job} has the election or group of a plain job, which no other job shares. */
+  public static boolean isPlain(JobSummary job) {
+    String scope = job.scope();
+    return scope.startsWith("job:")
+        && scope.substring("job:".length()).replace(':', '_').equals(job.name());
+  }
+
   public static Bytes record(RecipeKeys job, int partition) {
     return job.key(String.format(Locale.ROOT, "%05d", partition));
   }
@@ -65,7 +73,7 @@ public final class JobKeys {
     return job.inner("rerun");
   }
 
-  static Bytes request(RecipeKeys job, Instant due) {
+  public static Bytes request(RecipeKeys job, Instant due) {
     return requests(job).key(Times.text(due));
   }
 

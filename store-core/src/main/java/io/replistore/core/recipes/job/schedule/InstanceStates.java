@@ -7,6 +7,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKind;
 import java.net.URLEncoder;
@@ -72,6 +73,10 @@ public final class InstanceStates {
       return switchedOff.contains(encoded(id));
     }
 
+    boolean isRunning() {
+      return recordingUntil == Long.MAX_VALUE;
+    }
+
     boolean isGone(Instant now) {
       return written.isBefore(now.minus(RETENTION));
     }
@@ -123,6 +128,13 @@ public final class InstanceStates {
     boolean isStored = read(host.name()).isSwitchedOff(id);
     Objects.requireNonNull(lastWrite.get()).join();
     return isStored || everSwitchedOff.contains(encoded(id));
+  }
+
+  /** Whether an instance that has not declared its stop has the job disabled or paused. Blocks. */
+  public static boolean isSwitchedOffOnAny(RecipeStore store, String id, Instant now) {
+    return store.kv().stream(RecipeKind.JOB_INSTANCE.all())
+        .map(State::of)
+        .anyMatch(state -> state.isRunning() && !state.isGone(now) && state.isSwitchedOff(id));
   }
 
   /** Blocks. */
