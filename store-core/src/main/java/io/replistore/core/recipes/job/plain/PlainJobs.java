@@ -121,10 +121,15 @@ public final class PlainJobs {
             JobThreads.of(sessions.context()),
             ElectionEvents.NONE,
             JobHost.undecidedWaitFor(sessions.registry().defaults().ttl()));
-    Instance added =
-        new Instance(sessions, host, JobStore.plain(host), new HashSet<>(Set.of(name)));
+    JobStore store = JobStore.plain(host, id -> isDeclared(sessions, id));
+    Instance added = new Instance(sessions, host, store, new HashSet<>(Set.of(name)));
     instances.add(added);
     return added;
+  }
+
+  private synchronized boolean isDeclared(SessionSource sessions, String id) {
+    return instances.stream()
+        .anyMatch(one -> one.sessions().equals(sessions) && one.store().isDeclared(id));
   }
 
   private CompletableFuture<?> onEnded(PlainJob job) {

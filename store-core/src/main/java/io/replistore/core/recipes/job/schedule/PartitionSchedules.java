@@ -181,7 +181,7 @@ final class PartitionSchedules {
 
   /** Blocks. */
   private boolean claimAndRead(List<Hold> holds, Predecessors found) {
-    if (!layout.claim(holds.get(0))) {
+    if (!layout.claim(holds)) {
       return false;
     }
     found.read(store);

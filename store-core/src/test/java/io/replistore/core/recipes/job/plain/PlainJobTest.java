@@ -22,8 +22,10 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.job.Failures;
 import io.replistore.core.recipes.job.JobKeys;
 import io.replistore.core.recipes.job.JobRecord;
+import io.replistore.core.recipes.job.LastRun;
 import io.replistore.core.recipes.session.RecipeKind;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
@@ -566,6 +568,140 @@ class PlainJobTest {
 
     assertThat(admin.dismissJob("election:e:removed")).isTrue();
     assertThat(admin.dismissJob("election:e:stuck")).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void dismissJob_plainJobIsOverdueButHasACandidate_isRefused(boolean isPartitioned) {
+    ScheduledJob job =
+        instance().schedule("a:b", MINUTELY, noting("a"), o -> o.partitions(isPartitioned ? 2 : 0));
+    minutes(1);
+    job.close();
+    minutes(5);
+    Bytes candidate =
+        isPartitioned
+            ? RecipeKind.PARTITIONS.keys("job:a:b").inner("members").key("b")
+            : RecipeKind.ELECTION.keys("job:a:b").key("b");
+    store.kv().put(candidate, Bytes.empty());
+
+    assertThat(admin.dismissJob(summary().id())).isFalse();
+
+    store.kv().delete(candidate);
+    assertThat(admin.dismissJob(summary().id())).isTrue();
+  }
+
+  @Test
+  void dismissJob_isSwitchedOffOnAnInstance_isRefusedUntilThatStops() {
+    putRecord("election:e:off", 0, JobRecord.first(Instant.EPOCH));
+    Bytes state = RecipeKind.JOB_INSTANCE.keys("a").key("state");
+    store.kv().put(state, Bytes.utf8("running 0 election%3Ae%3Aoff"));
+    minutes(5);
+
+    assertThat(admin.dismissJob("election:e:off")).isFalse();
+
+    store.kv().put(state, Bytes.utf8("stopped 0 election%3Ae%3Aoff"));
+    assertThat(admin.dismissJob("election:e:off")).isTrue();
+  }
+
+  private void putRecord(String id, int partition, JobRecord record) {
+    store.kv().put(JobKeys.record(RecipeKind.JOB.keys(id), partition), record.encode());
+  }
+
+  @Test
+  void oneNameWithAndWithoutPartitions_inOneProgram_bothRun() {
+    store.coordination().schedule("j", MINUTELY, noting("a"));
+    store.coordination().schedule("j", MINUTELY, noting("b"), o -> o.partitions(2));
+
+    minutes(2);
+
+    assertThat(runs).containsExactlyInAnyOrder("a1", "b1", "b1", "a2", "b2", "b2");
+    assertThat(admin.jobs().items()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void oneNameWithAndWithoutPartitions_haveCoexisted_bothContinueInAnyInstance(boolean stopsBoth) {
+    Session both = instance();
+    ScheduledJob whole = both.schedule("j", MINUTELY, noting("a"));
+    ScheduledJob divided = both.schedule("j", MINUTELY, noting("a"), o -> o.partitions(2));
+    minutes(1);
+    whole.close();
+    minutes(1);
+    if (stopsBoth) {
+      divided.close();
+      minutes(0);
+    }
+
+    instance().schedule("j", MINUTELY, noting("b"));
+    minutes(1);
+
+    assertThat(runs).contains("b2", "b3");
+    assertThat(admin.jobs().items()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void twoNewLayouts_theirHoldsAlternate_oneRuns(int leaving) {
+    Bytes blocker = RecipeKind.ELECTION.keys("job:j").key("blocker");
+    store.kv().put(blocker, Bytes.utf8("blocker"));
+    List<Session> members = List.of(instance(), instance());
+    members.forEach(one -> one.schedule("j", MINUTELY, noting("a"), o -> o.partitions(2)));
+    minutes(1);
+    instance().schedule("j", MINUTELY, noting("b"));
+    minutes(1);
+    members.get(leaving).close();
+    minutes(1);
+
+    store.kv().delete(blocker);
+    minutes(3);
+
+    assertThat(runs).filteredOn(run -> run.endsWith("5")).containsExactly("a5", "a5");
+  }
+
+  @Test
+  void partitionsChange_eachCrashedInAnotherTick_bothAreListed() {
+    minutes(3);
+    for (int partition = 0; partition < 2; partition++) {
+      Instant due = Instant.ofEpochSecond(60 + 60 * partition);
+      putRecord(
+          "group:job:j:j",
+          partition,
+          JobRecord.first(due)
+              .adopted(1, 2, due)
+              .withLast(new LastRun(due, due, null, Outcome.RUNNING, "a"))
+              .withNext(due.plusSeconds(60), due));
+    }
+
+    instance().schedule("j", MINUTELY, noting("b"));
+    clock.advance(Duration.ofSeconds(10));
+    admin.rerun(summary().id(), Instant.MIN, Instant.MAX);
+    clock.advance(Duration.ofSeconds(30));
+
+    assertThat(runs).contains("b1", "b2").doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 2", "2, 0", "2, 3"})
+  void partitionsChange_rerunsWereRequested_theNewLayoutMakesThem(int before, int after) {
+    ScheduledJob old = instance().schedule("j", MINUTELY, failing("a"), o -> o.partitions(before));
+    minutes(2);
+    old.close();
+    minutes(0);
+    String id = summary().id();
+    assertThat(admin.rerun(id, Instant.MIN, Instant.MAX)).isEqualTo(2);
+    if (before > 0) { // One partition has already made both reruns.
+      Bytes key = JobKeys.record(RecipeKind.JOB.keys(id), 0);
+      JobRecord record = JobRecord.decode(store.kv().get(key).value()).orElseThrow();
+      long latest = store.kv().put("x", "").revision().value();
+      putRecord(id, 0, record.withFailures(Failures.NONE.withRerun(latest, false)));
+    }
+    runs.clear();
+
+    instance().schedule("j", MINUTELY, noting("b"), o -> o.partitions(after));
+    clock.advance(Duration.ofSeconds(30));
+
+    assertThat(runs).containsOnly("b1", "b2").hasSize(2 * Math.max(1, after));
+    assertThat(summary().failures()).isEmpty();
   }
 
   @Test
