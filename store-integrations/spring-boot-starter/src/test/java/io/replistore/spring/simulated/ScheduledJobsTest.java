@@ -416,6 +416,7 @@ class ScheduledJobsTest {
   @Test
   void fullStore_withoutAReserve_afterAHandOver_repeatsNoTick() {
     part = withDecoratedRecipes(part);
+    failIf(call -> calls.size() == 1);
     var first = start("a", Leading.class, MINUTELY);
     sleep(60);
     var second = start("b", Leading.class, MINUTELY);

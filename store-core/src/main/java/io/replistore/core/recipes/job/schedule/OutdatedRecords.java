@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 /**
  * Deletes the records that the store has refused to update, because the next owner would repeat the
  * runs that they omit. A full store accepts deletes, but no put of any size. A record with open
- * failures stays, because it is their only list. The state belongs to the host's loop.
+ * failures usually stays, because it is their only list. The state belongs to the host's loop.
  */
 final class OutdatedRecords {
   private record Rejection(Hold hold, JobRecord record, CompletableFuture<Boolean> result) {}
@@ -103,13 +103,19 @@ final class OutdatedRecords {
     // A write that has timed out, or a later one, may have been applied.
     return found != null
         && (found.token() != rejected.token() || found.sequence() < rejected.sequence())
-        && !job.hasOpenFailures(partition);
+        && !mustStay(job, partition);
+  }
+
+  /** After a recorded hand-over, the next owner would repeat ticks even without {@code catchUp}. */
+  private static boolean mustStay(StoredJob job, int partition) {
+    JobRecord found = job.records().get(partition);
+    return found != null && !found.isReleased() && job.hasOpenFailures(partition);
   }
 
   /** Whether a partition has no record of its own, and open failures in the origin. */
   private boolean listsFailures(KeyValue origin, StoredJob job, Map<Bytes, KeyValue> stored) {
     return IntStream.range(0, job.count())
-        .filter(job::hasOpenFailures)
+        .filter(partition -> mustStay(job, partition))
         .mapToObj(partition -> Optional.ofNullable(stored.get(JobKeys.record(keys, partition))))
         .anyMatch(record -> record.isEmpty() || isOlder(record.get(), origin));
   }
