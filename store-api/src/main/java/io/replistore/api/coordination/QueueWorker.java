@@ -29,7 +29,9 @@ package io.replistore.api.coordination;
  * exception means:
  *
  * <ul>
- *   <li>An exception that it does not match belongs to its item, and slows no other item.
+ *   <li>An exception that it does not match belongs to its item, and slows no other item. After
+ *       three such items in a row, the worker leaves the last delivery of an item that it has just
+ *       failed to another worker, if there is one.
  *   <li>After three outages without a success, the worker <em>probes</em>: it leaves its share to
  *       the other workers, and tries one item at a time, up to 10 seconds apart, until one
  *       succeeds.

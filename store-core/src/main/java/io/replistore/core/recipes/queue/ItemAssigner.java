@@ -219,7 +219,7 @@ final class ItemAssigner {
       return item.deliveries().charged() + 1 == deliveriesMax
           && worker.pace().hasJustFailed(item)
           && index.hasPeers(worker.placePrefix())
-          && !hasWaited(item, LAST_DELIVERY_NANOS);
+          && (worker.pace().waitsForBusyPeers() || !hasWaited(item, LAST_DELIVERY_NANOS));
     }
 
     /**

@@ -163,7 +163,16 @@ final class WorkerPace {
 
   /** Whether the last delivery of {@code item} has failed here, and the worker may be at fault. */
   synchronized boolean hasJustFailed(Item item) {
-    return !isDeclared && failed.getOrDefault(item.id(), -2L) + 1 == item.deliveries().charged();
+    return (!isDeclared || streak.keepsFailing())
+        && failed.getOrDefault(item.id(), -2L) + 1 == item.deliveries().charged();
+  }
+
+  /**
+   * Whether it leaves such an item's last delivery to its peers however busy they are. With the
+   * option, nothing else protects a backlog from one instance that fails every item.
+   */
+  boolean waitsForBusyPeers() {
+    return isDeclared;
   }
 
   /**

@@ -38,6 +38,8 @@ class WorkerScenariosTest {
     OUTAGE_OF_98_PERCENT,
     OUTAGE_OF_90_PERCENT,
     ONE_SICK_WORKER,
+    /** Its exception is not that of an outage. */
+    ONE_MISCONFIGURED_WORKER,
     ONE_BAD_ITEM,
     MANY_BAD_ITEMS,
     RETRY_BEHIND_BAD_ITEMS,
@@ -83,6 +85,7 @@ class WorkerScenariosTest {
           OUTAGE_WITH_TRICKLE,    true,   2,     0,            170,          12
           OUTAGE_OF_90_PERCENT,   true,   5,     40,           400,          20
           ONE_SICK_WORKER,        true,   2,     0,            17,           60
+          ONE_MISCONFIGURED_WORKER, true, 5,     0,            3200,         110
           MANY_BAD_ITEMS,         true,   5,     100,          500,          16
           RETRY_BEHIND_BAD_ITEMS, true,   5,     100,          501,          1.1
           NEW_BEHIND_BAD_ITEMS,   true,   5,     30,           150,          1.1
@@ -101,7 +104,7 @@ class WorkerScenariosTest {
     outageEnd =
         chosen.name().startsWith("OUTAGE") ? simulation.elapsed().plus(OUTAGE) : Duration.ZERO;
     for (int i = 0; i < 3; i++) {
-      boolean isSick = chosen == Scenario.ONE_SICK_WORKER && i == 0;
+      boolean isSick = chosen.name().endsWith("WORKER") && i == 0;
       new LossyInstance(new Dice(simulation), store, "instance-" + i)
           .recipes
           .queue("work", o -> o.deliveriesMax(limit == null ? QueueOptions.UNLIMITED : limit))
@@ -128,6 +131,7 @@ class WorkerScenariosTest {
       case OUTAGE_OF_98_PERCENT -> addWithLocalOnes(50);
       case OUTAGE_OF_90_PERCENT -> addWithLocalOnes(10);
       case ONE_SICK_WORKER -> add("slow", 400, 0);
+      case ONE_MISCONFIGURED_WORKER -> add("slow", 800, 0);
       case ONE_BAD_ITEM -> add("bad", 1, 0);
       case MANY_BAD_ITEMS -> add("bad", 100, 0);
       case RETRY_BEHIND_BAD_ITEMS -> {
@@ -181,7 +185,9 @@ class WorkerScenariosTest {
       if (scenario == Scenario.OUTAGE_WITH_TIMEOUTS) {
         simulation.sleep(Duration.ofSeconds(5));
       }
-      throw new ConnectException("refused");
+      throw scenario == Scenario.ONE_MISCONFIGURED_WORKER
+          ? new IOException("wrong password")
+          : new ConnectException("refused");
     }
     if (item.startsWith("bad") || (item.startsWith("flaky") && claim.deliveries() == 1)) {
       failedCalls++;
@@ -190,7 +196,7 @@ class WorkerScenariosTest {
     Duration wait = simulation.elapsed().minus(waiting.remove(item));
     longestWait = wait.compareTo(longestWait) > 0 ? wait : longestWait;
     if (item.startsWith("slow")) {
-      simulation.sleep(Duration.ofSeconds(scenario == Scenario.ONE_SICK_WORKER ? 2 : 10));
+      simulation.sleep(Duration.ofSeconds(scenario == Scenario.NEW_BEHIND_BAD_ITEMS ? 10 : 2));
     }
   }
 }
