@@ -206,7 +206,13 @@ final class WorkerPace {
       case OUTAGE -> {
         outages.onFailure(cause);
         pauseIf(outages.keepsFailing());
-        yield item.deliveries().forgiven() == 0 || !lastSuccess.isAfter(item.modified());
+        boolean isForgiven =
+            item.deliveries().forgiven() == 0 || !lastSuccess.isAfter(item.modified());
+        if (isForgiven) {
+          // Otherwise this worker and the one that fails next would leave the item to each other.
+          failed.remove(item.id());
+        }
+        yield isForgiven;
       }
       case UNKNOWN -> {
         pauseIf(streak.keepsFailing());

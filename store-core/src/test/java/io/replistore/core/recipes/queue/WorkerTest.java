@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.coordination.QueueConsumer;
@@ -627,6 +628,22 @@ class WorkerTest extends ScriptedFixture {
     clock.advance(SECOND);
 
     eventually(() -> queue.size() == 1);
+  }
+
+  @Test
+  void forgivenOutage_thenAFailureElsewhere_leavesNoDeliveryToThatPeer() {
+    WorkerPace pace = new WorkerPace(clock, WorkerOptions.DEFAULT.outage(e -> true), 2);
+    Item first = itemWith(Deliveries.NONE);
+    for (int i = 0; i < 3; i++) {
+      assertThat(pace.onFailure(first, WorkerPace.Failure.OUTAGE, new IOException(), 0, true))
+          .isTrue();
+    }
+
+    assertThat(pace.hasJustFailed(itemWith(Deliveries.NONE.next()))).isFalse();
+  }
+
+  private static Item itemWith(Deliveries state) {
+    return new Item("id", Revision.of(1), Revision.of(1), state, ItemOrder.ALWAYS_DUE, 0);
   }
 
   @Test
