@@ -119,10 +119,10 @@ final class FreeItems {
 
   /** The last item; null while a listing that wants {@code count} of them must continue. */
   @Nullable Item lastOnceThereAre(int count) {
+    // A listing that stopped at half of the capacity could always grow, and so never be the last.
     boolean isEnough =
-        looksPastRetries
-            ? newItems.size() >= Math.min(count, (capacity + 1) / 2)
-            : all.size() >= Math.min(count, capacity);
+        all.size() >= Math.min(count, capacity)
+            && (!looksPastRetries || newItems.size() >= Math.min(count, capacity / 2));
     return isEnough ? all.last() : null;
   }
 }
