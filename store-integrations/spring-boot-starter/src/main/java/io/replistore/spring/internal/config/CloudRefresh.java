@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
-import org.springframework.beans.factory.config.Scope;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
@@ -37,7 +36,7 @@ record CloudRefresh(ConfigurableApplicationContext context) {
    */
   boolean refresh(Set<String> names) {
     boolean isComplete = publish(context, names);
-    Scope scope = context.getBeanFactory().getRegisteredScope("refresh");
+    Object scope = new RefreshScopeHooks(context).scope();
     if (scope != null) {
       isComplete &= attempt("the refresh scope", () -> call(scope, "refreshAll"));
       isComplete &= context.getBean(RefreshedWork.class).isComplete();

@@ -3,6 +3,8 @@ package io.replistore.spring.internal.config;
 import java.lang.reflect.Modifier;
 import java.util.function.BiFunction;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.Scope;
@@ -15,6 +17,13 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 record RefreshScopeHooks(ConfigurableApplicationContext context) {
   private static final String NAME = "refresh";
+
+  /** The scope without its proxy, which has only the interfaces of a final class; null if none. */
+  @Nullable Object scope() {
+    Scope registered = context.getBeanFactory().getRegisteredScope(NAME);
+    Object target = registered == null ? null : AopProxyUtils.getSingletonTarget(registered);
+    return target == null ? registered : target;
+  }
 
   /** Passes the name and the factory of each instance that the scope creates to {@code creator}. */
   void createWith(BiFunction<String, ObjectFactory<?>, Object> creator) {
