@@ -3,11 +3,17 @@ package io.replistore.core.recipes.queue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.core.recipes.request.BlockedRecipes;
+import io.replistore.core.time.LogThrottle;
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.List;
 
 /** Shows in the store's health why a worker cannot work. */
 final class WorkerHealth {
   private static final String KIND = "a worker of queue";
+
+  /** With good and bad items mixed, the handler's status changes many times per second. */
+  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
   /** Whether the store accepts its requests, as of the last one. */
   final BlockedRecipes.Status requests;
@@ -25,7 +31,8 @@ final class WorkerHealth {
     this.pace = pace;
     requests = recipes.add(KIND, storage.name());
     threads = recipes.add(KIND, storage.name());
-    handler = recipes.add(KIND, storage.name());
+    Ticker ticker = storage.sessions().context().ticker();
+    handler = recipes.add(KIND, storage.name(), new LogThrottle(ticker::nanos, WARNING_INTERVAL));
     spareThreads = options.concurrency();
   }
 

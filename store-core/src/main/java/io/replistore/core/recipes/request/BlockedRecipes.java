@@ -6,11 +6,14 @@ import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.time.LogThrottle;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +40,15 @@ public final class BlockedRecipes {
    * @param name the name or the keys that the application chose
    */
   public Status add(String kind, Object name) {
-    return new Status(kind, name);
+    return new Status(kind, name, () -> true);
+  }
+
+  /**
+   * The status of a recipe that may change with each attempt, and that reports each of them. The
+   * health follows every change, but a warning waits until {@code warnings} is due.
+   */
+  public Status add(String kind, Object name, LogThrottle warnings) {
+    return new Status(kind, name, warnings::isDue);
   }
 
   public boolean isEmpty() {
@@ -75,12 +86,15 @@ public final class BlockedRecipes {
   public final class Status {
     private final String kind;
     private final Object name;
+    private final BooleanSupplier mayWarn;
+    private final AtomicBoolean isLogged = new AtomicBoolean();
     private final AtomicReference<Condition> condition = new AtomicReference<>(Condition.WORKING);
 
     private volatile List<Object> identity = List.of();
     private volatile Runnable onReplaced = () -> {};
 
-    private Status(String kind, Object name) {
+    private Status(String kind, Object name, BooleanSupplier mayWarn) {
+      this.mayWarn = mayWarn;
       this.kind = kind;
       this.name = name;
     }
@@ -117,25 +131,28 @@ public final class BlockedRecipes {
 
     /** The recipe cannot work, although no request has failed. */
     public void onBlocked(String reason) {
-
       block(reason, false);
     }
 
     private void block(String reason, boolean isOverload) {
-      Condition before = condition.getAndUpdate(now -> now.after(reason, isOverload));
-      if (before.cause() == null && before.after(reason, isOverload).cause() != null) {
-        blocked.add(this);
+      if (condition.updateAndGet(now -> now.after(reason, isOverload)).cause() == null) {
+        return;
+      }
+      blocked.add(this);
+      if (!isLogged.get() && mayWarn.getAsBoolean() && !isLogged.getAndSet(true)) {
         log.warn("a recipe is blocked recipe={} reason={}", recipe(), printable(reason));
-        if (condition().isClosed()) {
-          blocked.remove(this); // close() may have come first
-        }
+      }
+      if (condition().cause() == null) {
+        blocked.remove(this); // close() may have come first
       }
     }
 
     public void onWorking() {
       if (condition.getAndUpdate(now -> now.isClosed() ? now : Condition.WORKING).cause() != null) {
         blocked.remove(this);
-        log.info("a blocked recipe works again recipe={}", recipe());
+        if (isLogged.getAndSet(false)) {
+          log.info("a blocked recipe works again recipe={}", recipe());
+        }
       }
     }
 
@@ -144,7 +161,9 @@ public final class BlockedRecipes {
       denied.remove(this);
       if (condition.getAndSet(Condition.CLOSED).cause() != null) {
         blocked.remove(this);
-        log.info("a blocked recipe was closed recipe={}", recipe());
+        if (isLogged.getAndSet(false)) {
+          log.info("a blocked recipe was closed recipe={}", recipe());
+        }
       }
     }
 
